@@ -24,7 +24,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import org.agrona.BufferUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
@@ -37,6 +36,7 @@ import io.synod.protocol.ConfigException;
 public final class DiskStorage implements Storage
 {
     static final String LOCK_NAME = "lock";
+    private static final int MAPPED_SEGMENTS = 8;
     private static final int SMALL_MAPPED_SEGMENTS = 2;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final boolean IS_POSIX =
@@ -216,7 +216,7 @@ public final class DiskStorage implements Storage
     @Override
     public int mappedSegments()
     {
-        return isSmall() ? SMALL_MAPPED_SEGMENTS : Storage.super.mappedSegments();
+        return isSmall() ? SMALL_MAPPED_SEGMENTS : MAPPED_SEGMENTS;
     }
 
     @Override
@@ -361,12 +361,6 @@ public final class DiskStorage implements Storage
     public long bootId()
     {
         return bootId;
-    }
-
-    @Override
-    public UnsafeBuffer memory(final int length)
-    {
-        return new UnsafeBuffer(ByteBuffer.allocateDirect(length));
     }
 
     @Override

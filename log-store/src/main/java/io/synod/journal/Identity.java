@@ -31,7 +31,7 @@ record Identity(
     private static final long MAGIC = SmallFile.magic("SYNODIDN");
     private static final int CHECKSUM_OFFSET = 56;
 
-    static Identity read(final Storage storage)
+    static Identity read(final ReadableStorage storage)
     {
         try (Storage.MappedFile file = storage.open(NAME))
         {

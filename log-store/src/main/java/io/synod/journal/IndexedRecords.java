@@ -25,7 +25,8 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     private long lastRecord;
     private long droppedPosition;
 
-    IndexedRecords(final Segments files, final SegmentView segments, final Storage storage, final int indexPageSlots)
+    IndexedRecords(final Segments files, final SegmentView segments, final ReadableStorage storage,
+        final int indexPageSlots)
     {
         this.files = files;
         this.segments = segments;

@@ -162,7 +162,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /** Finds the segments without mapping them. Rejects the directory if the sequence has a gap. */
-    static void findSegments(final Storage storage, final Segments into)
+    static void findSegments(final ReadableStorage storage, final Segments into)
     {
         storage.list().stream()
             .filter(name -> SegmentDescriptor.isName(name) &&
@@ -173,13 +173,13 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
 
     /** Returns a view for a scan, which reads each segment completely and checks its header before it is used. */
     static SegmentView checkedView(
-        final Storage storage, final Identity identity, final Segments segments, final int capacity)
+        final ReadableStorage storage, final Identity identity, final Segments segments, final int capacity)
     {
         return new SegmentView(segments, name -> openChecked(storage, name, identity, segments), capacity);
     }
 
     private static Segment openChecked(
-        final Storage storage, final String name, final Identity identity, final Segments segments)
+        final ReadableStorage storage, final String name, final Identity identity, final Segments segments)
     {
         final Storage.MappedFile file = storage.open(name);
         try
@@ -206,7 +206,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
      * A segment may be short if it is the last one, or if it was closed early, in which case the next one was created
      * as a short file.
      */
-    private static boolean mayBeShort(final Storage storage, final Segments segments, final long nextBasePosition)
+    private static boolean mayBeShort(final ReadableStorage storage, final Segments segments,
+        final long nextBasePosition)
     {
         if (!segments.contains(nextBasePosition))
         {

@@ -40,7 +40,7 @@ public final class JournalInspection implements AutoCloseable
     }
 
     private final Path directory;
-    private final Storage storage;
+    private final ReadableStorage storage;
     private final Identity identity;
     private Mark mark;
     private boolean isThisBoot;
@@ -51,7 +51,7 @@ public final class JournalInspection implements AutoCloseable
     private long tailPosition;
     private long durablePosition;
 
-    private JournalInspection(final Path directory, final Storage storage, final Identity identity)
+    private JournalInspection(final Path directory, final ReadableStorage storage, final Identity identity)
     {
         this.directory = directory;
         this.storage = storage;
@@ -76,7 +76,7 @@ public final class JournalInspection implements AutoCloseable
         {
             throw new ConfigException("directory " + directory + " is not readable by this user");
         }
-        final Storage storage = new ReadOnlyDirectory(directory);
+        final ReadableStorage storage = new ReadOnlyDirectory(directory);
         final List<String> names = storage.list();
         requireJournal(directory, names);
         final Identity identity = Identity.read(storage);
@@ -347,7 +347,7 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    private static Mark readMark(final Storage storage)
+    private static Mark readMark(final ReadableStorage storage)
     {
         StorageFault lastFault = null;
         for (int i = 0; i < MARK_READ_ATTEMPTS; i++)

@@ -86,7 +86,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
             directory.storage(), files, new SegmentRemover(directory.storage(), files, directory.mark(), durability),
             directory.incarnation(), durability);
         final SegmentView syncersView = SegmentView.sharing(files, opener, 1);
-        syncer = new Syncer(files, syncersView, allocator, slots, directory.mark(), tailMark, durable, durability);
+        syncer = new Syncer(files, syncersView, allocator, slots.memory, directory.mark(), tailMark, durable,
+            durability);
     }
 
     /**
@@ -499,23 +500,17 @@ public final class MappedJournal extends IndexedRecords implements Journal
         // Exclude a concurrent checkpoint of the write-ahead file.
         synchronized (syncer)
         {
-            end();
-        }
-    }
-
-    private void end()
-    {
-        try
-        {
-            recordBuffer.abandon();
-            directory.end(syncer, tail.position());
-        }
-        finally
-        {
-            // Release the directory even after a failed fsync. The mark file then records no clean shutdown.
-            CloseHelper.closeAll(
-                recordBuffer, syncer::close, () -> CloseHelper.closeAll(readers), slots, segments, files,
-                directory::close);
+            try
+            {
+                recordBuffer.abandon();
+                directory.end(syncer, tail.position());
+            }
+            finally
+            {
+                // Release the directory even after a failed fsync. The mark file then records no clean shutdown.
+                CloseHelper.closeAll(recordBuffer, syncer::close, () -> CloseHelper.closeAll(readers), slots, segments,
+                    files, directory::close);
+            }
         }
     }
 }

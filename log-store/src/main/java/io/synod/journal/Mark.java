@@ -88,7 +88,7 @@ final class Mark implements AutoCloseable
         SmallFile.write(storage, NEW_NAME, NAME, content);
     }
 
-    static Mark open(final Storage storage)
+    static Mark open(final ReadableStorage storage)
     {
         final Storage.MappedFile file = storage.open(NAME);
         try

@@ -15,7 +15,7 @@ final class ReadOnlyJournal extends IndexedRecords
     private final long tailPosition;
 
     ReadOnlyJournal(
-        final Storage storage,
+        final ReadableStorage storage,
         final Segments files,
         final SegmentView segments,
         final Recovery recovery,

@@ -44,7 +44,7 @@ final class Replayer
     void run(final long tailPosition)
     {
         final long firstPosition = records.files.firstPosition();
-        records.slots.beginReplay();
+        records.slots.memory.beginReplay();
         long position = firstPosition + SegmentDescriptor.HEADER_LENGTH;
         while (position < tailPosition)
         {
@@ -67,7 +67,7 @@ final class Replayer
                 position = end + SegmentDescriptor.HEADER_LENGTH;
             }
         }
-        records.slots.endReplay();
+        records.slots.memory.endReplay();
         if (!isBegun)
         {
             throw new StorageFault(SegmentDescriptor.nameOf(firstPosition), "is not the start of the journal, and " +

@@ -36,19 +36,19 @@ record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
     @Override
     public void writeThrough(final int offset, final ByteBuffer bytes)
     {
-        throw ReadOnlyDirectory.readOnly();
+        throw readOnly();
     }
 
     @Override
     public void force(final int offset, final int length)
     {
-        throw ReadOnlyDirectory.readOnly();
+        throw readOnly();
     }
 
     @Override
     public void rewrite(final int offset, final int length)
     {
-        throw ReadOnlyDirectory.readOnly();
+        throw readOnly();
     }
 
     @Override
@@ -67,5 +67,10 @@ record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
     public void close()
     {
         // The copy is on the heap.
+    }
+
+    private static UnsupportedOperationException readOnly()
+    {
+        return new UnsupportedOperationException("this directory is open read-only");
     }
 }

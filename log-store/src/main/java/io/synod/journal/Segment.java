@@ -23,7 +23,7 @@ final class Segment implements AutoCloseable
         this.length = buffer.capacity();
     }
 
-    static Segment open(final Storage storage, final String name)
+    static Segment open(final ReadableStorage storage, final String name)
     {
         return new Segment(name, storage.open(name));
     }

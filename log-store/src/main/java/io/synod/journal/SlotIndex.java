@@ -21,7 +21,7 @@ final class SlotIndex implements AutoCloseable
     /** The bit of a cell that marks the record's body as damaged. */
     static final long FAULTY = 1;
 
-    private final SlotMemory memory;
+    final SlotMemory memory;
     private final int pageShift;
     private final int pageMask;
     private volatile SlotPages pages = SlotPages.NONE;
@@ -29,7 +29,7 @@ final class SlotIndex implements AutoCloseable
     private long lastSlot = Slot.NONE;
     private int faultyCount;
 
-    SlotIndex(final Storage storage, final int pageSlots)
+    SlotIndex(final ReadableStorage storage, final int pageSlots)
     {
         this.memory = new SlotMemory(storage, pageSlots * Long.BYTES);
         this.pageShift = Integer.numberOfTrailingZeros(pageSlots);
@@ -146,23 +146,6 @@ final class SlotIndex implements AutoCloseable
     int faultyCount()
     {
         return faultyCount;
-    }
-
-    /** Writes one surplus page to the index file, on the syncer thread. Returns 0 if there is none. */
-    int work()
-    {
-        return memory.work();
-    }
-
-    /** Until {@link #endReplay}, the writer thread writes surplus pages to the file itself. */
-    void beginReplay()
-    {
-        memory.beginReplay();
-    }
-
-    void endReplay()
-    {
-        memory.endReplay();
     }
 
     /** Empties the index. Its readers must have stopped. */

@@ -57,7 +57,7 @@ final class SlotMemory implements AutoCloseable
 
     private static final Batch NOTHING = new Batch(0);
 
-    private final Storage storage;
+    private final ReadableStorage storage;
     private final int pageLength;
     private final Storage.ScratchFile file;
 
@@ -73,7 +73,7 @@ final class SlotMemory implements AutoCloseable
     private boolean isReplaying;
     private volatile Batch pagingOut = NOTHING;
 
-    SlotMemory(final Storage storage, final int pageLength)
+    SlotMemory(final ReadableStorage storage, final int pageLength)
     {
         this.storage = storage;
         this.pageLength = pageLength;

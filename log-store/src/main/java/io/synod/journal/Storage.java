@@ -2,7 +2,6 @@
 package io.synod.journal;
 
 import java.nio.ByteBuffer;
-import java.util.List;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -14,11 +13,8 @@ import io.synod.annotation.Internal;
  * #rename} return false if the disk is full.
  */
 @Internal
-public interface Storage extends AutoCloseable
+public interface Storage extends ReadableStorage, AutoCloseable
 {
-    /** The names of the files in the directory, in any order. */
-    List<String> list();
-
     /**
      * Creates a file, replacing any with that name. The file has no disk blocks yet, and appears in the directory with
      * its first write. Zeros are written in pieces of {@code pieceLength} bytes, and the operating system may cache the
@@ -30,27 +26,12 @@ public interface Storage extends AutoCloseable
     /** Like {@link #create}, but overwrites an existing file of this name and length, which must have no readers. */
     NewFile reuse(String name, int length, int pieceLength);
 
-    /** Maps the whole of an existing file. */
-    MappedFile open(String name);
-
     /**
      * Maps a file that may be shorter than the mapping, and that {@link #fill} extends. Bytes after the end of the file
      * must not be accessed. A crash during this call may leave the file with the length of the mapping, padded with
      * zeros that have no disk blocks.
      */
-    default MappedFile openGrowing(final String name, final int length)
-    {
-        return open(name);
-    }
-
-    /**
-     * Returns whether this is one of many journal directories in a process. Such a small journal starts with a short
-     * file, and allocates memory only on demand.
-     */
-    default boolean isSmall()
-    {
-        return false;
-    }
+    MappedFile openGrowing(String name, int length);
 
     /**
      * Writes zeros into an existing file, in pieces as {@link #create} does, so that the file system allocates disk
@@ -69,10 +50,7 @@ public interface Storage extends AutoCloseable
      * Returns how many segments before the active one the writer may keep mapped, at least 1. The same number of older
      * segments may be mapped for reading.
      */
-    default int mappedSegments()
-    {
-        return 8;
-    }
+    int mappedSegments();
 
     /** Returns whether the disk has space for a file. This does not reserve the space. */
     boolean hasSpaceFor(long length);
@@ -93,19 +71,6 @@ public interface Storage extends AutoCloseable
 
     /** Makes the names of all files durable. */
     void forceDirectory();
-
-    /** Returns a number that changes with each reboot of the machine. */
-    long bootId();
-
-    /** Allocates memory that belongs to no file. */
-    UnsafeBuffer memory(int length);
-
-    /**
-     * Opens a file for paging out rarely used memory. The contents that an earlier process wrote are never read, but
-     * their space is reused, so a member that restarts on a full disk has as much space as before. The file grows only
-     * when more is written. The page length is a power of two.
-     */
-    ScratchFile scratch(int pageLength);
 
     @Override
     void close();

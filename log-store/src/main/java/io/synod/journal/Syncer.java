@@ -22,7 +22,7 @@ public final class Syncer
     private final Segments files;
     private final SegmentView segments;
     private final SegmentAllocator allocator;
-    private final SlotIndex index;
+    private final SlotMemory indexMemory;
     private final Mark mark;
     private final Watermark tail;
     private final Watermark durable;
@@ -48,7 +48,7 @@ public final class Syncer
         final Segments files,
         final SegmentView segments,
         final SegmentAllocator allocator,
-        final SlotIndex index,
+        final SlotMemory indexMemory,
         final Mark mark,
         final Watermark tail,
         final Watermark durable,
@@ -57,7 +57,7 @@ public final class Syncer
         this.files = files;
         this.segments = segments;
         this.allocator = allocator;
-        this.index = index;
+        this.indexMemory = indexMemory;
         this.mark = mark;
         this.tail = tail;
         this.durable = durable;
@@ -222,7 +222,7 @@ public final class Syncer
         {
             shared.file.wantWipe();
         }
-        return workCount + index.work();
+        return workCount + indexMemory.work();
     }
 
     /** Unmaps old segments. At {@link Durability#FLUSHED}, segments with unsynced records stay mapped. */

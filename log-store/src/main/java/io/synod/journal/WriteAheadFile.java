@@ -82,7 +82,7 @@ final class WriteAheadFile implements AutoCloseable
         SmallFile.requireSpace(storage, NAME, storage.rename(NEW_NAME, NAME));
     }
 
-    static WriteAheadFile open(final Storage storage)
+    static WriteAheadFile open(final ReadableStorage storage)
     {
         final WriteAheadFile opened = new WriteAheadFile(storage.open(NAME));
         try

@@ -112,16 +112,6 @@ public final class IncomingSnapshot implements AutoCloseable
         return offered;
     }
 
-    /** Closes and deletes what was received. */
-    public void discard()
-    {
-        if (!isClosed)
-        {
-            file.abandon(new IOException("it was discarded"));
-            close();
-        }
-    }
-
     /** Closes the partial file but keeps it, so that the transfer can be resumed. */
     @Override
     public void close()

@@ -11,9 +11,6 @@ public final class SnapshotDiskFull extends IOException
     /** Stands for an unknown number of bytes. */
     public static final long UNKNOWN = -1;
 
-    private final long neededBytes;
-    private final long freeBytes;
-
     /** The cause may be null. */
     public SnapshotDiskFull(
         final String file, final long offset, final long neededBytes, final long freeBytes, final Throwable cause)
@@ -22,19 +19,5 @@ public final class SnapshotDiskFull extends IOException
             (neededBytes > 0 ? "at least " + neededBytes + " bytes more" : "more space") + " after byte " + offset +
             (freeBytes == UNKNOWN ? "" : ", and " + freeBytes + " are free") +
             ". The partial snapshot was deleted. Free some disk space: the next snapshot needs it too.", cause);
-        this.neededBytes = neededBytes;
-        this.freeBytes = freeBytes;
-    }
-
-    /** Bytes that were still to be written, as far as known. */
-    public long neededBytes()
-    {
-        return neededBytes;
-    }
-
-    /** Bytes that were free on the disk, or {@link #UNKNOWN}. */
-    public long freeBytes()
-    {
-        return freeBytes;
     }
 }

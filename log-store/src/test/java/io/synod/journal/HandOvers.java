@@ -104,7 +104,7 @@ final class HandOvers
         final SegmentRemover remover = new SegmentRemover(storage, segments, mark, durability);
         return new Syncer(
             segments, view(segments), new SegmentAllocator(storage, segments, remover, INCARNATION, durability),
-            new SlotIndex(storage, 2), mark, tail, new Watermark(), durability);
+            new SlotIndex(storage, 2).memory, mark, tail, new Watermark(), durability);
     }
 
     /** A record, from the writer to a thread that reads the tail. */
@@ -187,7 +187,7 @@ final class HandOvers
 
         public MovingIndexToReaders()
         {
-            index.beginReplay();
+            index.memory.beginReplay();
             index.set(1, 8);
         }
 

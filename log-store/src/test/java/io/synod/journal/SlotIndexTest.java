@@ -119,7 +119,7 @@ final class SlotIndexTest
     {
         for (int steps = random.nextInt(4); steps > 0; steps--)
         {
-            index.work();
+            index.memory.work();
         }
         if (random.nextInt(100) == 0)
         {

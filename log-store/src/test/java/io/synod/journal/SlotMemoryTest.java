@@ -35,7 +35,7 @@ final class SlotMemoryTest
         for (int slot = 1; slot <= SLOTS; slot++)
         {
             index.set(slot, 8L * slot);
-            index.work();
+            index.memory.work();
         }
 
         assertFound(1, SLOTS);
@@ -45,9 +45,9 @@ final class SlotMemoryTest
     @Test
     void staysSmallInAReplayThatIsFasterThanTheSyncer()
     {
-        index.beginReplay();
+        index.memory.beginReplay();
         setAll(1, SLOTS);
-        index.endReplay();
+        index.memory.endReplay();
 
         assertFound(1, SLOTS);
         assertTrue(disk.allocations() <= PAGES, "pages in memory: " + disk.allocations());
@@ -60,7 +60,7 @@ final class SlotMemoryTest
         for (int slot = 1; slot <= SLOTS; slot++)
         {
             index.set(slot, 8L * slot);
-            index.work();
+            index.memory.work();
         }
         assertFound(1, SLOTS);
         assertEquals(SLOTS / PAGE_SLOTS + 1, disk.allocations());
@@ -68,7 +68,7 @@ final class SlotMemoryTest
         disk.room(Long.MAX_VALUE);
         setAll(SLOTS + 1, SLOTS + 2 * PAGE_SLOTS);
         int copied = 0;
-        while (index.work() > 0)
+        while (index.memory.work() > 0)
         {
             copied++;
         }
@@ -82,7 +82,7 @@ final class SlotMemoryTest
     {
         setAll(1, PAGES * PAGE_SLOTS);
         index.set(1, 8_000);
-        index.work();
+        index.memory.work();
         setAll(PAGES * PAGE_SLOTS + 1, 2 * PAGES * PAGE_SLOTS);
 
         assertEquals(8_000, index.position(1));
@@ -96,7 +96,7 @@ final class SlotMemoryTest
         for (int slot = 1; slot <= SLOTS; slot++)
         {
             index.set(slot, 8L * slot);
-            index.work();
+            index.memory.work();
             index.dropThrough(slot - kept);
             assertEquals(0, index.position(slot - kept));
             assertFound(Math.max(1, slot - kept + 1), Math.max(1, slot - kept + 1));
@@ -110,7 +110,7 @@ final class SlotMemoryTest
     @Test
     void refusesWhatTheDiskHasLost()
     {
-        index.beginReplay();
+        index.memory.beginReplay();
         setAll(1, PAGES * PAGE_SLOTS);
         disk.scratchPages().get(1).setMemory(0, PAGE_SLOTS * Long.BYTES, (byte)0);
 

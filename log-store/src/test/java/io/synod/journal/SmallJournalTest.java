@@ -163,7 +163,7 @@ class SmallJournalTest
             for (long slot = 2; slot < 10_000; slot += 7)
             {
                 index.set(slot, 8 * slot);
-                index.work();
+                index.memory.work();
             }
             for (long slot = 1; slot < 10_000; slot++)
             {

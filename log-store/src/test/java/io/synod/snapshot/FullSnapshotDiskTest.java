@@ -46,7 +46,7 @@ final class FullSnapshotDiskTest
 
             final SnapshotDiskFull full = assertThrows(SnapshotDiskFull.class, () -> Snapshots.write(again, 3));
 
-            assertTrue(full.neededBytes() > 0);
+            assertTrue(full.getMessage().contains(" needs at least "), full.getMessage());
             assertTrue(full.getMessage().contains("the disk is full"), full.getMessage());
             assertEquals(List.of(Snapshots.nameOf(1)), disk.list());
             assertEquals(List.of(kept), again.list());
@@ -100,8 +100,8 @@ final class FullSnapshotDiskTest
 
         final SnapshotDiskFull full = assertThrows(SnapshotDiskFull.class, () -> store.receive(info));
 
-        assertEquals(info.length(), full.neededBytes());
-        assertEquals(info.length() - 1, full.freeBytes());
+        assertTrue(full.getMessage().contains(" needs at least " + info.length() + " bytes more"), full.getMessage());
+        assertTrue(full.getMessage().contains(", and " + (info.length() - 1) + " are free"), full.getMessage());
         assertEquals(List.of(), disk.list());
         disk.room(info.length());
         try (SnapshotReader reader = peer.open(info); IncomingSnapshot incoming = store.receive(info))
@@ -128,7 +128,8 @@ final class FullSnapshotDiskTest
 
             final SnapshotDiskFull full = assertThrows(SnapshotDiskFull.class, () -> Snapshots.write(store, 6));
 
-            assertTrue(full.freeBytes() < SnapshotFormat.MAX_PIECE_LENGTH, full.getMessage());
+            final String free = full.getMessage().replaceFirst("(?s).*, and (\\d+) are free.*", "$1");
+            assertTrue(Long.parseLong(free) < SnapshotFormat.MAX_PIECE_LENGTH, full.getMessage());
             assertEquals(List.of(Snapshots.nameOf(3)), storage.list());
             Snapshots.check(store, info);
             Snapshots.write(store, 7);

@@ -139,9 +139,7 @@ final class IncomingSnapshotTest
             Snapshots.send(reader, incoming, info.length());
             assertThrows(SnapshotDamage.class, () -> incoming.write(info.length(), frame, 0, 1));
             assertThrows(IllegalStateException.class, () -> store.receive(info));
-            incoming.discard();
         }
-        assertEquals(List.of(), disk.list());
     }
 
     @Test

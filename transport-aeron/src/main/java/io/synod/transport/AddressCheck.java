@@ -39,6 +39,13 @@ class AddressCheck
         return whole.layout();
     }
 
+    /** Runs {@link #checkFrom}, and then checks the message's layout. */
+    FrameError checkWithLayout(final long members, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final FrameError addressed = checkFrom(members, buffer, offset, length);
+        return addressed == FrameError.NONE ? layout().check() : addressed;
+    }
+
     /** Runs the checks in the order of {@link FrameError}. The sender must be in the given {@link MemberSet}. */
     final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
     {

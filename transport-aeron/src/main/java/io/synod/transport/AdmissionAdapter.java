@@ -6,7 +6,6 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.codecs.peer.AdmissionDecoder;
 import io.synod.codecs.peer.ApplicationDecoder;
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.protocol.BufferCrc;
 import io.synod.protocol.MembershipDescriptor;
 
@@ -37,8 +36,13 @@ public final class AdmissionAdapter extends CountedFrames
     /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError refusal = check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
+        FrameError refusal = check(buffer, offset, length);
+        if (refusal == FrameError.NONE)
+        {
+            final FrameLayout frame = addresses.layout();
+            refusal = frame.templateId() == ApplicationDecoder.TEMPLATE_ID ? onApplication(frame) : onAdmission(frame);
+        }
+        return counted(refusal);
     }
 
     private FrameError check(final DirectBuffer buffer, final int offset, final int length)
@@ -49,38 +53,31 @@ public final class AdmissionAdapter extends CountedFrames
             return addressed;
         }
         return addresses.header.incarnationDigest() == 0 ?
-            FrameError.DIGEST : addresses.layout().check(buffer, offset, length);
+            FrameError.DIGEST : addresses.layout().check();
     }
 
-    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError onApplication(final FrameLayout frame)
     {
-        return layout.templateId() == ApplicationDecoder.TEMPLATE_ID ?
-            onApplication(buffer, offset, layout) : onAdmission(buffer, offset, layout);
-    }
-
-    private FrameError onApplication(final DirectBuffer buffer, final int offset, final FrameLayout layout)
-    {
-        application.wrap(
-            buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        if ((int)application.checksum() != crc.reset().update(buffer, from, layout.bodyLength()).value())
+        application.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final int from = frame.bodyOffset();
+        if ((int)application.checksum() != crc.reset().update(frame.buffer(), from, frame.bodyLength()).value())
         {
             return FrameError.ENTRY_CHECKSUM;
         }
-        if (layout.bodyLength() == 0 || layout.bodyLength() > MembershipDescriptor.MAX_ADDRESS_LENGTH)
+        if (frame.bodyLength() == 0 || frame.bodyLength() > MembershipDescriptor.MAX_ADDRESS_LENGTH)
         {
             return FrameError.RANGE;
         }
         inbox.onApplication(addresses.senderId(), addresses.header.incarnationDigest(),
-            buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), application.autoReplace() == 1);
+            frame.bodyText(), application.autoReplace() == 1);
         return FrameError.NONE;
     }
 
-    private FrameError onAdmission(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError onAdmission(final FrameLayout frame)
     {
-        admission.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        if ((int)admission.checksum() != crc.reset().update(buffer, from, layout.bodyLength()).value())
+        admission.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final int from = frame.bodyOffset();
+        if ((int)admission.checksum() != crc.reset().update(frame.buffer(), from, frame.bodyLength()).value())
         {
             return FrameError.ENTRY_CHECKSUM;
         }
@@ -88,12 +85,12 @@ public final class AdmissionAdapter extends CountedFrames
         {
             return FrameError.SLOT;
         }
-        if (!MembershipDescriptor.isWellFormed(buffer, from, layout.bodyLength()))
+        if (!MembershipDescriptor.isWellFormed(frame.buffer(), from, frame.bodyLength()))
         {
             return FrameError.MALFORMED_BODY;
         }
-        final UnsafeBuffer copy = new UnsafeBuffer(new byte[layout.bodyLength()]);
-        copy.putBytes(0, buffer, from, layout.bodyLength());
+        final UnsafeBuffer copy = new UnsafeBuffer(new byte[frame.bodyLength()]);
+        copy.putBytes(0, frame.buffer(), from, frame.bodyLength());
         inbox.onAdmission(addresses.senderId(), admission.fromSlot(), admission.formation(), copy);
         return FrameError.NONE;
     }

@@ -36,8 +36,8 @@ public final class AdmissionSender
         application.wrap(head.buffer, FrameHead.BLOCK)
             .checksum(crc.reset().update(body, 0, body.capacity()).value() & 0xFFFF_FFFFL)
             .autoReplace(autoReplace ? 1 : 0);
-        return head.sendWithBody(
-            to, ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, body, 0, body.capacity());
+        return head.to(to).sendWithBody(
+            ApplicationEncoder.TEMPLATE_ID, ApplicationEncoder.BLOCK_LENGTH, body, 0, body.capacity());
     }
 
     /** Sends the membership to a member that was admitted; see {@link Admissions#onAdmission}. */
@@ -48,7 +48,7 @@ public final class AdmissionSender
             .fromSlot(fromSlot)
             .formation(formation)
             .checksum(crc.reset().update(description, 0, description.capacity()).value() & 0xFFFF_FFFFL);
-        return head.sendWithBody(
-            to, AdmissionEncoder.TEMPLATE_ID, AdmissionEncoder.BLOCK_LENGTH, description, 0, description.capacity());
+        return head.to(to).sendWithBody(
+            AdmissionEncoder.TEMPLATE_ID, AdmissionEncoder.BLOCK_LENGTH, description, 0, description.capacity());
     }
 }

@@ -3,7 +3,6 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.StateDigestDecoder;
 
 /** Decodes the frames in which peers report their state machines' digests. */
@@ -27,13 +26,12 @@ public final class DigestAdapter extends CountedFrames
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, check.layout()) : refusal);
+        return counted(refusal == FrameError.NONE ? read(check.layout()) : refusal);
     }
 
-    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError read(final FrameLayout frame)
     {
-        stateDigest.wrap(
-            buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        stateDigest.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long lastSequence = stateDigest.lastSequence();
         final StateDigestDecoder.DigestsDecoder entries = stateDigest.digests();
         final int count = entries.count();

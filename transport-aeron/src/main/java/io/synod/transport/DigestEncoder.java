@@ -31,7 +31,7 @@ public final class DigestEncoder
         {
             entries.next().digest(digests[offset + i]);
         }
-        return head.send(
-            to, StateDigestEncoder.TEMPLATE_ID, StateDigestEncoder.BLOCK_LENGTH, stateDigest.limit());
+        return head.to(to).send(
+            StateDigestEncoder.TEMPLATE_ID, StateDigestEncoder.BLOCK_LENGTH, stateDigest.limit());
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.peer.EntryHeaderDecoder;
 import io.synod.codecs.peer.EntryHeaderEncoder;
 import io.synod.protocol.BatchDescriptor;
@@ -34,12 +32,7 @@ final class EntryCodec
      * Decodes and validates an entry. The caller must have checked that the ballot is valid and that the body lies
      * within the frame. Returns {@link FrameError#NONE} if {@link #entry} may be stored.
      */
-    FrameError decode(
-        final EntryHeaderDecoder header,
-        final long ballot,
-        final DirectBuffer buffer,
-        final int bodyOffset,
-        final int bodyLength)
+    FrameError decode(final EntryHeaderDecoder header, final long ballot, final FrameLayout frame)
     {
         final FrameError fields = checkFields(header, ballot);
         if (fields != FrameError.NONE)
@@ -56,7 +49,7 @@ final class EntryCodec
             .commandCount(header.commandCount())
             .kind((byte)header.kind())
             .checksum((int)header.checksum())
-            .body(buffer, bodyOffset, bodyLength);
+            .body(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
         if (!checksum.matches(entry))
         {
             return FrameError.ENTRY_CHECKSUM;

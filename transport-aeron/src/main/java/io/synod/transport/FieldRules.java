@@ -2,6 +2,7 @@
 package io.synod.transport;
 
 import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
 
 /** Validates the numeric fields of received messages before the protocol core sees them. */
@@ -12,6 +13,15 @@ public final class FieldRules
 
     private FieldRules()
     {
+    }
+
+    /** Rejects a configured value unless the condition is true. */
+    public static void require(final boolean condition, final String option, final long value, final String limit)
+    {
+        if (!condition)
+        {
+            throw new ConfigException("transport." + option + "=" + value + " " + limit);
+        }
     }
 
     public static boolean isSlot(final long slot)

@@ -26,6 +26,6 @@ final class FrameCheck extends AddressCheck
         {
             return FrameError.FOREIGN_INCARNATION;
         }
-        return header.epoch() >= 1 ? layout().check(buffer, offset, length) : FrameError.EPOCH;
+        return header.epoch() >= 1 ? layout().check() : FrameError.EPOCH;
     }
 }

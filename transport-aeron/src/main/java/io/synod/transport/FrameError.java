@@ -8,135 +8,128 @@ package io.synod.transport;
 public enum FrameError
 {
     /** The frame was accepted. */
-    NONE(0),
+    NONE,
 
     /** The frame is shorter than a header, or longer than its buffer. */
-    SHORT_FRAME(1),
+    SHORT_FRAME,
 
     /** The length in the header differs from the frame's length. */
-    FRAME_LENGTH(2),
+    FRAME_LENGTH,
 
     /** The frame has another schema. */
-    FOREIGN_SCHEMA(3),
+    FOREIGN_SCHEMA,
 
     /** The message is unknown: it may come from a newer version. */
-    UNKNOWN_TEMPLATE(4),
+    UNKNOWN_TEMPLATE,
 
     /** The body does not lie inside the frame. */
-    BODY_LENGTH(5),
+    BODY_LENGTH,
 
     /** The checksum does not match, so the frame was corrupted in transit. */
-    FRAME_CHECKSUM(6),
+    FRAME_CHECKSUM,
 
     /** The frame belongs to another cluster. */
-    FOREIGN_CLUSTER(7),
+    FOREIGN_CLUSTER,
 
     /** The frame belongs to another group, which has another log. */
-    FOREIGN_GROUP(8),
+    FOREIGN_GROUP,
 
     /** The frame is for another member, so an address is misconfigured. */
-    MISROUTED(9),
+    MISROUTED,
 
     /** The sender is not in this member's membership. */
-    UNKNOWN_SENDER(10),
+    UNKNOWN_SENDER,
 
     /** The sender has the id of this member. */
-    OWN_FRAME(11),
+    OWN_FRAME,
 
     /** The sender's data directory is not the expected one: it was wiped or replaced, or belongs to another member. */
-    FOREIGN_INCARNATION(12),
+    FOREIGN_INCARNATION,
 
     /** The sender's epoch is invalid. */
-    EPOCH(13),
+    EPOCH,
 
     /** A block of the message does not have the length that its version requires. */
-    BLOCK_LENGTH(14),
+    BLOCK_LENGTH,
 
     /** A group has more entries than allowed, or than fit into the frame. */
-    GROUP_COUNT(15),
+    GROUP_COUNT,
 
     /** There are bytes after the end of the message. */
-    TRAILING_BYTES(16),
+    TRAILING_BYTES,
 
     /** A ballot is invalid or missing. */
-    BALLOT(17),
+    BALLOT,
 
     /** The ballot belongs to another member than the message requires. */
-    BALLOT_OWNER(18),
+    BALLOT_OWNER,
 
     /** Two ballots are in an impossible order. */
-    BALLOT_ORDER(19),
+    BALLOT_ORDER,
 
     /** A slot is invalid or missing. */
-    SLOT(20),
+    SLOT,
 
     /** Slots are in an impossible order. */
-    SLOT_ORDER(21),
+    SLOT_ORDER,
 
     /** A flag is unknown to its version, or neither 0 nor 1. */
-    FLAGS(22),
+    FLAGS,
 
     /** The kind of an entry is unknown. */
-    KIND(23),
+    KIND,
 
     /** Sequence, time, epoch or command count of an entry is out of range. */
-    ENTRY_FIELD(24),
+    ENTRY_FIELD,
 
     /** The checksum of an entry is wrong. */
-    ENTRY_CHECKSUM(25),
+    ENTRY_CHECKSUM,
 
     /** An entry's body does not match its kind and command count, or an append's body is not a list of commands. */
-    MALFORMED_BODY(26),
+    MALFORMED_BODY,
 
     /** The connection id is missing, or belongs to another client. */
-    CONNECTION(27),
+    CONNECTION,
 
     /** A session id is invalid or missing. */
-    SESSION(28),
+    SESSION,
 
     /** A request id is invalid or missing. */
-    REQUEST_ID(29),
+    REQUEST_ID,
 
     /** A sequence is invalid or missing. */
-    SEQUENCE(30),
+    SEQUENCE,
 
     /** The id or the name of a subscription is invalid. */
-    SUBSCRIPTION(31),
+    SUBSCRIPTION,
 
     /** A channel is empty, too long or not ASCII, or a list of members is not ASCII. */
-    CHANNEL(32),
+    CHANNEL,
 
     /** Acknowledged requests are missing or not consecutive, or their sequences do not increase. */
-    RUNS(33),
+    RUNS,
 
     /** A part does not lie inside its entry, or not inside its snapshot. */
-    PART(34),
+    PART,
 
     /** A code is unknown. */
-    CODE(35),
+    CODE,
 
     /** A member id is invalid, or the ids of a list do not increase. */
-    MEMBER(36),
+    MEMBER,
 
     /** A digest is missing. */
-    DIGEST(37),
+    DIGEST,
 
     /** A count, a length, a time or an epoch is out of range. */
-    RANGE(38);
+    RANGE;
 
     /** Number of reasons, including {@link #NONE}. */
     public static final int COUNT = values().length;
 
-    private final int id;
-
-    FrameError(final int id)
-    {
-        this.id = id;
-    }
-
     /** The index of the reason's counter, in {@code [0, COUNT)}. */
     public int id()
     {
-        return id;
+        return ordinal();
     }
 }

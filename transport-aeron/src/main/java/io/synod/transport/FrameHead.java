@@ -2,18 +2,13 @@
 package io.synod.transport;
 
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.codecs.peer.AcceptEncoder;
 import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.PromiseEncoder;
 import io.synod.protocol.PromisePart;
 
-/**
- * Builds and sends a frame's head, which is everything except the body. All frames are built in one short buffer, and
- * the header fields that never change are written once, at construction.
- */
-final class FrameHead
+/** Builds and sends the heads of frames between members. Call {@link #to} before each send. */
+final class FrameHead extends HeadWriter
 {
     /** Offset of a message's block. */
     static final int BLOCK = FrameHeaderEncoder.ENCODED_LENGTH;
@@ -22,13 +17,11 @@ final class FrameHead
     static final int MAX_LENGTH = BLOCK + PromiseEncoder.BLOCK_LENGTH + PromiseEncoder.HeadersEncoder.HEADER_SIZE +
         PromisePart.MAX_HEADERS * PromiseEncoder.HeadersEncoder.sbeBlockLength();
 
-    /** The buffer into which a message is written, from {@link #BLOCK} on. */
-    final UnsafeBuffer buffer = new UnsafeBuffer(new byte[MAX_LENGTH]);
     private final FrameHeaderEncoder header = new FrameHeaderEncoder();
-    private final FrameChecksum checksum = new FrameChecksum();
     private final FrameSink sink;
     /** Null for frames that belong to no membership. */
     private final PeerIdentity identity;
+    private int receiverId;
 
     FrameHead(final PeerIdentity identity, final FrameSink sink)
     {
@@ -43,11 +36,10 @@ final class FrameHead
 
     private FrameHead(final MemberIdentity own, final long digest, final PeerIdentity identity, final FrameSink sink)
     {
+        super(PeerFormats.CORE, MAX_LENGTH);
         this.identity = identity;
         this.sink = sink;
         header.wrap(buffer, 0)
-            .schemaId(FrameHeaderEncoder.SCHEMA_ID)
-            .version(FrameHeaderEncoder.SCHEMA_VERSION)
             .clusterId(own.clusterId())
             .incarnationDigest(digest)
             .groupId(own.groupId())
@@ -55,43 +47,17 @@ final class FrameHead
             .reserved(0);
     }
 
-    boolean send(final int to, final int templateId, final int blockLength, final int headLength)
+    /** Addresses the next frame to a member. */
+    FrameHead to(final int memberId)
     {
-        return offer(to, templateId, blockLength, headLength, buffer, 0, 0);
+        receiverId = memberId;
+        header.epoch(identity == null ? 0 : identity.epoch()).receiverId((short)memberId);
+        return this;
     }
 
-    /** Sends the block in the buffer followed by a body, without the copy that the generated encoder would make. */
-    boolean sendWithBody(
-        final int to,
-        final int templateId,
-        final int blockLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
+    @Override
+    protected boolean offer(final int headLength, final DirectBuffer body, final int offset, final int length)
     {
-        final int blockLimit = BLOCK + blockLength;
-        buffer.putInt(blockLimit, bodyLength, FrameHeaderEncoder.BYTE_ORDER);
-        return offer(
-            to, templateId, blockLength, blockLimit + AcceptEncoder.bodyHeaderLength(), body, bodyOffset, bodyLength);
-    }
-
-    private boolean offer(
-        final int to,
-        final int templateId,
-        final int blockLength,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
-    {
-        header
-            .blockLength(blockLength)
-            .templateId(templateId)
-            .frameLength(headLength + bodyLength)
-            .epoch(identity == null ? 0 : identity.epoch())
-            .receiverId((short)to);
-        // The checksum does not cover the body, so it is computed for the head alone.
-        header.frameChecksum(checksum.compute(buffer, headLength, buffer, 0, 0) & 0xFFFF_FFFFL);
-        return sink.offer(to, buffer, headLength, body, bodyOffset, bodyLength);
+        return sink.offer(receiverId, buffer, headLength, body, offset, length);
     }
 }

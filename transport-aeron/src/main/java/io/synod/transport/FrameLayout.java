@@ -8,8 +8,9 @@ import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.GroupSizeDecoder;
 
 /**
- * Locates the parts of a frame, as offsets from its first byte, and reads nothing before it has checked the bounds. A
- * member frame's header is 48 bytes long, and a client frame's 40.
+ * Locates the parts of a received frame, and reads nothing before it has checked the bounds. The block is the message's
+ * fixed-length fields, and a group is a list of fixed-length entries (both as in SBE). A member frame's header is 48
+ * bytes long, and a client frame's 40.
  *
  * <pre>
  *    0         headerLength  headerLength + blockLength
@@ -25,10 +26,15 @@ public final class FrameLayout
 
     private final FrameFormat format;
     private final GroupSizeDecoder groupSize = new GroupSizeDecoder();
+    private DirectBuffer buffer;
+    private int offset;
+    private int length;
     private int expectedBlockLength;
     private int templateId;
     private int version;
     private int blockLength;
+
+    /** The bounds of the body, relative to the frame's first byte; both are the frame's length if it has no body. */
     private int bodyFrom;
     private int bodyLimit;
 
@@ -47,21 +53,32 @@ public final class FrameLayout
         return version;
     }
 
+    public DirectBuffer buffer()
+    {
+        return buffer;
+    }
+
+    /** Offset of the message's block in {@link #buffer}. */
+    public int blockOffset()
+    {
+        return offset + format.headerLength;
+    }
+
     public int blockLength()
     {
         return blockLength;
     }
 
-    /** Offset of the first byte of the body; the frame's length if the message has none. */
-    public int bodyFrom()
+    /** Offset of the body in {@link #buffer}. */
+    public int bodyOffset()
     {
-        return bodyFrom;
+        return offset + bodyFrom;
     }
 
-    /** End of the body, exclusive; the frame's length if the message has none. */
-    int bodyLimit()
+    /** Copies the body into an ASCII string. */
+    public String bodyText()
     {
-        return bodyLimit;
+        return buffer.getStringWithoutLengthAscii(bodyOffset(), bodyLength());
     }
 
     public int bodyLength()
@@ -81,6 +98,9 @@ public final class FrameLayout
      */
     FrameError locate(final FrameHeaderDecoder header, final DirectBuffer buffer, final int offset, final int length)
     {
+        this.buffer = buffer;
+        this.offset = offset;
+        this.length = length;
         templateId = header.templateId();
         version = header.version();
         blockLength = header.blockLength();
@@ -91,10 +111,10 @@ public final class FrameLayout
         }
         bodyFrom = length;
         bodyLimit = length;
-        return format.hasBody(templateId) ? locateBody(buffer, offset, length) : FrameError.NONE;
+        return format.hasBody(templateId) ? locateBody() : FrameError.NONE;
     }
 
-    private FrameError locateBody(final DirectBuffer buffer, final int offset, final int length)
+    private FrameError locateBody()
     {
         final int from = format.headerLength + blockLength + BODY_HEADER_LENGTH;
         if (from > length)
@@ -115,7 +135,7 @@ public final class FrameLayout
      * Checks the frame's layout against its version. Call this after the checksum has been verified. After
      * {@link FrameError#NONE}, the message can be read without further bounds checks.
      */
-    public FrameError check(final DirectBuffer buffer, final int offset, final int length)
+    public FrameError check()
     {
         final int blockLimit = format.headerLength + blockLength;
         if (!fits(blockLength, expectedBlockLength) || blockLimit > length)
@@ -124,12 +144,12 @@ public final class FrameLayout
         }
         if (format.hasGroup(templateId))
         {
-            return checkGroup(buffer, offset, blockLimit, length);
+            return checkGroup(blockLimit);
         }
-        return checkEnd(format.hasBody(templateId) ? bodyLimit : blockLimit, length);
+        return checkEnd(format.hasBody(templateId) ? bodyLimit : blockLimit);
     }
 
-    private FrameError checkGroup(final DirectBuffer buffer, final int offset, final int blockLimit, final int length)
+    private FrameError checkGroup(final int blockLimit)
     {
         final int from = blockLimit + GroupSizeDecoder.ENCODED_LENGTH;
         if (from > length)
@@ -146,10 +166,10 @@ public final class FrameLayout
         {
             return FrameError.GROUP_COUNT;
         }
-        return checkEnd(from + count * groupSize.blockLength(), length);
+        return checkEnd(from + count * groupSize.blockLength());
     }
 
-    private FrameError checkEnd(final int end, final int length)
+    private FrameError checkEnd(final int end)
     {
         return end == length || isNewer() ? FrameError.NONE : FrameError.TRAILING_BYTES;
     }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.HelloDecoder;
 
 /**
@@ -35,24 +34,18 @@ public final class HelloAdapter extends CountedFrames
     /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError refusal = check(buffer, offset, length);
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
+        final FrameError refusal = addresses.checkWithLayout(members, buffer, offset, length);
+        return counted(refusal == FrameError.NONE ? read(addresses.layout()) : refusal);
     }
 
-    private FrameError check(final DirectBuffer buffer, final int offset, final int length)
+    private FrameError read(final FrameLayout frame)
     {
-        final FrameError addressed = addresses.checkFrom(members, buffer, offset, length);
-        return addressed == FrameError.NONE ? addresses.layout().check(buffer, offset, length) : addressed;
-    }
-
-    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
-    {
-        hello.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        hello.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (addresses.header.incarnationDigest() == 0)
         {
             return FrameError.DIGEST;
         }
-        if (!layout.isNewer() && (hello.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        if (!frame.isNewer() && (hello.flags().getRaw() & ~KNOWN_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
@@ -60,7 +53,7 @@ public final class HelloAdapter extends CountedFrames
         final FrameError members = readKnown();
         if (members == FrameError.NONE)
         {
-            final long origin = layout.version() < HelloDecoder.originSinceVersion() ? 0 : hello.origin();
+            final long origin = frame.version() < HelloDecoder.originSinceVersion() ? 0 : hello.origin();
             inbox.onHello(addresses.senderId(), addresses.header.incarnationDigest(), wantsAnswer, origin, known);
         }
         return members;

@@ -16,7 +16,7 @@ public final class HelloWriter
     /** The digest of the member's incarnation must not be 0. */
     public HelloWriter(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
-        MemberIdentity.require(ownDigest != 0, "ownDigest", ownDigest, "must not be 0");
+        FieldRules.require(ownDigest != 0, "ownDigest", ownDigest, "must not be 0");
         head = new FrameHead(own, ownDigest, sink);
     }
 
@@ -35,7 +35,7 @@ public final class HelloWriter
                 known.next().memberId(memberId).digest(digests[memberId]);
             }
         }
-        return head.send(to, HelloEncoder.TEMPLATE_ID, HelloEncoder.BLOCK_LENGTH, hello.limit());
+        return head.to(to).send(HelloEncoder.TEMPLATE_ID, HelloEncoder.BLOCK_LENGTH, hello.limit());
     }
 
     private static int countOf(final long[] digests)

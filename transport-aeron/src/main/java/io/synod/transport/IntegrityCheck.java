@@ -59,8 +59,8 @@ public final class IntegrityCheck
         {
             return located;
         }
-        final int leftOutFrom = format.isBodyUnderChecksum ? length : layout.bodyFrom();
-        final int leftOutLimit = format.isBodyUnderChecksum ? length : layout.bodyLimit();
+        final int leftOutFrom = format.isBodyUnderChecksum ? length : layout.bodyOffset() - offset;
+        final int leftOutLimit = format.isBodyUnderChecksum ? length : leftOutFrom + layout.bodyLength();
         final int expected = checksum.compute(buffer, offset, leftOutFrom, leftOutLimit, length);
         return (int)header.frameChecksum() == expected ? FrameError.NONE : FrameError.FRAME_CHECKSUM;
     }

@@ -2,7 +2,8 @@
 package io.synod.transport;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.ConfigException;
+
+import static io.synod.transport.FieldRules.require;
 
 /**
  * The cluster, group and id of a member, which every frame between members carries.
@@ -18,13 +19,5 @@ public record MemberIdentity(long clusterId, int groupId, int memberId)
         require(clusterId != 0, "clusterId", clusterId, "must not be 0");
         require(groupId >= 0, "groupId", groupId, "must be >= 0");
         require(FieldRules.isMemberId(memberId), "memberId", memberId, "must be in [0, " + Ballot.MAX_MEMBER_ID + "]");
-    }
-
-    static void require(final boolean condition, final String option, final long value, final String limit)
-    {
-        if (!condition)
-        {
-            throw new ConfigException("transport." + option + "=" + value + " " + limit);
-        }
     }
 }

@@ -1,13 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.peer.AcceptDecoder;
 import io.synod.codecs.peer.AcceptedDecoder;
 import io.synod.codecs.peer.FetchDecoder;
 import io.synod.codecs.peer.FillDecoder;
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.GapDecoder;
 import io.synod.codecs.peer.HandOverDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
@@ -57,30 +54,29 @@ final class MessageReader
         this.inbox = inbox;
     }
 
-    FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
+    FrameError read(final FrameLayout frame, final int from)
     {
-        final int block = offset + FrameHeaderDecoder.ENCODED_LENGTH;
-        return switch (layout.templateId())
+        return switch (frame.templateId())
         {
-            case PrepareDecoder.TEMPLATE_ID -> onPrepare(buffer, block, layout, from);
-            case PromiseDecoder.TEMPLATE_ID -> onPromise(buffer, block, layout, from);
-            case AcceptDecoder.TEMPLATE_ID -> onAccept(buffer, offset, layout, from);
-            case ReAcceptDecoder.TEMPLATE_ID -> onReAccept(buffer, block, layout, from);
-            case AcceptedDecoder.TEMPLATE_ID -> onAccepted(buffer, block, layout, from);
-            case GapDecoder.TEMPLATE_ID -> onGap(buffer, block, layout, from);
-            case NackDecoder.TEMPLATE_ID -> onNack(buffer, block, layout, from);
-            case HeartbeatDecoder.TEMPLATE_ID -> onPlainHeartbeat(buffer, block, layout, from);
-            case StandingHeartbeatDecoder.TEMPLATE_ID -> onStandingHeartbeat(buffer, block, layout, from);
-            case FetchDecoder.TEMPLATE_ID -> onFetch(buffer, block, layout, from);
-            case FillDecoder.TEMPLATE_ID -> onFill(buffer, offset, layout, from);
-            case HandOverDecoder.TEMPLATE_ID -> onHandOver(buffer, block, layout, from);
+            case PrepareDecoder.TEMPLATE_ID -> onPrepare(frame, from);
+            case PromiseDecoder.TEMPLATE_ID -> promiseReader.read(frame, from, memberId, inbox);
+            case AcceptDecoder.TEMPLATE_ID -> onAccept(frame, from);
+            case ReAcceptDecoder.TEMPLATE_ID -> onReAccept(frame, from);
+            case AcceptedDecoder.TEMPLATE_ID -> onAccepted(frame, from);
+            case GapDecoder.TEMPLATE_ID -> onGap(frame, from);
+            case NackDecoder.TEMPLATE_ID -> onNack(frame, from);
+            case HeartbeatDecoder.TEMPLATE_ID -> onPlainHeartbeat(frame, from);
+            case StandingHeartbeatDecoder.TEMPLATE_ID -> onStandingHeartbeat(frame, from);
+            case FetchDecoder.TEMPLATE_ID -> onFetch(frame, from);
+            case FillDecoder.TEMPLATE_ID -> onFill(frame, from);
+            case HandOverDecoder.TEMPLATE_ID -> onHandOver(frame, from);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
 
-    private FrameError onPrepare(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onPrepare(final FrameLayout frame, final int from)
     {
-        prepare.wrap(buffer, block, layout.blockLength(), layout.version());
+        prepare.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = prepare.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, from);
         if (owned != FrameError.NONE)
@@ -96,20 +92,9 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onPromise(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onAccept(final FrameLayout frame, final int from)
     {
-        final FrameError refusal = promiseReader.read(buffer, block, layout, memberId);
-        if (refusal == FrameError.NONE)
-        {
-            inbox.onPromise(from, promiseReader.ballot(), promiseReader.part);
-        }
-        return refusal;
-    }
-
-    private FrameError onAccept(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
-    {
-        accept.wrap(
-            buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        accept.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = accept.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, from);
         if (owned != FrameError.NONE)
@@ -124,8 +109,7 @@ final class MessageReader
         {
             return stream;
         }
-        final FrameError refusal =
-            entryCodec.decode(accept.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
+        final FrameError refusal = entryCodec.decode(accept.entry(), ballot, frame);
         if (refusal == FrameError.NONE)
         {
             inbox.onAccept(from, ballot, chainFrom, recoveryEnd, decidedThrough, entryCodec.entry);
@@ -133,9 +117,9 @@ final class MessageReader
         return refusal;
     }
 
-    private FrameError onReAccept(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onReAccept(final FrameLayout frame, final int from)
     {
-        reAccept.wrap(buffer, block, layout.blockLength(), layout.version());
+        reAccept.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = reAccept.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, from);
         if (owned != FrameError.NONE)
@@ -164,9 +148,9 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onAccepted(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onAccepted(final FrameLayout frame, final int from)
     {
-        accepted.wrap(buffer, block, layout.blockLength(), layout.version());
+        accepted.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = accepted.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, memberId);
         if (owned != FrameError.NONE)
@@ -182,9 +166,9 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onGap(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onGap(final FrameLayout frame, final int from)
     {
-        gap.wrap(buffer, block, layout.blockLength(), layout.version());
+        gap.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = gap.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, memberId);
         if (owned != FrameError.NONE)
@@ -196,8 +180,8 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        final boolean hasFlags = layout.version() >= GapDecoder.flagsSinceVersion();
-        if (hasFlags && !layout.isNewer() && (gap.flags().getRaw() & ~KNOWN_GAP_FLAGS) != 0)
+        final boolean hasFlags = frame.version() >= GapDecoder.flagsSinceVersion();
+        if (hasFlags && !frame.isNewer() && (gap.flags().getRaw() & ~KNOWN_GAP_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
@@ -205,9 +189,9 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onNack(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onNack(final FrameLayout frame, final int from)
     {
-        nack.wrap(buffer, block, layout.blockLength(), layout.version());
+        nack.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = nack.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, memberId);
         if (owned != FrameError.NONE)
@@ -227,26 +211,24 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onPlainHeartbeat(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onPlainHeartbeat(final FrameLayout frame, final int from)
     {
-        heartbeat.wrap(buffer, block, layout.blockLength(), layout.version());
+        heartbeat.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         heartbeatRecord.standing(0, 0, false);
-        return onHeartbeat(layout, from);
+        return onHeartbeat(frame, from);
     }
 
-    private FrameError onStandingHeartbeat(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onStandingHeartbeat(final FrameLayout frame, final int from)
     {
-        standing.wrap(buffer, block, layout.blockLength(), layout.version());
-        if (!layout.isNewer() && (standing.flags().getRaw() & ~KNOWN_STANDING_FLAGS) != 0)
+        standing.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (!frame.isNewer() && (standing.flags().getRaw() & ~KNOWN_STANDING_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
-        heartbeat.wrap(buffer, block + PeerFormats.STANDING_LENGTH,
-            layout.blockLength() - PeerFormats.STANDING_LENGTH, layout.version());
+        heartbeat.wrap(frame.buffer(), frame.blockOffset() + PeerFormats.STANDING_LENGTH,
+            frame.blockLength() - PeerFormats.STANDING_LENGTH, frame.version());
         heartbeatRecord.standing(standing.serial(), standing.echoedSerial(), standing.flags().wantsEcho());
-        return onHeartbeat(layout, from);
+        return onHeartbeat(frame, from);
     }
 
     private FrameError onHeartbeat(final FrameLayout layout, final int from)
@@ -299,9 +281,9 @@ final class MessageReader
             .priority(priority >= 0 && priority <= MembershipDescriptor.MAX_PRIORITY ? priority : Heartbeat.NOT_READY);
     }
 
-    private FrameError onFetch(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onFetch(final FrameLayout frame, final int from)
     {
-        fetch.wrap(buffer, block, layout.blockLength(), layout.version());
+        fetch.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long fromSlot = fetch.fromSlot();
         final long slotLimit = fetch.slotLimit();
         if (!FieldRules.isSlot(fromSlot) || !FieldRules.isSlot(slotLimit))
@@ -316,10 +298,9 @@ final class MessageReader
         return FrameError.NONE;
     }
 
-    private FrameError onFill(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int from)
+    private FrameError onFill(final FrameLayout frame, final int from)
     {
-        fill.wrap(
-            buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        fill.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = fill.ballot();
         if (!Ballot.isValid(ballot))
         {
@@ -330,8 +311,7 @@ final class MessageReader
         {
             return FrameError.SLOT;
         }
-        final FrameError refusal =
-            entryCodec.decode(fill.entry(), ballot, buffer, offset + layout.bodyFrom(), layout.bodyLength());
+        final FrameError refusal = entryCodec.decode(fill.entry(), ballot, frame);
         if (refusal == FrameError.NONE)
         {
             inbox.onFill(from, decidedThrough, entryCodec.entry);
@@ -339,17 +319,17 @@ final class MessageReader
         return refusal;
     }
 
-    private FrameError onHandOver(final DirectBuffer buffer, final int block, final FrameLayout layout, final int from)
+    private FrameError onHandOver(final FrameLayout frame, final int from)
     {
-        handOver.wrap(buffer, block, layout.blockLength(), layout.version());
+        handOver.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = handOver.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, from);
         if (owned != FrameError.NONE)
         {
             return owned;
         }
-        final boolean hasFlags = layout.version() >= HandOverDecoder.flagsSinceVersion();
-        if (hasFlags && !layout.isNewer() && (handOver.flags().getRaw() & ~KNOWN_HAND_OVER_FLAGS) != 0)
+        final boolean hasFlags = frame.version() >= HandOverDecoder.flagsSinceVersion();
+        if (hasFlags && !frame.isNewer() && (handOver.flags().getRaw() & ~KNOWN_HAND_OVER_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }

@@ -61,7 +61,7 @@ public final class PeerAdapter extends CountedFrames
             first = check.layout().version() == 0 ? MemberSet.with(first, from) : MemberSet.without(first, from);
             // Version 0 knows only the first membership: its votes would count in the wrong quorums.
             refusal = identity.epoch() > 1 && check.layout().version() == 0 ?
-                FrameError.EPOCH : reader.read(buffer, offset, check.layout(), from);
+                FrameError.EPOCH : reader.read(check.layout(), from);
         }
         return counted(refusal);
     }

@@ -51,7 +51,7 @@ public final class PeerEncoder implements Outbox
         prepare.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
             .fromSlot(fromSlot);
-        return head.send(to, PrepareEncoder.TEMPLATE_ID, PrepareEncoder.BLOCK_LENGTH, prepare.limit());
+        return head.to(to).send(PrepareEncoder.TEMPLATE_ID, PrepareEncoder.BLOCK_LENGTH, prepare.limit());
     }
 
     @Override
@@ -78,7 +78,7 @@ public final class PeerEncoder implements Outbox
                 .checksum(part.checksum(i) & 0xFFFF_FFFFL)
                 .kind(part.kind(i));
         }
-        return head.send(to, PromiseEncoder.TEMPLATE_ID, PromiseEncoder.BLOCK_LENGTH, promise.limit());
+        return head.to(to).send(PromiseEncoder.TEMPLATE_ID, PromiseEncoder.BLOCK_LENGTH, promise.limit());
     }
 
     @Override
@@ -96,8 +96,8 @@ public final class PeerEncoder implements Outbox
             .recoveryEnd(recoveryEnd)
             .decidedThrough(decidedThrough);
         EntryCodec.encode(accept.entry(), entry);
-        return head.sendWithBody(
-            to, AcceptEncoder.TEMPLATE_ID, AcceptEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
+        return head.to(to).sendWithBody(
+            AcceptEncoder.TEMPLATE_ID, AcceptEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
     }
 
     @Override
@@ -117,7 +117,7 @@ public final class PeerEncoder implements Outbox
             .slot(entry.slot())
             .originBallot(entry.originBallot())
             .checksum(entry.checksum() & 0xFFFF_FFFFL);
-        return head.send(to, ReAcceptEncoder.TEMPLATE_ID, ReAcceptEncoder.BLOCK_LENGTH, reAccept.limit());
+        return head.to(to).send(ReAcceptEncoder.TEMPLATE_ID, ReAcceptEncoder.BLOCK_LENGTH, reAccept.limit());
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class PeerEncoder implements Outbox
         accepted.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
             .acceptedThrough(acceptedThrough);
-        return head.send(to, AcceptedEncoder.TEMPLATE_ID, AcceptedEncoder.BLOCK_LENGTH, accepted.limit());
+        return head.to(to).send(AcceptedEncoder.TEMPLATE_ID, AcceptedEncoder.BLOCK_LENGTH, accepted.limit());
     }
 
     @Override
@@ -137,7 +137,7 @@ public final class PeerEncoder implements Outbox
             .expectedSlot(expectedSlot)
             .flags().clear()
             .report(isReport);
-        return head.send(to, GapEncoder.TEMPLATE_ID, GapEncoder.BLOCK_LENGTH, gap.limit());
+        return head.to(to).send(GapEncoder.TEMPLATE_ID, GapEncoder.BLOCK_LENGTH, gap.limit());
     }
 
     @Override
@@ -146,7 +146,7 @@ public final class PeerEncoder implements Outbox
         nack.wrap(buffer, FrameHead.BLOCK)
             .ballot(ballot)
             .promisedBallot(promisedBallot);
-        return head.send(to, NackEncoder.TEMPLATE_ID, NackEncoder.BLOCK_LENGTH, nack.limit());
+        return head.to(to).send(NackEncoder.TEMPLATE_ID, NackEncoder.BLOCK_LENGTH, nack.limit());
     }
 
     @Override
@@ -155,7 +155,8 @@ public final class PeerEncoder implements Outbox
         if (heartbeat.serial() == 0)
         {
             encode(heartbeat, FrameHead.BLOCK);
-            return head.send(to, HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH, heartbeatEncoder.limit());
+            return head.to(to).send(HeartbeatEncoder.TEMPLATE_ID, HeartbeatEncoder.BLOCK_LENGTH,
+                heartbeatEncoder.limit());
         }
         standing.wrap(buffer, FrameHead.BLOCK)
             .serial(heartbeat.serial())
@@ -164,7 +165,7 @@ public final class PeerEncoder implements Outbox
             .wantsEcho(heartbeat.wantsEcho());
         encode(heartbeat, FrameHead.BLOCK + PeerFormats.STANDING_LENGTH);
         final int limit = heartbeatEncoder.limit();
-        return head.send(to, StandingHeartbeatEncoder.TEMPLATE_ID, limit - FrameHead.BLOCK, limit);
+        return head.to(to).send(StandingHeartbeatEncoder.TEMPLATE_ID, limit - FrameHead.BLOCK, limit);
     }
 
     private void encode(final Heartbeat heartbeat, final int offset)
@@ -195,7 +196,7 @@ public final class PeerEncoder implements Outbox
         fetch.wrap(buffer, FrameHead.BLOCK)
             .fromSlot(fromSlot)
             .slotLimit(slotLimit);
-        return head.send(to, FetchEncoder.TEMPLATE_ID, FetchEncoder.BLOCK_LENGTH, fetch.limit());
+        return head.to(to).send(FetchEncoder.TEMPLATE_ID, FetchEncoder.BLOCK_LENGTH, fetch.limit());
     }
 
     @Override
@@ -205,8 +206,8 @@ public final class PeerEncoder implements Outbox
             .ballot(entry.ballot())
             .decidedThrough(decidedThrough);
         EntryCodec.encode(fill.entry(), entry);
-        return head.sendWithBody(
-            to, FillEncoder.TEMPLATE_ID, FillEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
+        return head.to(to).sendWithBody(
+            FillEncoder.TEMPLATE_ID, FillEncoder.BLOCK_LENGTH, entry.buffer(), entry.offset(), entry.length());
     }
 
     @Override
@@ -216,6 +217,6 @@ public final class PeerEncoder implements Outbox
             .ballot(ballot)
             .flags().clear()
             .automatic(isAutomatic);
-        return head.send(to, HandOverEncoder.TEMPLATE_ID, HandOverEncoder.BLOCK_LENGTH, handOver.limit());
+        return head.to(to).send(HandOverEncoder.TEMPLATE_ID, HandOverEncoder.BLOCK_LENGTH, handOver.limit());
     }
 }

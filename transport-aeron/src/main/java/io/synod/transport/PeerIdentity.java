@@ -40,13 +40,13 @@ public final class PeerIdentity
      */
     public PeerIdentity(final MemberIdentity own, final int epoch, final long members, final long[] digests)
     {
-        MemberIdentity.require(epoch >= 1, "epoch", epoch, "must be >= 1");
+        FieldRules.require(epoch >= 1, "epoch", epoch, "must be >= 1");
         requireMember(members, own.memberId());
-        MemberIdentity.require(
+        FieldRules.require(
             digests.length == DIGESTS_LENGTH, "digests.length", digests.length, "must be " + DIGESTS_LENGTH);
         for (int i = 0; i < DIGESTS_LENGTH; i++)
         {
-            MemberIdentity.require(
+            FieldRules.require(
                 !MemberSet.contains(members, i) || digests[i] != 0, "digests[" + i + "]", digests[i],
                 "must not be 0 for a member of members=" + members);
         }
@@ -70,7 +70,7 @@ public final class PeerIdentity
 
     static void requireMember(final long members, final int memberId)
     {
-        MemberIdentity.require(
+        FieldRules.require(
             MemberSet.contains(members, memberId), "members", members, "must have the bit of memberId=" + memberId);
     }
 

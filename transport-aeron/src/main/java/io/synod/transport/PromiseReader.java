@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.peer.PromiseDecoder;
+import io.synod.port.Inbox;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
@@ -13,22 +12,15 @@ final class PromiseReader
     private static final int KNOWN_FLAGS = 0b1;
 
     private final PromiseDecoder promise = new PromiseDecoder();
-    /** The part read last. Valid only if it was not rejected. */
-    final PromisePart part = new PromisePart();
-
-    /** The candidate's ballot in the part read last. */
-    long ballot()
-    {
-        return promise.ballot();
-    }
+    private final PromisePart part = new PromisePart();
 
     /**
-     * Reads and validates a part whose layout, including the group count, has already been checked. This member must
-     * own the ballot. Returns {@link FrameError#NONE} if {@link #part} is valid.
+     * Validates a part whose layout, including the group count, has been checked, and passes it to the inbox. The
+     * ballot must belong to this member, {@code memberId}.
      */
-    FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    FrameError read(final FrameLayout frame, final int from, final int memberId, final Inbox inbox)
     {
-        promise.wrap(buffer, block, layout.blockLength(), layout.version());
+        promise.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long ballot = promise.ballot();
         final FrameError owned = FieldRules.checkOwned(ballot, memberId);
         if (owned != FrameError.NONE)
@@ -40,7 +32,7 @@ final class PromiseReader
         {
             return summary;
         }
-        if (!layout.isNewer() && (promise.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        if (!frame.isNewer() && (promise.flags().getRaw() & ~KNOWN_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
@@ -48,7 +40,12 @@ final class PromiseReader
             .summary(promise.chainBallot(), promise.chainFrom(), promise.acceptedThrough(),
                 promise.decidedThrough(), promise.firstSlotKept())
             .range(promise.fromSlot(), promise.slotLimit(), promise.flags().last());
-        return readHeaders(ballot);
+        final FrameError headers = readHeaders(ballot);
+        if (headers == FrameError.NONE)
+        {
+            inbox.onPromise(from, ballot, part);
+        }
+        return headers;
     }
 
     private FrameError checkSummary(final long ballot)

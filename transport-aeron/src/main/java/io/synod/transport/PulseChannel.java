@@ -5,7 +5,6 @@ import java.util.function.ObjIntConsumer;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.PulseEncoder;
 import io.synod.protocol.Pulse;
@@ -49,23 +48,19 @@ public final class PulseChannel extends CountedFrames
         {
             entries.next().logId(pulse.revokedLog(number));
         }
-        return head.send(to, TEMPLATE_ID, PulseEncoder.BLOCK_LENGTH, encoder.limit());
+        return head.to(to).send(TEMPLATE_ID, PulseEncoder.BLOCK_LENGTH, encoder.limit());
     }
 
     /** Validates and dispatches a frame, and returns whether it was accepted. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        FrameError refusal = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length);
-        if (refusal == FrameError.NONE)
-        {
-            refusal = addresses.layout().check(buffer, offset, length);
-        }
-        return counted(refusal == FrameError.NONE ? read(buffer, offset, addresses.layout()) : refusal);
+        final FrameError refusal = addresses.checkWithLayout(AddressCheck.ANYBODY, buffer, offset, length);
+        return counted(refusal == FrameError.NONE ? read(addresses.layout()) : refusal);
     }
 
-    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError read(final FrameLayout frame)
     {
-        decoder.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, layout.blockLength(), layout.version());
+        decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long revocations = decoder.revocations();
         final PulseDecoder.RevokedDecoder entries = decoder.revoked();
         if (entries.count() != Math.min(revocations, Pulse.MAX_REVOKED))

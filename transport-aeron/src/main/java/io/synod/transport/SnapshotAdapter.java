@@ -3,7 +3,6 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.codecs.peer.ReleasedDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
@@ -40,18 +39,17 @@ public final class SnapshotAdapter extends CountedFrames
         {
             refusal = switch (check.layout().templateId())
             {
-                case SnapshotRequestDecoder.TEMPLATE_ID -> readRequest(buffer, offset);
-                case SnapshotPieceDecoder.TEMPLATE_ID -> readPiece(buffer, offset);
-                default -> readReleased(buffer, offset);
+                case SnapshotRequestDecoder.TEMPLATE_ID -> readRequest(check.layout());
+                case SnapshotPieceDecoder.TEMPLATE_ID -> readPiece(check.layout());
+                default -> readReleased(check.layout());
             };
         }
         return counted(refusal);
     }
 
-    private FrameError readRequest(final DirectBuffer buffer, final int offset)
+    private FrameError readRequest(final FrameLayout frame)
     {
-        request.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, check.layout().blockLength(),
-            check.layout().version());
+        request.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!FieldRules.isSlot(request.neededSlot()))
         {
             return FrameError.SLOT;
@@ -60,7 +58,7 @@ public final class SnapshotAdapter extends CountedFrames
         {
             return FrameError.RANGE;
         }
-        if (!check.layout().isNewer() && (request.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        if (!frame.isNewer() && (request.flags().getRaw() & ~KNOWN_FLAGS) != 0)
         {
             return FrameError.FLAGS;
         }
@@ -69,10 +67,9 @@ public final class SnapshotAdapter extends CountedFrames
         return FrameError.NONE;
     }
 
-    private FrameError readReleased(final DirectBuffer buffer, final int offset)
+    private FrameError readReleased(final FrameLayout frame)
     {
-        released.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, check.layout().blockLength(),
-            check.layout().version());
+        released.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!FieldRules.isSlot(released.throughSequence()))
         {
             return FrameError.SEQUENCE;
@@ -81,10 +78,9 @@ public final class SnapshotAdapter extends CountedFrames
         return FrameError.NONE;
     }
 
-    private FrameError readPiece(final DirectBuffer buffer, final int offset)
+    private FrameError readPiece(final FrameLayout frame)
     {
-        piece.wrap(buffer, offset + FrameHeaderDecoder.ENCODED_LENGTH, check.layout().blockLength(),
-            check.layout().version());
+        piece.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!FieldRules.isSlot(piece.slot()))
         {
             return FrameError.SLOT;
@@ -102,7 +98,7 @@ public final class SnapshotAdapter extends CountedFrames
         {
             return FrameError.RANGE;
         }
-        final int bytes = check.layout().bodyLength();
+        final int bytes = frame.bodyLength();
         if (piece.fileOffset() < 0 || piece.fileOffset() > length - bytes)
         {
             return FrameError.PART;
@@ -110,7 +106,7 @@ public final class SnapshotAdapter extends CountedFrames
         final SnapshotPart part = new SnapshotPart(
             piece.slot(), piece.ballot(), piece.nextSequence(), piece.timeNs(), piece.epoch(), length,
             piece.writtenMs(), piece.digest(), piece.fileOffset());
-        inbox.onSnapshotPiece(check.senderId(), part, buffer, offset + check.layout().bodyFrom(), bytes);
+        inbox.onSnapshotPiece(check.senderId(), part, frame.buffer(), frame.bodyOffset(), bytes);
         return FrameError.NONE;
     }
 }

@@ -29,8 +29,8 @@ public final class SnapshotEncoder
             .digest(digest)
             .fileOffset(offset)
             .flags().clear().always(isAlways);
-        return head.send(
-            to, SnapshotRequestEncoder.TEMPLATE_ID, SnapshotRequestEncoder.BLOCK_LENGTH, request.limit());
+        return head.to(to).send(
+            SnapshotRequestEncoder.TEMPLATE_ID, SnapshotRequestEncoder.BLOCK_LENGTH, request.limit());
     }
 
     /** Sends bytes of a snapshot; see {@link SnapshotInbox#onSnapshotPiece}. */
@@ -47,8 +47,8 @@ public final class SnapshotEncoder
             .digest(part.digest())
             .fileOffset(part.offset())
             .epoch(part.epoch());
-        return head.sendWithBody(
-            to, SnapshotPieceEncoder.TEMPLATE_ID, SnapshotPieceEncoder.BLOCK_LENGTH, buffer, index, length);
+        return head.to(to).sendWithBody(
+            SnapshotPieceEncoder.TEMPLATE_ID, SnapshotPieceEncoder.BLOCK_LENGTH, buffer, index, length);
     }
 
     /** Reports which commands this member no longer needs; see {@link SnapshotInbox#onReleased}. */
@@ -56,6 +56,6 @@ public final class SnapshotEncoder
     {
         released.wrap(head.buffer, FrameHead.BLOCK)
             .throughSequence(throughSequence);
-        return head.send(to, ReleasedEncoder.TEMPLATE_ID, ReleasedEncoder.BLOCK_LENGTH, released.limit());
+        return head.to(to).send(ReleasedEncoder.TEMPLATE_ID, ReleasedEncoder.BLOCK_LENGTH, released.limit());
     }
 }

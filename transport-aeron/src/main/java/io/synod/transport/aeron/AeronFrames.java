@@ -32,10 +32,10 @@ final class AeronFrames
     private static final int NAK_TERM_OFFSET = 20;
     private static final int NAK_LENGTH = 24;
     private static final int SETUP_TERM_OFFSET = 8;
-    private static final int SETUP_INITIAL_TERM_ID = 20;
+    static final int SETUP_INITIAL_TERM_ID = 20;
     private static final int SETUP_ACTIVE_TERM_ID = 24;
-    private static final int SETUP_TERM_LENGTH = 28;
-    private static final int SETUP_MTU_LENGTH = 32;
+    static final int SETUP_TERM_LENGTH = 28;
+    static final int SETUP_MTU_LENGTH = 32;
     private static final int ERROR_TEXT_LENGTH = 36;
 
     private AeronFrames()

@@ -110,13 +110,7 @@ final class Channels
         return Math.min(configured, TransportConfig.maxFrameLength(termLength));
     }
 
-    /** The host must be an IP address, not a name; see {@link HostNames}. */
-    static String subscription(final String address, final int port)
-    {
-        return subscription(address, port, true);
-    }
-
-    /** A subscription that is not reliable skips lost datagrams. */
+    /** The host must be an IP address ({@link HostNames}). A subscription that is not reliable skips lost datagrams. */
     static String subscription(final String address, final int port, final boolean isReliable)
     {
         return new ChannelUriStringBuilder()

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
@@ -51,8 +50,6 @@ public final class ClientChannels implements AutoCloseable
     private final FrameSubscription udpReplies;
     private final FrameSubscriptions answers;
     private int lastStreamId;
-    private final ControlledFrameHandler handing = this::hand;
-    private FrameHandler handler;
     /** Null while the port is unknown. */
     private String responseChannel;
     /** Null while the port is unknown, and if the driver was not started here. */
@@ -125,7 +122,7 @@ public final class ClientChannels implements AutoCloseable
         final String address = hasUdp ? names.addressOf(responseHost, responseOption()) : null;
         udpChannel = !hasUdp ? null : own == null ?
             Channels.ephemeralSubscription(address, aeron.nextCorrelationId()) :
-            Channels.subscription(address, own.port());
+            Channels.subscription(address, own.port(), true);
         responseChannel = own == null ? null : Channels.udp(own.advertised().endpoint());
         udpReplies = udpSubscription(repliesStreamId);
         answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
@@ -136,23 +133,18 @@ public final class ClientChannels implements AutoCloseable
     private static String responseHostFor(
         final HostNames names, final MemberAddresses addresses, final String responseHost)
     {
-        if (Endpoint.isLoopback(checked(responseHost)))
+        final String problem = Endpoint.problemOfHost(responseHost);
+        if (problem != null)
+        {
+            throw new ConfigException("responseHost: '" + responseHost + "' " + problem);
+        }
+        if (Endpoint.isLoopback(responseHost))
         {
             return OwnHost.insteadOfLoopback(names, responseHost, addresses);
         }
         final String forOthers =
             OwnHost.addressForOthers(names, responseHost, addresses, "responseHost: '" + responseHost + "'");
         return forOthers == null ? responseHost : forOthers;
-    }
-
-    private static String checked(final String host)
-    {
-        final String problem = Endpoint.problemOfHost(host);
-        if (problem != null)
-        {
-            throw new ConfigException("responseHost: '" + host + "' " + problem);
-        }
-        return host;
     }
 
     private String responseOption()
@@ -331,16 +323,9 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /** Passes received responses to a handler, and returns the number of fragments read. */
-    public int pollReplies(final FrameHandler newHandler, final int fragmentLimit)
+    public int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
-        handler = newHandler;
-        return answers.poll(handing, fragmentLimit);
-    }
-
-    private boolean hand(final DirectBuffer buffer, final int offset, final int length)
-    {
-        handler.onFrame(buffer, offset, length);
-        return true;
+        return answers.pollAll(handler, fragmentLimit);
     }
 
     @Override

@@ -54,18 +54,7 @@ public final class ClientIngress implements AutoCloseable
         this(driver, config, members, own, peers::isAt, HostNames.SYSTEM);
     }
 
-    /** For tests: the member listens at its address in the list, and has no peers. */
     ClientIngress(
-        final TransportDriver driver,
-        final TransportConfig config,
-        final MemberAddresses members,
-        final int memberId,
-        final HostNames names)
-    {
-        this(driver, config, members, ListenAddress.of(members.address(memberId), ""), target -> false, names);
-    }
-
-    private ClientIngress(
         final TransportDriver driver,
         final TransportConfig config,
         final MemberAddresses members,
@@ -136,7 +125,7 @@ public final class ClientIngress implements AutoCloseable
     /** Returns how many datagrams failed authentication; 0 without a key file. */
     public long refusedDatagrams()
     {
-        return driver.sealed == null ? 0 : driver.sealed.refused();
+        return driver.sealed == null ? 0 : driver.sealed.sessions.refused();
     }
 
     /**

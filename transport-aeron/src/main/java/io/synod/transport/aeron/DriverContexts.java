@@ -64,11 +64,7 @@ final class DriverContexts
         final DriverDirectory directory,
         final RunningClock clock,
         final ErrorHandler errorHandler,
-        final SocketSleeper sleeper,
-        final ProbeResponder probes,
-        final SealedSockets sealed,
-        final RouteSockets routes,
-        final BurstSender bursts)
+        final SocketHelpers helpers)
     {
         final MediaDriver.Context context = new MediaDriver.Context();
         // Request only what the system grants, or the launch would fail with a warning on System.err.
@@ -122,8 +118,8 @@ final class DriverContexts
             .reResolutionCheckIntervalNs(TimeUnit.SECONDS.toNanos(1))
             .counterValuesBufferLength(COUNTER_VALUES_LENGTH)
             .errorHandler(errorHandler);
-        setSockets(context, sleeper, probes, sealed, routes, bursts);
-        setThreads(context, config.driverMode(), bursts);
+        setSockets(context, helpers);
+        setThreads(context, config.driverMode(), helpers.bursts());
         return context;
     }
 
@@ -141,13 +137,7 @@ final class DriverContexts
     }
 
     /** Installs Synod's socket classes. Aeron's system properties may name others, so that tests can drop datagrams. */
-    private static void setSockets(
-        final MediaDriver.Context context,
-        final SocketSleeper sleeper,
-        final ProbeResponder probes,
-        final SealedSockets sealed,
-        final RouteSockets routes,
-        final BurstSender bursts)
+    private static void setSockets(final MediaDriver.Context context, final SocketHelpers helpers)
     {
         final SetupBudget budget = new SetupBudget();
         final SendChannelEndpointSupplier senders =
@@ -159,14 +149,14 @@ final class DriverContexts
         context
             .sendChannelEndpointSupplier((channel, status, driver) ->
             {
-                final ReturnRoute route = routes.routeOf(channel.remoteData());
+                final ReturnRoute route = helpers.routes().routeOf(channel.remoteData());
                 final SendChannelEndpoint socket = route == null ?
                     senders.newInstance(channel, status, driver) : new RoutedEndpoint(route, channel, status, driver);
                 if (socket instanceof SendEndpoint own)
                 {
-                    own.use(sleeper, sealed, route == null ? budget : null, bursts);
+                    own.use(helpers, route == null ? budget : null);
                 }
-                else if (sealed != null)
+                else if (helpers.sealed() != null)
                 {
                     throw sendsWithoutKeys(socket, SendEndpoint.class);
                 }
@@ -177,9 +167,9 @@ final class DriverContexts
                 final ReceiveChannelEndpoint socket = receivers.newInstance(channel, dispatcher, status, driver);
                 if (socket instanceof ReceiveEndpoint own)
                 {
-                    own.use(sleeper, probes, sealed, routes, budget, bursts != null);
+                    own.use(helpers, budget);
                 }
-                else if (sealed != null)
+                else if (helpers.sealed() != null)
                 {
                     throw sendsWithoutKeys(socket, ReceiveEndpoint.class);
                 }

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import io.aeron.CncFileDescriptor;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,6 +27,7 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
 
     /** A driver writes a heartbeat each second. */
     private static final long FRESH_MS = 2_000;
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
      * Reads the file without mapping it, which would use memory for pages that were never written. The result is not
@@ -80,24 +82,15 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
                 return true;
             }
             before = now;
-            if (System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(timeoutMs) || !pause())
+            if (System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(timeoutMs))
             {
                 return false;
             }
-        }
-    }
-
-    private static boolean pause()
-    {
-        try
-        {
-            Thread.sleep(10);
-            return true;
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            return false;
+            LockSupport.parkNanos(POLL_NS);
+            if (Thread.currentThread().isInterrupted())
+            {
+                return false;
+            }
         }
     }
 

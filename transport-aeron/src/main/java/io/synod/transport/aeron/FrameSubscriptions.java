@@ -16,6 +16,12 @@ final class FrameSubscriptions implements AutoCloseable
     private final FrameSubscription[] all;
     private int first;
     private FrameSubscription polled;
+    private FrameHandler handler;
+    private final ControlledFrameHandler acceptingAll = (buffer, offset, length) ->
+    {
+        handler.onFrame(buffer, offset, length);
+        return true;
+    };
 
     /** Takes ownership of subscriptions, and skips those that are null. */
     FrameSubscriptions(final FrameSubscription... subscriptions)
@@ -43,6 +49,13 @@ final class FrameSubscriptions implements AutoCloseable
             forOthers == null ? null : listen.apply(forOthers),
             Channels.isBetweenMembers(streamId) ? null :
                 new FrameSubscription(aeron, Channels.IPC, Channels.ipcRequestsStreamId(own.advertised()), option));
+    }
+
+    /** Polls for a handler that never applies back pressure. */
+    int pollAll(final FrameHandler newHandler, final int fragmentLimit)
+    {
+        handler = newHandler;
+        return poll(acceptingAll, fragmentLimit);
     }
 
     int poll(final ControlledFrameHandler taker, final int fragmentLimit)

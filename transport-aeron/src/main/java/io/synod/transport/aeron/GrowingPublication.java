@@ -173,25 +173,15 @@ final class GrowingPublication implements AutoCloseable
         hasPermit = false;
     }
 
-    int mtuLength()
+    /** The publication that the owner currently advances. */
+    RenewedPublication current()
     {
-        return current.target().mtuLength();
+        return current;
     }
 
     int termLength()
     {
         return current.target().termLength();
-    }
-
-    boolean isOpen()
-    {
-        return current.isOpen();
-    }
-
-    /** Whether no publication is open, and opening one has failed at least once. */
-    boolean isRefused()
-    {
-        return current.isRefused();
     }
 
     /** Call this after the sender has stopped. */

@@ -15,6 +15,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.support.Daemon;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
+import io.synod.transport.keys.Sessions;
 
 /** Reloads the key file when it changes. Uses a dedicated thread, because the disk may stall. */
 final class KeyWatch implements AutoCloseable
@@ -22,18 +23,18 @@ final class KeyWatch implements AutoCloseable
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Path file;
-    private final SealedSockets sockets;
+    private final Sessions sessions;
     private final ErrorHandler errorHandler;
     private final Thread thread = new Daemon("synod-keys").newThread(this::run);
     private volatile KeyFileState state;
     private volatile boolean isClosed;
 
-    KeyWatch(final Path file, final SealedSockets sockets, final ErrorHandler errorHandler)
+    KeyWatch(final Path file, final Sessions sessions, final ErrorHandler errorHandler)
     {
         this.file = file;
-        this.sockets = sockets;
+        this.sessions = sessions;
         this.errorHandler = errorHandler;
-        state = new KeyFileState(sockets.keys(), null);
+        state = new KeyFileState(sessions.keys(), null);
         thread.start();
     }
 
@@ -72,7 +73,7 @@ final class KeyWatch implements AutoCloseable
             }
             else if (isWanted.test(keys))
             {
-                sockets.replace(keys);
+                sessions.replace(keys);
                 state = new KeyFileState(keys, null);
             }
         }

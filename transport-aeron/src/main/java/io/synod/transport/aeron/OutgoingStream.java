@@ -36,7 +36,6 @@ final class OutgoingStream implements AutoCloseable
     private final boolean isNamed;
     private final NanoClock clock;
     private final String option;
-    private final int termLength;
     private final int maxFrameLength;
     private boolean isLost;
     /** Null if the host is not being looked up again. */
@@ -62,8 +61,7 @@ final class OutgoingStream implements AutoCloseable
         isNamed = target.isNamed();
         clock = aeron.context().nanoClock();
         soughtNs = clock.nanoTime();
-        termLength = target.termLength();
-        maxFrameLength = TransportConfig.maxFrameLength(termLength);
+        maxFrameLength = TransportConfig.maxFrameLength(target.termLength());
         publications = new RenewedPublication(aeron, names, target, streamId, RENEW_AFTER_NS);
     }
 
@@ -80,7 +78,7 @@ final class OutgoingStream implements AutoCloseable
         final int bodyOffset,
         final int bodyLength)
     {
-        SendResult.checkLength(headLength + bodyLength, maxFrameLength, option, termLength);
+        SendResult.checkLength(headLength + bodyLength, maxFrameLength, option, target.termLength());
         final ExclusivePublication publication = publications.toSend();
         if (publication == null)
         {
@@ -195,7 +193,7 @@ final class OutgoingStream implements AutoCloseable
 
     int termLength()
     {
-        return termLength;
+        return target.termLength();
     }
 
     int maxFrameLength()

@@ -31,8 +31,6 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     private final HostNames names;
     private final FrameSubscriptions subscriptions;
     private final FrameSubscriptions heartbeats;
-    private final ControlledFrameHandler handing = this::hand;
-    private FrameHandler handler;
 
     /** Binds the address of the member. Does not wait for peers. The driver must belong to this thread. */
     public PeerChannels(
@@ -44,18 +42,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         this(driver, config, members, own, HostNames.SYSTEM);
     }
 
-    /** For tests: the member listens at its address in the list. */
     PeerChannels(
-        final TransportDriver driver,
-        final TransportConfig config,
-        final MemberAddresses members,
-        final int memberId,
-        final HostNames names)
-    {
-        this(driver, config, members, ListenAddress.of(members.address(memberId), ""), names);
-    }
-
-    private PeerChannels(
         final TransportDriver driver,
         final TransportConfig config,
         final MemberAddresses members,
@@ -147,7 +134,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
      * Passes received frames to a handler, and continues to connect to peers. Returns the number of fragments read: a
      * frame that is longer than a datagram has several.
      */
-    public int poll(final FrameHandler newHandler, final int fragmentLimit)
+    public int poll(final FrameHandler handler, final int fragmentLimit)
     {
         for (final PeerStreams peer : streams)
         {
@@ -156,15 +143,8 @@ public final class PeerChannels implements FrameSink, AutoCloseable
                 peer.advance();
             }
         }
-        handler = newHandler;
         // In this order, a heartbeat does not overtake the frames that have arrived with it.
-        return subscriptions.poll(handing, fragmentLimit) + heartbeats.poll(handing, fragmentLimit);
-    }
-
-    private boolean hand(final DirectBuffer buffer, final int offset, final int length)
-    {
-        handler.onFrame(buffer, offset, length);
-        return true;
+        return subscriptions.pollAll(handler, fragmentLimit) + heartbeats.pollAll(handler, fragmentLimit);
     }
 
     /** Whether the streams to a peer are connected; false after five seconds of silence. */

@@ -72,7 +72,7 @@ public final class ProbeResponder
         final ByteBuffer reply = isQuery ? replyTo(query) : null;
         if (reply != null)
         {
-            send(reply, source, socket);
+            RouteSockets.send(reply, source, socket);
         }
         return isQuery;
     }
@@ -92,19 +92,6 @@ public final class ProbeResponder
         }
         final Probe.Reply reply = replies.get();
         return reply == null ? null : reply.encode(nonce);
-    }
-
-    private static void send(final ByteBuffer reply, final InetSocketAddress to, final DatagramChannel socket)
-    {
-        try
-        {
-            socket.send(reply, to);
-        }
-        catch (final IOException ex)
-        {
-            // The asker retries.
-            reply.clear();
-        }
     }
 
     /** Reads the sockets while the driver's thread is stalled. Only one thread at a time may call this. */

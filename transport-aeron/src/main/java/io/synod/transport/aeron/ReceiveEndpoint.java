@@ -55,11 +55,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private final AtomicCounter underRuns;
     private final ReceivedStreams streams;
     private final ReceiverFeedback.Naks naks = super::sendNakMessage;
-    /** Null if the driver has dedicated threads. */
-    private SocketSleeper sleeper;
-    private ProbeResponder probes;
-    private RouteSockets routes;
+
+    private SocketHelpers helpers;
     private SetupBudget budget;
+
     /** Null if there are no keys. */
     private SealedSockets sealed;
     private SocketSleeper.ReadyFlag readyFlag;
@@ -84,34 +83,22 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         streams = new ReceivedStreams(clock.nanoTime());
     }
 
-    /**
-     * Connects this endpoint to its media driver's shared objects. {@code newSleeper} and {@code newSealed} may be
-     * null.
-     */
-    final void use(
-        final SocketSleeper newSleeper,
-        final ProbeResponder newProbes,
-        final SealedSockets newSealed,
-        final RouteSockets newRoutes,
-        final SetupBudget newBudget,
-        final boolean hasOffload)
+    /** Connects this endpoint to its media driver's shared objects. */
+    final void use(final SocketHelpers newHelpers, final SetupBudget newBudget)
     {
-        isCoalescing = hasOffload;
+        helpers = newHelpers;
         budget = newBudget;
-        routes = newRoutes;
-        sleeper = newSleeper;
-        probes = newProbes;
-        sealed = newSealed;
+        sealed = newHelpers.sealed();
     }
 
     @Override
     public void openDatagramChannel(final AtomicCounter statusIndicator)
     {
         super.openDatagramChannel(statusIndicator);
-        isCoalescing = isCoalescing && UdpOffload.tryCoalesce(receiveDatagramChannel);
-        readyFlag = sleeper == null ? null : sleeper.register(receiveDatagramChannel);
-        probes.listen(receiveDatagramChannel);
-        routes.listen(receiveDatagramChannel);
+        isCoalescing = helpers.bursts() != null && UdpOffload.tryCoalesce(receiveDatagramChannel);
+        readyFlag = helpers.sleeper() == null ? null : helpers.sleeper().register(receiveDatagramChannel);
+        helpers.probes().listen(receiveDatagramChannel);
+        helpers.routes().listen(receiveDatagramChannel);
     }
 
     /** Handles the waiting datagrams, and reports their total length to Aeron as the buffer's position. */
@@ -177,7 +164,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** Handles a datagram that ends at the buffer's position. */
     private void onDatagram(final ByteBuffer buffer, final InetSocketAddress source)
     {
-        if (losesDatagram(source) || routes.forward(buffer, source, receiveDatagramChannel))
+        if (losesDatagram(source) || helpers.routes().forward(buffer, source, receiveDatagramChannel))
         {
             return;
         }
@@ -190,8 +177,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             }
         }
         final int length = buffer.position();
-        if (!probes.take(buffer, source, receiveDatagramChannel) &&
-            !routes.take(buffer, source, receiveDatagramChannel) &&
+        if (!helpers.probes().take(buffer, source, receiveDatagramChannel) &&
+            !helpers.routes().take(buffer, source, receiveDatagramChannel) &&
             counted(AeronFrames.isWellFormed(frame, length)) && super.isValidFrame(frame, length))
         {
             switch (AeronFrames.typeAt(frame, 0))
@@ -343,9 +330,9 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             return 0;
         }
         final int received = store(header, buffer, length, source, transportIndex);
-        if (sleeper != null && Channels.isClientsStreamId(header.streamId()))
+        if (helpers.sleeper() != null && Channels.isClientsStreamId(header.streamId()))
         {
-            sleeper.localClients.wakeAll();
+            helpers.sleeper().localClients.wakeAll();
         }
         return received;
     }
@@ -371,7 +358,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         }
         if (stream.source.isFirstData())
         {
-            routes.onStreamWorks(source, receiveDatagramChannel);
+            helpers.routes().onStreamWorks(source, receiveDatagramChannel);
         }
         final int termId = header.termId();
         final int termOffset = header.termOffset();
@@ -403,9 +390,9 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     public void close()
     {
         super.close();
-        if (sleeper != null)
+        if (helpers.sleeper() != null)
         {
-            sleeper.forgetClosed();
+            helpers.sleeper().forgetClosed();
         }
     }
 }

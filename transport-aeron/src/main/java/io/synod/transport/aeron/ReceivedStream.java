@@ -17,6 +17,9 @@ final class ReceivedStream
     final ReceiverFeedback feedback = new ReceiverFeedback(this);
     final StreamSource source = new StreamSource();
 
+    /** The number of sweeps that {@link ReceivedStreams} had done when this stream was last active. */
+    long activeAtSweep;
+
     private final int initialTermId;
     private final int termLength;
     /**

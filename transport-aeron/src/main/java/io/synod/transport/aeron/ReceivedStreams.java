@@ -16,20 +16,9 @@ final class ReceivedStreams
     /** Counted in sweeps, so that a stall or a jump of the clock does not remove a stream that has an image. */
     static final int IDLE_SWEEPS = 3;
 
-    private final Long2ObjectHashMap<Known> streams = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<ReceivedStream> streams = new Long2ObjectHashMap<>();
     private long sweptNs;
     private long sweeps;
-
-    private static final class Known
-    {
-        private final ReceivedStream stream;
-        private long activeAtSweep;
-
-        private Known(final ReceivedStream stream)
-        {
-            this.stream = stream;
-        }
-    }
 
     ReceivedStreams(final long nowNs)
     {
@@ -47,13 +36,13 @@ final class ReceivedStreams
             streams.values().removeIf(known -> sweeps - known.activeAtSweep >= IDLE_SWEEPS);
         }
         final long key = SealedSockets.key(streamId, sessionId);
-        Known known = streams.get(key);
+        ReceivedStream known = streams.get(key);
         if (known == null)
         {
-            known = new Known(new ReceivedStream(initialTermId, termLength));
+            known = new ReceivedStream(initialTermId, termLength);
             streams.put(key, known);
         }
-        else if (!known.stream.matches(initialTermId, termLength))
+        else if (!known.matches(initialTermId, termLength))
         {
             return false;
         }
@@ -64,18 +53,17 @@ final class ReceivedStreams
     /** Records a status message that Aeron sends. */
     void onStatus(final int streamId, final int sessionId, final int termId, final int termOffset)
     {
-        final Known known = streams.get(SealedSockets.key(streamId, sessionId));
+        final ReceivedStream known = find(streamId, sessionId);
         if (known != null)
         {
             known.activeAtSweep = sweeps;
-            known.stream.onConsumed(termId, termOffset);
+            known.onConsumed(termId, termOffset);
         }
     }
 
     /** Returns null if the stream is not known, in which case Aeron has no image of it. */
     ReceivedStream find(final int streamId, final int sessionId)
     {
-        final Known known = streams.get(SealedSockets.key(streamId, sessionId));
-        return known == null ? null : known.stream;
+        return streams.get(SealedSockets.key(streamId, sessionId));
     }
 }

@@ -91,12 +91,12 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     int advance()
     {
         final int workCount = publications.advance();
-        if (workCount > 0 && publications.mtuLength() < mtuLength)
+        if (workCount > 0 && publications.current().target().mtuLength() < mtuLength)
         {
-            mtuLength = publications.mtuLength();
+            mtuLength = publications.current().target().mtuLength();
             ingress.smallMtuHosts.add(host, System.nanoTime());
         }
-        if (publications.isRefused())
+        if (publications.current().isRefused())
         {
             isFailed = true;
         }
@@ -106,7 +106,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     /** For the ingress: whether the driver has not answered yet. */
     boolean isOpening()
     {
-        return !isFailed && !publications.isOpen();
+        return !isFailed && !publications.current().isOpen();
     }
 
     /**

@@ -14,7 +14,6 @@ import org.agrona.collections.Long2ObjectHashMap;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Session;
 import io.synod.transport.keys.Sessions;
-import io.synod.transport.keys.UnknownSecrets;
 
 /**
  * Encrypts the datagrams of a media driver that has a key file. Each datagram is sealed as late and opened as early as
@@ -28,7 +27,7 @@ final class SealedSockets
     private static final int MAX_LENGTH = 1 << 16;
     private static final int FEW_STREAMS = 64;
 
-    private final Sessions sessions;
+    final Sessions sessions;
     private final ProbeResponder probes;
     private final RouteSockets routes;
     /** One buffer for the sender thread and one for the receiver thread, which may differ. */
@@ -118,11 +117,6 @@ final class SealedSockets
         }
     }
 
-    void replace(final Keys keys)
-    {
-        sessions.replace(keys);
-    }
-
     /**
      * Assigns an incoming stream to a session. Returns false if the sender may not use it, or another party owns it.
      */
@@ -176,25 +170,5 @@ final class SealedSockets
     static long key(final int streamId, final int within)
     {
         return (long)streamId << Integer.SIZE | within & 0xFFFF_FFFFL;
-    }
-
-    Keys keys()
-    {
-        return sessions.keys();
-    }
-
-    UnknownSecrets unknownSecrets()
-    {
-        return sessions.unknownSecrets();
-    }
-
-    long refused()
-    {
-        return sessions.refused();
-    }
-
-    InetSocketAddress refusedFrom()
-    {
-        return sessions.refusedFrom();
     }
 }

@@ -86,21 +86,17 @@ public class SendEndpoint extends SendChannelEndpoint
         path = connectAddress == null ? null : new PathFlow(clock.nanoTime());
     }
 
-    /** Connects this endpoint to its media driver's shared objects, each of which may be null. */
-    final void use(
-        final SocketSleeper newSleeper,
-        final SealedSockets newSealed,
-        final SetupBudget newBudget,
-        final BurstSender newBursts)
+    /** Connects this endpoint to its media driver's shared objects. The budget may be null. */
+    final void use(final SocketHelpers helpers, final SetupBudget newBudget)
     {
-        bursts = newBursts;
+        bursts = helpers.bursts();
         if (path != null)
         {
             path.onOffload(bursts != null, 0);
         }
         budget = newBudget;
-        sleeper = newSleeper;
-        sealed = newSealed;
+        sleeper = helpers.sleeper();
+        sealed = helpers.sealed();
     }
 
     @Override
@@ -269,7 +265,8 @@ public class SendEndpoint extends SendChannelEndpoint
             return true;
         }
         // All of a client's sessions with members carry that client's name.
-        final Party receiver = flow.stream.session == null ? sealed.keys().party() : flow.stream.session.party();
+        final Party receiver = flow.stream.session == null ? sealed.sessions.keys().party() :
+            flow.stream.session.party();
         return receiver.name().equals(sender.party().name());
     }
 

@@ -21,10 +21,6 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
  */
 final class SentStream
 {
-    private static final int SETUP_INITIAL_TERM_ID = 20;
-    private static final int SETUP_TERM_LENGTH = 28;
-    private static final int SETUP_MTU_LENGTH = 32;
-
     /** The session of the client that the stream is for; null if it is for a member, or there are no credentials. */
     final Session session;
 
@@ -69,9 +65,9 @@ final class SentStream
         int offset = 0;
         if (type == HeaderFlyweight.HDR_TYPE_SETUP && starts == null)
         {
-            termLength = intAt(datagram, SETUP_TERM_LENGTH);
-            initialTermId = intAt(datagram, SETUP_INITIAL_TERM_ID);
-            mtuLength = intAt(datagram, SETUP_MTU_LENGTH);
+            termLength = intAt(datagram, AeronFrames.SETUP_TERM_LENGTH);
+            initialTermId = intAt(datagram, AeronFrames.SETUP_INITIAL_TERM_ID);
+            mtuLength = intAt(datagram, AeronFrames.SETUP_MTU_LENGTH);
             starts = new long[termLength / FRAME_ALIGNMENT / Long.SIZE];
         }
         else if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD)

@@ -29,10 +29,9 @@ public final class Sleepers
     /** Adds a thread permanently, and returns its sleeper. */
     public synchronized Sleeper add()
     {
-        final Sleeper[] more = Arrays.copyOf(all, all.length + 1);
-        more[more.length - 1] = new Poller();
-        all = more;
-        return more[more.length - 1];
+        final Sleeper sleeper = new Poller();
+        all = ArrayUtil.add(all, sleeper);
+        return sleeper;
     }
 
     /** Adds a thread that takes turns waiting on the sockets, but that {@link #wakeAll} does not wake. */
@@ -79,9 +78,7 @@ public final class Sleepers
     /** Adds a listener that is called when there may be work. It must neither block nor throw. */
     public synchronized void addListener(final Runnable listener)
     {
-        final Runnable[] more = Arrays.copyOf(listeners, listeners.length + 1);
-        more[more.length - 1] = listener;
-        listeners = more;
+        listeners = ArrayUtil.add(listeners, listener);
     }
 
     public synchronized void removeListener(final Runnable listener)
@@ -116,14 +113,14 @@ public final class Sleepers
         @Override
         public void sleep(final long mostNs)
         {
-            final Sleeper heard = sockets;
-            if (heard != null && atSockets.compareAndSet(null, this))
+            final Sleeper socketSleeper = sockets;
+            if (socketSleeper != null && atSockets.compareAndSet(null, this))
             {
                 try
                 {
                     if (!isRoused.getAndSet(false))
                     {
-                        heard.sleep(mostNs);
+                        socketSleeper.sleep(mostNs);
                     }
                 }
                 finally
@@ -144,10 +141,10 @@ public final class Sleepers
         {
             isRoused.set(true);
             super.rouse(sleeping);
-            final Sleeper heard = sockets;
-            if (heard != null && atSockets.get() == this)
+            final Sleeper socketSleeper = sockets;
+            if (socketSleeper != null && atSockets.get() == this)
             {
-                heard.rouse(sleeping);
+                socketSleeper.rouse(sleeping);
             }
         }
     }

@@ -30,8 +30,8 @@ import io.synod.transport.keys.UnknownSecrets;
 public final class TransportDriver implements AutoCloseable
 {
     /** Replaces Aeron's message, whose changing numbers would make each occurrence a distinct error in the log. */
-    private static final String NO_ROOM = "transport.driverDirectory has no space for another stream, so a client or " +
-        "peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
+    private static final String NO_SPACE = "transport.driverDirectory has no space for another stream, so a client " +
+        "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
     /** More bytes than a single command in flight causes, and fewer than a full datagram. */
     private static final int MANY_BYTES = 1024;
@@ -42,6 +42,7 @@ public final class TransportDriver implements AutoCloseable
 
     private final DriverDirectory directory;
     private final MediaDriver mediaDriver;
+    private final SocketHelpers helpers;
     /** Null if the driver is not started here, or if this system does not support restoring its files. */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
@@ -50,9 +51,6 @@ public final class TransportDriver implements AutoCloseable
     private AutoCloseable warmUp;
     /** Null if the driver runs on another thread than the caller of {@link #doWork}. */
     private final SocketSleeper sleeper;
-    /** Null without UDP offload, or if the driver is not started here. */
-    private BurstSender bursts;
-    private final ProbeResponder probes;
     /** Null if there are no keys. */
     final SealedSockets sealed;
     /** Has no sockets if the driver is not started here. */
@@ -69,18 +67,15 @@ public final class TransportDriver implements AutoCloseable
     private TransportDriver(
         final DriverDirectory directory,
         final MediaDriver mediaDriver,
-        final SocketSleeper sleeper,
-        final ProbeResponder probes,
-        final SealedSockets sealed,
-        final RouteSockets routes,
+        final SocketHelpers helpers,
         final RunningClock clock,
         final ErrorHandler errorHandler)
     {
-        this.probes = probes;
-        this.sealed = sealed;
-        this.routes = routes;
+        this.helpers = helpers;
+        this.sealed = helpers.sealed();
+        this.routes = helpers.routes();
+        this.sleeper = helpers.sleeper();
         this.directory = directory;
-        this.sleeper = sleeper;
         this.mediaDriver = mediaDriver;
         final AgentInvoker driverInvoker = mediaDriver == null ? null : mediaDriver.sharedAgentInvoker();
         driverAgent = driverInvoker == null ? null : new InvokedAgent(driverInvoker, errorHandler);
@@ -122,25 +117,23 @@ public final class TransportDriver implements AutoCloseable
             new SealedSockets(KeyFile.readIfNamed(config.keys()), probes, routes);
         final DriverDirectory directory = DriverDirectory.of(config.driverDirectory());
         final ErrorHandler errors = error -> errorHandler.onError(
-            StorageSpaceException.isStorageSpaceError(error) ? new IllegalStateException(NO_ROOM) : error);
+            StorageSpaceException.isStorageSpaceError(error) ? new IllegalStateException(NO_SPACE) : error);
         SocketSleeper sleeper = null;
         MediaDriver mediaDriver = null;
         try
         {
             sleeper = config.driverMode() == DriverMode.INVOKER ? new SocketSleeper() : null;
-            final BurstSender bursts = BurstSender.ifAvailable(errors);
-            mediaDriver = InterruptProofLogs.launch(DriverContexts.driver(
-                config, directory, clock, errors, sleeper, probes, sealed, routes, bursts));
+            final SocketHelpers helpers =
+                new SocketHelpers(sleeper, probes, sealed, routes, BurstSender.ifAvailable(errors));
+            mediaDriver = InterruptProofLogs.launch(DriverContexts.driver(config, directory, clock, errors, helpers));
             if (sleeper != null && config.driverDirectory().isEmpty())
             {
                 // The directory is private, and the driver does nothing until this thread runs it.
                 UnusedCounters.free(mediaDriver.context());
             }
-            final TransportDriver driver = new TransportDriver(
-                directory, mediaDriver, sleeper, probes, sealed, routes, clock, errors);
-            driver.bursts = bursts;
+            final TransportDriver driver = new TransportDriver(directory, mediaDriver, helpers, clock, errors);
             driver.files = DriverFilesKeeper.start(directory, errors);
-            driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed, errors);
+            driver.keyWatch = sealed == null ? null : new KeyWatch(Path.of(config.keys()), sealed.sessions, errors);
             driver.warmUp = sealed == null ? null : CipherWarmUp.OF_THIS_JVM.request(errors);
             return driver;
         }
@@ -174,8 +167,8 @@ public final class TransportDriver implements AutoCloseable
         }
         try
         {
-            return new TransportDriver(DriverDirectory.existing(directory), null, null, new ProbeResponder(), null,
-                new RouteSockets(), clock, errorHandler);
+            final SocketHelpers helpers = new SocketHelpers(null, new ProbeResponder(), null, new RouteSockets(), null);
+            return new TransportDriver(DriverDirectory.existing(directory), null, helpers, clock, errorHandler);
         }
         catch (final AeronException ex)
         {
@@ -206,7 +199,7 @@ public final class TransportDriver implements AutoCloseable
      */
     public int drive()
     {
-        return driverAgent == null ? 0 : driveOn();
+        return driverAgent == null ? 0 : driveRepeatedly();
     }
 
     /**
@@ -245,8 +238,9 @@ public final class TransportDriver implements AutoCloseable
      * Runs the driver repeatedly while it moves enough bytes, because each run handles only one short datagram per
      * socket or stream. Commands that are received together are also processed together, which saves system calls.
      */
-    private int driveOn()
+    private int driveRepeatedly()
     {
+        final BurstSender bursts = helpers.bursts();
         int work = 0;
         int moved = leastBytes;
         for (int i = 0; i < MAX_INVOCATIONS && moved >= leastBytes; i++)
@@ -278,13 +272,13 @@ public final class TransportDriver implements AutoCloseable
     /** Returns the responder for probes at this driver's sockets. It gets none if the driver runs elsewhere. */
     public ProbeResponder probes()
     {
-        return probes;
+        return helpers.probes();
     }
 
     /** The keys of the cluster; null if there are none. */
     public Keys keys()
     {
-        return sealed == null ? null : sealed.keys();
+        return sealed == null ? null : sealed.sessions.keys();
     }
 
     /** The result of the last attempt to load the key file; null without a key file. Takes no lock. */
@@ -296,13 +290,13 @@ public final class TransportDriver implements AutoCloseable
     /** The hosts that have claimed to be members with a secret that is not known here. */
     public UnknownSecrets unknownSecrets()
     {
-        return sealed == null ? new UnknownSecrets() : sealed.unknownSecrets();
+        return sealed == null ? new UnknownSecrets() : sealed.sessions.unknownSecrets();
     }
 
     /** Returns the source of the last datagram that failed authentication, or null if there is none. */
     public String refusedFrom()
     {
-        final InetSocketAddress from = sealed == null ? null : sealed.refusedFrom();
+        final InetSocketAddress from = sealed == null ? null : sealed.sessions.refusedFrom();
         return from == null ? null : Endpoint.text(from.getAddress().getHostAddress(), from.getPort());
     }
 

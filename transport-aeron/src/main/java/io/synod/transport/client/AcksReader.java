@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.client.AcksDecoder;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
@@ -11,16 +9,12 @@ import io.synod.transport.FrameLayout;
 final class AcksReader
 {
     private final AcksDecoder acks = new AcksDecoder();
-    /** The runs read last. Valid only if they were not rejected. */
-    final AckRuns runs = new AckRuns();
+    private final AckRuns runs = new AckRuns();
 
-    /**
-     * Reads and validates acknowledgements whose layout, including the group count, has already been checked. Returns
-     * {@link FrameError#NONE} if {@link #runs} are valid.
-     */
-    FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
+    /** Validates a message whose layout, including the group count, has been checked, and passes it to the inbox. */
+    FrameError read(final FrameLayout frame, final int memberId, final ReplyInbox inbox)
     {
-        acks.wrap(buffer, block, layout.blockLength(), layout.version());
+        acks.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!ClientRules.isId(acks.sessionId()))
         {
             return FrameError.SESSION;
@@ -30,11 +24,6 @@ final class AcksReader
             return FrameError.CODE;
         }
         runs.start(acks.sessionId(), acks.durability());
-        return readRuns();
-    }
-
-    private FrameError readRuns()
-    {
         final AcksDecoder.RunsDecoder entries = acks.runs();
         if (entries.count() == 0)
         {
@@ -63,6 +52,7 @@ final class AcksReader
             nextRequestId = firstRequestId + requests;
             leastSequence = firstSequence + requests;
         }
+        inbox.onAcks(memberId, runs);
         return FrameError.NONE;
     }
 

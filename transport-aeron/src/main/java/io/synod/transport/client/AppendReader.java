@@ -57,26 +57,26 @@ final class AppendReader
     }
 
     /** Reads one or several appends. Returns {@link FrameError#NONE} if the inbox was called. */
-    FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    FrameError read(final FrameLayout frame, final long connectionId)
     {
         isTaken = true;
-        final int block = offset + ClientHead.BLOCK;
-        final int from = offset + layout.bodyFrom();
-        if (layout.templateId() == AppendDecoder.TEMPLATE_ID)
+        final DirectBuffer buffer = frame.buffer();
+        final int from = frame.bodyOffset();
+        if (frame.templateId() == AppendDecoder.TEMPLATE_ID)
         {
-            append.wrap(buffer, block, layout.blockLength(), layout.version());
+            append.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
             final FrameError refusal = ClientRules.checkRequest(append.sessionId(), append.requestId());
             isTaken = refusal != FrameError.NONE || inbox.onAppend(
-                connectionId, append.sessionId(), append.requestId(), buffer, from, layout.bodyLength());
+                connectionId, append.sessionId(), append.requestId(), buffer, from, frame.bodyLength());
             return refusal;
         }
-        if (layout.templateId() == AppendAtomicDecoder.TEMPLATE_ID)
+        if (frame.templateId() == AppendAtomicDecoder.TEMPLATE_ID)
         {
-            atomic.wrap(buffer, block, layout.blockLength(), layout.version());
-            return readAtomic(connectionId, buffer, from, layout.bodyLength());
+            atomic.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
+            return readAtomic(connectionId, buffer, from, frame.bodyLength());
         }
-        batch.wrap(buffer, block, layout.blockLength(), layout.version());
-        final int count = CommandList.count(buffer, from, layout.bodyLength());
+        batch.wrap(buffer, frame.blockOffset(), frame.blockLength(), frame.version());
+        final int count = CommandList.count(buffer, from, frame.bodyLength());
         if (count == 0)
         {
             return FrameError.MALFORMED_BODY;
@@ -85,7 +85,7 @@ final class AppendReader
         if (refusal == FrameError.NONE && ClientRules.isId(batch.requestId()))
         {
             isTaken =
-                takeAll(connectionId, retainedWithin(connectionId, count), buffer, from, from + layout.bodyLength());
+                takeAll(connectionId, retainedWithin(connectionId, count), buffer, from, from + frame.bodyLength());
             return refusal;
         }
         return refusal == FrameError.NONE ? FrameError.REQUEST_ID : refusal;

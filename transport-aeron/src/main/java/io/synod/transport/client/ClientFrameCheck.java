@@ -73,7 +73,7 @@ final class ClientFrameCheck
         }
         header.wrap(buffer, offset);
         final FrameError addressed = checkAddresses();
-        return addressed == FrameError.NONE ? whole.layout().check(buffer, offset, length) : addressed;
+        return addressed == FrameError.NONE ? whole.layout().check() : addressed;
     }
 
     private FrameError checkAddresses()

@@ -1,35 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import java.nio.charset.StandardCharsets;
+
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.codecs.client.BodyEncoder;
 import io.synod.codecs.client.ClientHeaderEncoder;
-import io.synod.transport.FrameChecksum;
+import io.synod.transport.HeadWriter;
 
-/**
- * Builds and sends a client frame's head, which is everything except the body. All frames are built in one short
- * buffer, and the header fields that never change on a link are written once, at construction.
- */
-final class ClientHead
+/** Builds and sends the heads of frames between one client and one member, in one direction. */
+final class ClientHead extends HeadWriter
 {
     /** Offset of a message's block. */
     static final int BLOCK = ClientHeaderEncoder.ENCODED_LENGTH;
 
-    /** Bytes of the length field before a body. */
-    static final int BODY_HEADER_LENGTH = 4;
-
-    private final ClientHeaderEncoder header = new ClientHeaderEncoder();
-    private final FrameChecksum checksum = new FrameChecksum();
-    /** The buffer into which a message is written, from {@link #BLOCK} on. */
-    final UnsafeBuffer buffer;
     private final LinkSink sink;
 
-    /**
-     * Creates a head for one direction of one link. The connection id must not be 0. {@code maxLength} is the length of
-     * the longest head, including the header.
-     */
+    /** The connection id must not be 0. {@code maxLength} is the length of the longest head, including the header. */
     ClientHead(
         final ClientIdentity identity,
         final int memberId,
@@ -37,54 +25,27 @@ final class ClientHead
         final int maxLength,
         final LinkSink sink)
     {
+        super(ClientFormats.REQUESTS, maxLength);
         ClientIdentity.requireMemberId(memberId);
         ClientIdentity.requireConnectionId(connectionId);
         this.sink = sink;
-        buffer = new UnsafeBuffer(new byte[maxLength]);
-        header.wrap(buffer, 0)
-            .schemaId(ClientHeaderEncoder.SCHEMA_ID)
-            .version(ClientHeaderEncoder.SCHEMA_VERSION)
+        new ClientHeaderEncoder().wrap(buffer, 0)
             .clusterId(identity.clusterId())
             .connectionId(connectionId)
             .groupId(identity.groupId())
             .memberId(memberId);
     }
 
-    /** Sends a frame without a body. */
-    boolean send(final int templateId, final int blockLength, final int headLength)
+    /** Sends the block in the buffer followed by a body of ASCII text. Allocates. */
+    boolean sendWithText(final int templateId, final int blockLength, final String text)
     {
-        return offer(templateId, blockLength, headLength, buffer, 0, 0);
+        final byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+        return sendWithBody(templateId, blockLength, new UnsafeBuffer(bytes), 0, bytes.length);
     }
 
-    /**
-     * Sends the block in the buffer followed by a body, which may be empty, without the copy that the generated encoder
-     * would make.
-     */
-    boolean sendWithBody(
-        final int templateId,
-        final int blockLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
+    @Override
+    protected boolean offer(final int headLength, final DirectBuffer body, final int offset, final int length)
     {
-        final int blockLimit = BLOCK + blockLength;
-        buffer.putInt(blockLimit, bodyLength, BodyEncoder.BYTE_ORDER);
-        return offer(templateId, blockLength, blockLimit + BODY_HEADER_LENGTH, body, bodyOffset, bodyLength);
-    }
-
-    private boolean offer(
-        final int templateId,
-        final int blockLength,
-        final int headLength,
-        final DirectBuffer body,
-        final int bodyOffset,
-        final int bodyLength)
-    {
-        header
-            .blockLength(blockLength)
-            .templateId(templateId)
-            .frameLength(headLength + bodyLength);
-        header.frameChecksum(checksum.compute(buffer, headLength, body, bodyOffset, bodyLength) & 0xFFFF_FFFFL);
-        return sink.offer(buffer, headLength, body, bodyOffset, bodyLength);
+        return sink.offer(buffer, headLength, body, offset, length);
     }
 }

@@ -2,8 +2,9 @@
 package io.synod.transport.client;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.ConfigException;
 import io.synod.transport.FieldRules;
+
+import static io.synod.transport.FieldRules.require;
 
 /**
  * The log to which a frame between a client and a member belongs.
@@ -27,13 +28,5 @@ public record ClientIdentity(long clusterId, int groupId)
     static void requireConnectionId(final long connectionId)
     {
         require(connectionId != 0, "connectionId", connectionId, "must not be 0");
-    }
-
-    private static void require(final boolean holds, final String option, final long value, final String limit)
-    {
-        if (!holds)
-        {
-            throw new ConfigException("transport." + option + "=" + value + " " + limit);
-        }
     }
 }

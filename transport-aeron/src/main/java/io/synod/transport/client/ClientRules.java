@@ -8,6 +8,7 @@ import io.synod.protocol.Role;
 import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
+import io.synod.transport.FrameLayout;
 
 /** Checks numbers in received messages of the client schema. */
 final class ClientRules
@@ -85,6 +86,16 @@ final class ClientRules
     {
         return length > 0 && length <= SubscriptionDescriptor.MAX_NAME_LENGTH && isAscii(buffer, offset, length) &&
             buffer.getStringWithoutLengthAscii(offset, length).indexOf(' ') < 0;
+    }
+
+    static boolean hasNameBody(final FrameLayout frame)
+    {
+        return isName(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
+    }
+
+    static boolean hasAsciiBody(final FrameLayout frame)
+    {
+        return isAscii(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
     }
 
     /** Whether a character is printable ASCII, as required in a channel. */

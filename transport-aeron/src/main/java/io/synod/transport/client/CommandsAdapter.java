@@ -46,9 +46,9 @@ public final class CommandsAdapter extends CountedFrames
         {
             refusal = switch (check.layout().templateId())
             {
-                case FeedStateDecoder.TEMPLATE_ID -> readFeedState(buffer, offset, check.layout());
-                case BackupPartDecoder.TEMPLATE_ID -> readBackupPart(buffer, offset, check.layout());
-                default -> read(buffer, offset, check.layout());
+                case FeedStateDecoder.TEMPLATE_ID -> readFeedState(check.layout());
+                case BackupPartDecoder.TEMPLATE_ID -> readBackupPart(check.layout());
+                default -> read(check.layout());
             };
         }
         if (hasNoRoom)
@@ -59,9 +59,9 @@ public final class CommandsAdapter extends CountedFrames
         return true;
     }
 
-    private FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError read(final FrameLayout frame)
     {
-        commands.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        commands.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long subscriptionId = commands.subscriptionId();
         if (!ClientRules.isId(subscriptionId))
         {
@@ -77,18 +77,18 @@ public final class CommandsAdapter extends CountedFrames
         }
         final int partOffset = commands.partOffset();
         if (partOffset < 0 || commands.totalLength() < partOffset ||
-            layout.bodyLength() > commands.totalLength() - partOffset)
+            frame.bodyLength() > commands.totalLength() - partOffset)
         {
             return FrameError.PART;
         }
-        part.wrap(buffer, offset + layout.bodyFrom(), layout.bodyLength());
+        part.wrap(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
         hasNoRoom = !inbox.onCommands(check.memberId(), subscriptionId, part);
         return FrameError.NONE;
     }
 
-    private FrameError readFeedState(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError readFeedState(final FrameLayout frame)
     {
-        feedState.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        feedState.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long subscriptionId = feedState.subscriptionId();
         final long nextSequence = feedState.nextSequence();
         final int refusal = feedState.refusal();
@@ -108,9 +108,9 @@ public final class CommandsAdapter extends CountedFrames
         return FrameError.NONE;
     }
 
-    private FrameError readBackupPart(final DirectBuffer buffer, final int offset, final FrameLayout layout)
+    private FrameError readBackupPart(final FrameLayout frame)
     {
-        backupPart.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        backupPart.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long backupId = backupPart.backupId();
         final long position = backupPart.position();
         final int refusal = backupPart.refusal();
@@ -127,7 +127,7 @@ public final class CommandsAdapter extends CountedFrames
             return FrameError.CODE;
         }
         inbox.onBackupPart(check.memberId(), backupId, position, refusal,
-            buffer, offset + layout.bodyFrom(), layout.bodyLength());
+            frame.buffer(), frame.bodyOffset(), frame.bodyLength());
         return FrameError.NONE;
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -9,10 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.codecs.client.NamedLogsStatusDecoder;
 import io.synod.codecs.client.NamedLogsStatusEncoder;
@@ -29,12 +24,11 @@ final class NamedLogsStatusCodec
     {
     }
 
-    static boolean send(
-        final ClientHead head, final MutableDirectBuffer buffer, final long nonce, final NamedLogsStatus status)
+    static boolean send(final ClientHead head, final long nonce, final NamedLogsStatus status)
     {
         final int count = status.notes().size();
         Verify.that(count <= NamedLogsStatus.MAX_NOTES, "notes of a status", count, NamedLogsStatus.MAX_NOTES);
-        new NamedLogsStatusEncoder().wrap(buffer, ClientHead.BLOCK)
+        new NamedLogsStatusEncoder().wrap(head.buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .commands(status.commands())
             .bytes(status.bytes())
@@ -44,35 +38,29 @@ final class NamedLogsStatusCodec
             .leaders(status.leaders())
             .troubled(status.troubled())
             .subscriptions(status.subscriptions());
-        final byte[] notes = status.notes().stream()
+        final String notes = status.notes().stream()
             .map(note -> note.kind() + " " + note.value() + " " + note.log() + " " + note.text() + "\n")
-            .collect(Collectors.joining()).getBytes(StandardCharsets.US_ASCII);
-        return head.sendWithBody(NamedLogsStatusEncoder.TEMPLATE_ID, NamedLogsStatusEncoder.BLOCK_LENGTH,
-            new UnsafeBuffer(notes), 0, notes.length);
+            .collect(Collectors.joining());
+        return head.sendWithText(NamedLogsStatusEncoder.TEMPLATE_ID, NamedLogsStatusEncoder.BLOCK_LENGTH, notes);
     }
 
-    static FrameError read(
-        final DirectBuffer buffer,
-        final int offset,
-        final FrameLayout layout,
-        final int memberId,
-        final AdminReplyInbox inbox)
+    static FrameError read(final FrameLayout frame, final int memberId, final AdminReplyInbox inbox)
     {
-        final NamedLogsStatusDecoder frame = new NamedLogsStatusDecoder()
-            .wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        if (LongStream.of(frame.commands(), frame.bytes(), frame.logs(), frame.moving(), frame.replicas(),
-            frame.leaders(), frame.troubled(), frame.subscriptions()).anyMatch(count -> count < 0))
+        final NamedLogsStatusDecoder decoder = new NamedLogsStatusDecoder()
+            .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (LongStream.of(decoder.commands(), decoder.bytes(), decoder.logs(), decoder.moving(), decoder.replicas(),
+            decoder.leaders(), decoder.troubled(), decoder.subscriptions()).anyMatch(count -> count < 0))
         {
             return FrameError.RANGE;
         }
-        final List<LogNote> notes =
-            parse(buffer.getStringWithoutLengthAscii(offset + layout.bodyFrom(), layout.bodyLength()));
+        final List<LogNote> notes = parse(frame.bodyText());
         if (notes == null)
         {
             return FrameError.CODE;
         }
-        inbox.onNamedLogsStatus(memberId, frame.nonce(), new NamedLogsStatus(frame.logs(), frame.moving(),
-            frame.replicas(), frame.leaders(), frame.troubled(), frame.subscriptions(), frame.commands(), frame.bytes(),
+        inbox.onNamedLogsStatus(memberId, decoder.nonce(), new NamedLogsStatus(decoder.logs(), decoder.moving(),
+            decoder.replicas(), decoder.leaders(), decoder.troubled(), decoder.subscriptions(), decoder.commands(),
+            decoder.bytes(),
             notes));
         return FrameError.NONE;
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -10,10 +9,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import org.agrona.DirectBuffer;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.codecs.client.PlacementStatusDecoder;
 import io.synod.codecs.client.PlacementStatusEncoder;
@@ -36,18 +31,16 @@ final class PlacementStatusCodec
     {
     }
 
-    static boolean send(
-        final ClientHead head, final MutableDirectBuffer buffer, final long nonce, final PlacementStatus status)
+    static boolean send(final ClientHead head, final long nonce, final PlacementStatus status)
     {
-        new PlacementStatusEncoder().wrap(buffer, ClientHead.BLOCK).nonce(nonce).growth(status.growth());
+        new PlacementStatusEncoder().wrap(head.buffer, ClientHead.BLOCK).nonce(nonce).growth(status.growth());
         final StringBuilder text = new StringBuilder();
         new TreeMap<>(status.zones()).forEach((member, zone) -> text.append(line(ZONE, member, zone)));
         status.risks().forEach(risk -> text.append(
             line(risk.cause().name(), risk.logs(), (risk.zone() + " " + String.join(" ", risk.examples())).strip())));
         status.largest().forEach(size -> text.append(line(size.isTopic() ? TOPIC : LOG, size.bytes(), size.name())));
-        final byte[] lines = text.toString().getBytes(StandardCharsets.US_ASCII);
-        return head.sendWithBody(PlacementStatusEncoder.TEMPLATE_ID, PlacementStatusEncoder.BLOCK_LENGTH,
-            new UnsafeBuffer(lines), 0, lines.length);
+        return head.sendWithText(
+            PlacementStatusEncoder.TEMPLATE_ID, PlacementStatusEncoder.BLOCK_LENGTH, text.toString());
     }
 
     private static String line(final String kind, final long number, final String text)
@@ -55,21 +48,16 @@ final class PlacementStatusCodec
         return kind + " " + number + " " + text + "\n";
     }
 
-    static FrameError read(
-        final DirectBuffer buffer,
-        final int offset,
-        final FrameLayout layout,
-        final int memberId,
-        final AdminReplyInbox inbox)
+    static FrameError read(final FrameLayout frame, final int memberId, final AdminReplyInbox inbox)
     {
-        final PlacementStatusDecoder frame = new PlacementStatusDecoder()
-            .wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        if (frame.growth() < 0)
+        final PlacementStatusDecoder decoder = new PlacementStatusDecoder()
+            .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (decoder.growth() < 0)
         {
             return FrameError.RANGE;
         }
         final PlacementStatusCodec parsed = new PlacementStatusCodec();
-        final String text = buffer.getStringWithoutLengthAscii(offset + layout.bodyFrom(), layout.bodyLength());
+        final String text = frame.bodyText();
         for (final String line : text.lines().toList())
         {
             final Matcher parts = LINE.matcher(line);
@@ -80,7 +68,8 @@ final class PlacementStatusCodec
             parsed.add(parts.group(1), Long.parseLong(parts.group(2)), parts.group(3));
         }
         inbox.onPlacementStatus(
-            memberId, frame.nonce(), new PlacementStatus(parsed.zones, parsed.risks, parsed.largest, frame.growth()));
+            memberId, decoder.nonce(), new PlacementStatus(parsed.zones, parsed.risks, parsed.largest,
+            decoder.growth()));
         return FrameError.NONE;
     }
 

@@ -41,6 +41,6 @@ public final class ReplyAdapter extends CountedFrames
     {
         final FrameError refusal = check.check(buffer, offset, length);
         return counted(refusal == FrameError.NONE ?
-            reader.read(buffer, offset, check.layout(), check.memberId()) : refusal);
+            reader.read(check.layout(), check.memberId()) : refusal);
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import java.nio.charset.StandardCharsets;
-
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -229,13 +227,11 @@ public final class ReplyEncoder implements ReplyOutbox
     @Override
     public boolean sendMemberList(final long nonce, final String members)
     {
-        final byte[] text = members.getBytes(StandardCharsets.US_ASCII);
-        Verify.that(text.length <= MemberStatus.MAX_LIST_LENGTH, "bytes of a member list", text.length,
+        Verify.that(members.length() <= MemberStatus.MAX_LIST_LENGTH, "bytes of a member list", members.length(),
             MemberStatus.MAX_LIST_LENGTH);
         memberList.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
-        return head.sendWithBody(MemberListEncoder.TEMPLATE_ID, MemberListEncoder.BLOCK_LENGTH,
-            new UnsafeBuffer(text), 0, text.length);
+        return head.sendWithText(MemberListEncoder.TEMPLATE_ID, MemberListEncoder.BLOCK_LENGTH, members);
     }
 
     @Override
@@ -269,13 +265,13 @@ public final class ReplyEncoder implements ReplyOutbox
     @Override
     public boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
     {
-        return NamedLogsStatusCodec.send(head, buffer, nonce, status);
+        return NamedLogsStatusCodec.send(head, nonce, status);
     }
 
     @Override
     public boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
     {
-        return PlacementStatusCodec.send(head, buffer, nonce, status);
+        return PlacementStatusCodec.send(head, nonce, status);
     }
 
     @Override
@@ -297,14 +293,13 @@ public final class ReplyEncoder implements ReplyOutbox
     @Override
     public boolean sendAlarm(final long nonce, final Alarm alarm)
     {
-        final byte[] cause = alarm.cause().getBytes(StandardCharsets.US_ASCII);
-        Verify.that(cause.length <= Alarm.MAX_CAUSE_LENGTH, "bytes of a cause", cause.length, Alarm.MAX_CAUSE_LENGTH);
+        final int length = alarm.cause().length();
+        Verify.that(length <= Alarm.MAX_CAUSE_LENGTH, "bytes of a cause", length, Alarm.MAX_CAUSE_LENGTH);
         alarmEncoder.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .ageMs(alarm.ageMs())
             .kind(alarm.kind().ordinal());
-        return head.sendWithBody(
-            AlarmEncoder.TEMPLATE_ID, AlarmEncoder.BLOCK_LENGTH, new UnsafeBuffer(cause), 0, cause.length);
+        return head.sendWithText(AlarmEncoder.TEMPLATE_ID, AlarmEncoder.BLOCK_LENGTH, alarm.cause());
     }
 
     @Override
@@ -342,19 +337,17 @@ public final class ReplyEncoder implements ReplyOutbox
     @Override
     public boolean sendClusterMembers(final ClusterMembers members)
     {
-        final byte[] addresses = members.addresses().getBytes(StandardCharsets.US_ASCII);
         clusterMembers.wrap(buffer, ClientHead.BLOCK)
             .voters(members.voters())
             .learners(members.learners())
             .epoch(members.epoch());
-        return head.sendWithBody(ClusterMembersEncoder.TEMPLATE_ID, ClusterMembersEncoder.BLOCK_LENGTH,
-            new UnsafeBuffer(addresses), 0, addresses.length);
+        return head.sendWithText(
+            ClusterMembersEncoder.TEMPLATE_ID, ClusterMembersEncoder.BLOCK_LENGTH, members.addresses());
     }
 
     @Override
     public boolean sendSavedPosition(final long nonce, final SavedPosition position, final long result)
     {
-        final byte[] name = position.name().getBytes(StandardCharsets.US_ASCII);
         savedPosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .result(result)
@@ -362,8 +355,7 @@ public final class ReplyEncoder implements ReplyOutbox
             .savedNs(position.savedNs())
             .timeNs(position.timeNs())
             .decidedSequence(position.decidedSequence());
-        return head.sendWithBody(SavedPositionEncoder.TEMPLATE_ID, SavedPositionEncoder.BLOCK_LENGTH,
-            new UnsafeBuffer(name), 0, name.length);
+        return head.sendWithText(SavedPositionEncoder.TEMPLATE_ID, SavedPositionEncoder.BLOCK_LENGTH, position.name());
     }
 
     @Override

@@ -23,28 +23,23 @@ public interface ReplyInbox
 
     default void onSessionOpened(final int memberId, final long nonce, final long result)
     {
-        // Only clients that append need this.
     }
 
     default void onProducerOpened(
         final int memberId, final long nonce, final long result, final long epoch, final ProducerState state)
     {
-        // Only producers need this.
     }
 
     default void onAcks(final int memberId, final AckRuns runs)
     {
-        // Only clients that append need this.
     }
 
     default void onExpected(final int memberId, final long sessionId, final long requestId)
     {
-        // Only clients that append need this.
     }
 
     default void onSessionClosed(final int memberId, final long sessionId, final int reason)
     {
-        // Only clients that append need this.
     }
 
     default void onResult(
@@ -56,7 +51,6 @@ public interface ReplyInbox
         final int offset,
         final int length)
     {
-        // Only clients that submit need this.
     }
 
     default void onMachineAnswer(
@@ -67,22 +61,18 @@ public interface ReplyInbox
         final int offset,
         final int length)
     {
-        // Only clients that send such a request need this.
     }
 
     /** Called with the parts of a long result, in order. Some parts may be missing. */
     default void onAnswerPart(final int memberId, final AnswerPart part)
     {
-        // Only clients that want answers of a state machine need this.
     }
 
     default void onAnswersLost(final int memberId, final long sessionId, final long throughRequest)
     {
-        // Only clients that send such a request need this.
     }
 
     default void onClusterMembers(final int memberId, final ClusterMembers members)
     {
-        // Only clients that stay connected need this.
     }
 }

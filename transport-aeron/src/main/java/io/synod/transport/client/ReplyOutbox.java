@@ -44,49 +44,42 @@ public interface ReplyOutbox
      */
     default boolean sendMemberList(final long nonce, final String members)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends an alarm of this member, with a cause made by {@link Alarm#causeOf}. Its status follows. */
     default boolean sendAlarm(final long nonce, final Alarm alarm)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends the state of this member's key file. Its status follows. */
     default boolean sendKeyStatus(final long nonce, final KeyStatus status)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends this member's summary of the named logs. Its status follows. */
     default boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends the zones, and the largest named logs of this member. Its status follows. */
     default boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends the measurements of one link of this member. Its status follows. */
     default boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends the state of this member's journal and snapshots. Its status follows. */
     default boolean sendLogStatus(final long nonce, final LogStatus status)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
@@ -97,7 +90,6 @@ public interface ReplyOutbox
     default boolean sendMachineAnswer(
         final long nonce, final long result, final DirectBuffer buffer, final int offset, final int length)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
@@ -115,7 +107,6 @@ public interface ReplyOutbox
      */
     default boolean sendAnswerPart(final AnswerPart part)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
@@ -125,21 +116,18 @@ public interface ReplyOutbox
      */
     default boolean sendAnswersLost(final long sessionId, final long throughRequest)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Reports where a subscription starts, or that the member is still searching. */
     default boolean sendStartFound(final long nonce, final StartFound found)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
     /** Sends the progress of a snapshot that the client asked for. */
     default boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
@@ -154,7 +142,6 @@ public interface ReplyOutbox
     /** Answers a request to change the members with the decided slot of the change, or a code of {@code Proposal}. */
     default boolean sendMemberChanged(final long nonce, final long result)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 
@@ -164,7 +151,6 @@ public interface ReplyOutbox
      */
     default boolean sendClusterMembers(final ClusterMembers members)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.client.AcksDecoder;
 import io.synod.codecs.client.AlarmDecoder;
 import io.synod.codecs.client.AnswerPartDecoder;
@@ -59,7 +57,7 @@ final class ReplyReader
 
     private final AcksReader acksReader = new AcksReader();
     private final StatusReader statusReader = new StatusReader();
-    private final LogStatusReader logStatusReader = new LogStatusReader();
+    private final LogStatusDecoder log = new LogStatusDecoder();
     private final MemberState state = new MemberState();
     private final AnswerPart part = new AnswerPart();
     private final ReplyInbox inbox;
@@ -70,44 +68,40 @@ final class ReplyReader
     }
 
     /** Reads the answer of a member. Returns {@link FrameError#NONE} if the inbox was called. */
-    FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    FrameError read(final FrameLayout frame, final int memberId)
     {
-        final int block = offset + ClientHead.BLOCK;
-        return switch (layout.templateId())
+        return switch (frame.templateId())
         {
-            case MemberStateDecoder.TEMPLATE_ID -> onMemberState(buffer, block, layout, memberId);
-            case SessionOpenedDecoder.TEMPLATE_ID -> onSessionOpened(buffer, block, layout, memberId);
-            case ProducerOpenedDecoder.TEMPLATE_ID -> onProducerOpened(buffer, offset, layout, memberId);
-            case AcksDecoder.TEMPLATE_ID -> onAcks(buffer, block, layout, memberId);
-            case ExpectedDecoder.TEMPLATE_ID -> onExpected(buffer, block, layout, memberId);
-            case SessionClosedDecoder.TEMPLATE_ID -> onSessionClosed(buffer, block, layout, memberId);
-            case ResultDecoder.TEMPLATE_ID -> onResult(buffer, offset, layout, memberId);
-            case MachineAnswerDecoder.TEMPLATE_ID -> onMachineAnswer(buffer, offset, layout, memberId);
-            case StatusDecoder.TEMPLATE_ID -> onStatus(buffer, block, layout, memberId);
-            case MemberListDecoder.TEMPLATE_ID -> onMemberList(buffer, offset, layout, memberId);
-            case AlarmDecoder.TEMPLATE_ID -> onAlarm(buffer, offset, layout, memberId);
-            case NamedLogsStatusDecoder.TEMPLATE_ID ->
-                NamedLogsStatusCodec.read(buffer, offset, layout, memberId, inbox.admin());
-            case PlacementStatusDecoder.TEMPLATE_ID ->
-                PlacementStatusCodec.read(buffer, offset, layout, memberId, inbox.admin());
-            case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(buffer, block, layout, memberId);
-            case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(buffer, block, layout, memberId);
-            case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(buffer, block, layout, memberId);
-            case StartFoundDecoder.TEMPLATE_ID -> onStartFound(buffer, block, layout, memberId);
-            case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(buffer, block, layout, memberId);
-            case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(buffer, offset, layout, memberId);
-            case MemberChangedDecoder.TEMPLATE_ID -> onMemberChanged(buffer, block, layout, memberId);
-            case ClusterMembersDecoder.TEMPLATE_ID -> onClusterMembers(buffer, offset, layout, memberId);
-            case AnswerPartDecoder.TEMPLATE_ID -> onAnswerPart(buffer, offset, layout, memberId);
-            case AnswersLostDecoder.TEMPLATE_ID -> onAnswersLost(buffer, block, layout, memberId);
+            case MemberStateDecoder.TEMPLATE_ID -> onMemberState(frame, memberId);
+            case SessionOpenedDecoder.TEMPLATE_ID -> onSessionOpened(frame, memberId);
+            case ProducerOpenedDecoder.TEMPLATE_ID -> onProducerOpened(frame, memberId);
+            case AcksDecoder.TEMPLATE_ID -> acksReader.read(frame, memberId, inbox);
+            case ExpectedDecoder.TEMPLATE_ID -> onExpected(frame, memberId);
+            case SessionClosedDecoder.TEMPLATE_ID -> onSessionClosed(frame, memberId);
+            case ResultDecoder.TEMPLATE_ID -> onResult(frame, memberId);
+            case MachineAnswerDecoder.TEMPLATE_ID -> onMachineAnswer(frame, memberId);
+            case StatusDecoder.TEMPLATE_ID -> statusReader.read(frame, memberId, inbox.admin());
+            case MemberListDecoder.TEMPLATE_ID -> onMemberList(frame, memberId);
+            case AlarmDecoder.TEMPLATE_ID -> onAlarm(frame, memberId);
+            case NamedLogsStatusDecoder.TEMPLATE_ID -> NamedLogsStatusCodec.read(frame, memberId, inbox.admin());
+            case PlacementStatusDecoder.TEMPLATE_ID -> PlacementStatusCodec.read(frame, memberId, inbox.admin());
+            case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(frame, memberId);
+            case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(frame, memberId);
+            case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(frame, memberId);
+            case StartFoundDecoder.TEMPLATE_ID -> onStartFound(frame, memberId);
+            case SnapshotTakenDecoder.TEMPLATE_ID -> onSnapshotTaken(frame, memberId);
+            case SavedPositionDecoder.TEMPLATE_ID -> onSavedPosition(frame, memberId);
+            case MemberChangedDecoder.TEMPLATE_ID -> onMemberChanged(frame, memberId);
+            case ClusterMembersDecoder.TEMPLATE_ID -> onClusterMembers(frame, memberId);
+            case AnswerPartDecoder.TEMPLATE_ID -> onAnswerPart(frame, memberId);
+            case AnswersLostDecoder.TEMPLATE_ID -> onAnswersLost(frame, memberId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
 
-    private FrameError onMemberState(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onMemberState(final FrameLayout frame, final int memberId)
     {
-        memberState.wrap(buffer, block, layout.blockLength(), layout.version());
+        memberState.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final FrameError leader = checkLeader(memberId);
         if (leader != FrameError.NONE)
         {
@@ -123,9 +117,9 @@ final class ReplyReader
             .limits(memberState.sessionTimeoutNs(), memberState.maxCommandLength(), memberState.maxInFlight())
             .log(memberState.durability(), memberState.decidedSequence(), memberState.isJournalFull() == 1)
             .refusal(memberState.refusal())
-            .formation(layout.version() == 0 ? 0 : memberState.formation())
-            .knowsPositions(layout.version() != 0)
-            .knowsProducers(layout.version() >= MemberState.PRODUCERS_SINCE_VERSION);
+            .formation(frame.version() == 0 ? 0 : memberState.formation())
+            .knowsPositions(frame.version() != 0)
+            .knowsProducers(frame.version() >= MemberState.PRODUCERS_SINCE_VERSION);
         inbox.onMemberState(memberId, state);
         return FrameError.NONE;
     }
@@ -161,10 +155,9 @@ final class ReplyReader
         return ClientRules.isFlag(memberState.isJournalFull()) ? FrameError.NONE : FrameError.FLAGS;
     }
 
-    private FrameError onSessionOpened(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onSessionOpened(final FrameLayout frame, final int memberId)
     {
-        sessionOpened.wrap(buffer, block, layout.blockLength(), layout.version());
+        sessionOpened.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long result = sessionOpened.result();
         if (!ClientRules.isId(result) && !ClientRules.isCode(result))
         {
@@ -174,12 +167,11 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onProducerOpened(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onProducerOpened(final FrameLayout frame, final int memberId)
     {
-        producerOpened.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        producerOpened.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long result = producerOpened.result();
-        final int from = offset + layout.bodyFrom();
+        final int from = frame.bodyOffset();
         if (!ClientRules.isId(result) && !ClientRules.isCode(result))
         {
             return result > 0 ? FrameError.SESSION : FrameError.CODE;
@@ -188,29 +180,19 @@ final class ReplyReader
         {
             return FrameError.RANGE;
         }
-        if (result > 0 ? !ProducerDescriptor.isWellFormed(buffer, from, layout.bodyLength()) : layout.bodyLength() > 0)
+        final int length = frame.bodyLength();
+        if (result > 0 ? !ProducerDescriptor.isWellFormed(frame.buffer(), from, length) : length > 0)
         {
             return FrameError.MALFORMED_BODY;
         }
         inbox.onProducerOpened(memberId, producerOpened.nonce(), result, producerOpened.epoch(),
-            result > 0 ? ProducerState.decode(buffer, from) : null);
+            result > 0 ? ProducerState.decode(frame.buffer(), from) : null);
         return FrameError.NONE;
     }
 
-    private FrameError onAcks(final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onExpected(final FrameLayout frame, final int memberId)
     {
-        final FrameError refusal = acksReader.read(buffer, block, layout);
-        if (refusal == FrameError.NONE)
-        {
-            inbox.onAcks(memberId, acksReader.runs);
-        }
-        return refusal;
-    }
-
-    private FrameError onExpected(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
-    {
-        expected.wrap(buffer, block, layout.blockLength(), layout.version());
+        expected.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = expected.sessionId();
         final long requestId = expected.requestId();
         final FrameError request = ClientRules.checkRequest(sessionId, requestId);
@@ -221,10 +203,9 @@ final class ReplyReader
         return request;
     }
 
-    private FrameError onSessionClosed(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onSessionClosed(final FrameLayout frame, final int memberId)
     {
-        sessionClosed.wrap(buffer, block, layout.blockLength(), layout.version());
+        sessionClosed.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = sessionClosed.sessionId();
         final int reason = sessionClosed.reason();
         if (!ClientRules.isId(sessionId))
@@ -239,10 +220,9 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onResult(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onResult(final FrameLayout frame, final int memberId)
     {
-        resultDecoder.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        resultDecoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = resultDecoder.sessionId();
         final long requestId = resultDecoder.requestId();
         final long sequence = resultDecoder.sequence();
@@ -256,49 +236,52 @@ final class ReplyReader
             return FrameError.SEQUENCE;
         }
         inbox.onResult(
-            memberId, sessionId, requestId, sequence, buffer, offset + layout.bodyFrom(), layout.bodyLength());
+            memberId, sessionId, requestId, sequence, frame.buffer(), frame.bodyOffset(), frame.bodyLength());
         return FrameError.NONE;
     }
 
-    private FrameError onMachineAnswer(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onMachineAnswer(final FrameLayout frame, final int memberId)
     {
-        machineAnswer.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        machineAnswer.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (machineAnswer.result() < MachineReplies.AGAIN)
         {
             return FrameError.CODE;
         }
-        inbox.onMachineAnswer(memberId, machineAnswer.nonce(), machineAnswer.result(), buffer,
-            offset + layout.bodyFrom(), layout.bodyLength());
+        inbox.onMachineAnswer(memberId, machineAnswer.nonce(), machineAnswer.result(), frame.buffer(),
+            frame.bodyOffset(), frame.bodyLength());
         return FrameError.NONE;
     }
 
-    private FrameError onStatus(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onLogStatus(final FrameLayout frame, final int memberId)
     {
-        final FrameError refusal = statusReader.read(buffer, block, layout);
-        if (refusal == FrameError.NONE)
+        log.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final SnapshotOutcome outcome = SnapshotOutcome.of(log.snapshotOutcome());
+        if (!ClientRules.isId(log.firstSequence()) || !ClientRules.isIdOrNone(log.snapshotSequence()))
         {
-            inbox.admin().onStatus(memberId, statusReader.nonce(), statusReader.status());
+            return FrameError.SEQUENCE;
         }
-        return refusal;
+        if (!FieldRules.isSlotOrNone(log.snapshotSlot()))
+        {
+            return FrameError.SLOT;
+        }
+        if (outcome == null)
+        {
+            return FrameError.CODE;
+        }
+        if (log.snapshotAgeMs() < 0 || log.journalBytes() < 0 || log.snapshotBytes() < 0 ||
+            log.freeBytes() < LogStatus.UNKNOWN || log.growth() < LogStatus.UNKNOWN || log.missedSnapshots() < 0)
+        {
+            return FrameError.RANGE;
+        }
+        inbox.admin().onLogStatus(memberId, log.nonce(), new LogStatus(log.firstSequence(), log.snapshotSlot(),
+            log.snapshotSequence(), log.snapshotAgeMs(), log.journalBytes(), log.snapshotBytes(), log.freeBytes(),
+            log.growth(), log.missedSnapshots(), outcome));
+        return FrameError.NONE;
     }
 
-    private FrameError onLogStatus(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onStartFound(final FrameLayout frame, final int memberId)
     {
-        final FrameError refusal = logStatusReader.read(buffer, block, layout);
-        if (refusal == FrameError.NONE)
-        {
-            inbox.admin().onLogStatus(memberId, logStatusReader.nonce(), logStatusReader.status());
-        }
-        return refusal;
-    }
-
-    private FrameError onStartFound(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
-    {
-        startFound.wrap(buffer, block, layout.blockLength(), layout.version());
+        startFound.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final StartFound found = new StartFound(startFound.sequence(), startFound.savedSequence());
         if (!ClientRules.isIdOrNone(found.sequence()) || !ClientRules.isIdOrNone(found.savedSequence()))
         {
@@ -308,10 +291,9 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onSnapshotTaken(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onSnapshotTaken(final FrameLayout frame, final int memberId)
     {
-        snapshotTaken.wrap(buffer, block, layout.blockLength(), layout.version());
+        snapshotTaken.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final SnapshotOutcome outcome = SnapshotOutcome.of(snapshotTaken.outcome());
         if (!FieldRules.isSlotOrNone(snapshotTaken.slot()))
         {
@@ -334,31 +316,25 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onMemberList(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onMemberList(final FrameLayout frame, final int memberId)
     {
-        memberList.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        if (layout.bodyLength() > MemberStatus.MAX_LIST_LENGTH)
+        memberList.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (frame.bodyLength() > MemberStatus.MAX_LIST_LENGTH)
         {
             return FrameError.RANGE;
         }
-        if (!ClientRules.isAscii(buffer, from, layout.bodyLength()))
+        if (!ClientRules.hasAsciiBody(frame))
         {
             return FrameError.CHANNEL;
         }
-        inbox.admin().onMemberList(
-            memberId, memberList.nonce(), buffer.getStringWithoutLengthAscii(from, layout.bodyLength()));
+        inbox.admin().onMemberList(memberId, memberList.nonce(), frame.bodyText());
         return FrameError.NONE;
     }
 
-    private FrameError onSavedPosition(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onSavedPosition(final FrameLayout frame, final int memberId)
     {
-        savedPosition.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        final int length = layout.bodyLength();
-        if (length > 0 && !ClientRules.isName(buffer, from, length))
+        savedPosition.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (frame.bodyLength() > 0 && !ClientRules.hasNameBody(frame))
         {
             return FrameError.SUBSCRIPTION;
         }
@@ -376,22 +352,21 @@ final class ReplyReader
             return FrameError.CODE;
         }
         final SavedPosition position = new SavedPosition(
-            buffer.getStringWithoutLengthAscii(from, length), savedPosition.nextSequence(), savedPosition.savedNs(),
+            frame.bodyText(), savedPosition.nextSequence(), savedPosition.savedNs(),
             savedPosition.timeNs(), savedPosition.decidedSequence());
         inbox.admin().onSavedPosition(memberId, savedPosition.nonce(), position, savedPosition.result());
         return FrameError.NONE;
     }
 
-    private FrameError onMemberChanged(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onMemberChanged(final FrameLayout frame, final int memberId)
     {
-        memberChanged.wrap(buffer, block, layout.blockLength(), layout.version());
+        memberChanged.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long result = memberChanged.result();
         if (!ClientRules.isIdOrNone(result) && !ClientRules.isCode(result))
         {
             return result > 0 ? FrameError.SLOT : FrameError.CODE;
         }
-        if (layout.version() >= MemberChangedDecoder.isDecidedSinceVersion() &&
+        if (frame.version() >= MemberChangedDecoder.isDecidedSinceVersion() &&
             !ClientRules.isFlag(memberChanged.isDecided()))
         {
             return FrameError.FLAGS;
@@ -400,12 +375,10 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onClusterMembers(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onClusterMembers(final FrameLayout frame, final int memberId)
     {
-        clusterMembers.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        if (clusterMembers.epoch() < 1 || layout.bodyLength() > MemberStatus.MAX_LIST_LENGTH)
+        clusterMembers.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (clusterMembers.epoch() < 1 || frame.bodyLength() > MemberStatus.MAX_LIST_LENGTH)
         {
             return FrameError.RANGE;
         }
@@ -413,29 +386,26 @@ final class ReplyReader
         {
             return FrameError.MEMBER;
         }
-        if (!ClientRules.isAscii(buffer, from, layout.bodyLength()))
+        if (!ClientRules.hasAsciiBody(frame))
         {
             return FrameError.CHANNEL;
         }
         inbox.onClusterMembers(memberId, new ClusterMembers(
-            clusterMembers.epoch(), clusterMembers.voters(), clusterMembers.learners(),
-            buffer.getStringWithoutLengthAscii(from, layout.bodyLength())));
+            clusterMembers.epoch(), clusterMembers.voters(), clusterMembers.learners(), frame.bodyText()));
         return FrameError.NONE;
     }
 
-    private FrameError onKeyStatus(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onKeyStatus(final FrameLayout frame, final int memberId)
     {
-        keyStatus.wrap(buffer, block, layout.blockLength(), layout.version());
+        keyStatus.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.admin().onKeyStatus(
             memberId, keyStatus.nonce(), new KeyStatus(keyStatus.fingerprint(), keyStatus.unknownSecretPeers()));
         return FrameError.NONE;
     }
 
-    private FrameError onLinkStatus(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onLinkStatus(final FrameLayout frame, final int memberId)
     {
-        link.wrap(buffer, block, layout.blockLength(), layout.version());
+        link.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!FieldRules.isMemberId(link.peerId()))
         {
             return FrameError.MEMBER;
@@ -452,32 +422,28 @@ final class ReplyReader
         return FrameError.NONE;
     }
 
-    private FrameError onAlarm(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onAlarm(final FrameLayout frame, final int memberId)
     {
-        alarm.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        final int length = layout.bodyLength();
-        if (alarm.ageMs() < 0 || length > Alarm.MAX_CAUSE_LENGTH)
+        alarm.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (alarm.ageMs() < 0 || frame.bodyLength() > Alarm.MAX_CAUSE_LENGTH)
         {
             return FrameError.RANGE;
         }
-        if (!ClientRules.isAscii(buffer, from, length))
+        if (!ClientRules.hasAsciiBody(frame))
         {
             return FrameError.CODE;
         }
         inbox.admin().onAlarm(memberId, alarm.nonce(), new Alarm(
-            AlarmKind.of(alarm.kind()), alarm.ageMs(), buffer.getStringWithoutLengthAscii(from, length)));
+            AlarmKind.of(alarm.kind()), alarm.ageMs(), frame.bodyText()));
         return FrameError.NONE;
     }
 
-    private FrameError onAnswerPart(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final int memberId)
+    private FrameError onAnswerPart(final FrameLayout frame, final int memberId)
     {
-        answerPart.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        answerPart.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         part.answers(answerPart.source(), answerPart.requestId(), answerPart.result())
             .at(answerPart.partOffset(), answerPart.totalLength())
-            .bytes(buffer, offset + layout.bodyFrom(), layout.bodyLength());
+            .bytes(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
         final FrameError refusal = checkPart();
         if (refusal == FrameError.NONE)
         {
@@ -510,10 +476,9 @@ final class ReplyReader
             part.partOffset() > part.totalLength() - part.length() ? FrameError.PART : FrameError.NONE;
     }
 
-    private FrameError onAnswersLost(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final int memberId)
+    private FrameError onAnswersLost(final FrameLayout frame, final int memberId)
     {
-        answersLost.wrap(buffer, block, layout.blockLength(), layout.version());
+        answersLost.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final FrameError request = ClientRules.checkRequest(answersLost.sessionId(), answersLost.throughRequestId());
         if (request == FrameError.NONE)
         {

@@ -38,7 +38,7 @@ public final class RequestAdapter extends CountedFrames
         {
             if (AppendReader.isAppend(check.layout().templateId()))
             {
-                refusal = appends.read(buffer, offset, check.layout(), check.connectionId());
+                refusal = appends.read(check.layout(), check.connectionId());
                 if (!appends.isTaken())
                 {
                     return false;
@@ -46,7 +46,7 @@ public final class RequestAdapter extends CountedFrames
             }
             else
             {
-                refusal = reader.read(buffer, offset, check.layout(), check.connectionId());
+                refusal = reader.read(check.layout(), check.connectionId());
             }
         }
         counted(refusal);

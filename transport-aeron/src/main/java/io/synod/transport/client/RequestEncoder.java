@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import java.nio.charset.StandardCharsets;
-
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
 import io.synod.codecs.client.AppendAtomicEncoder;
@@ -169,7 +166,7 @@ public final class RequestEncoder implements RequestOutbox
             .startAfter(claim.startAfter())
             .expiryNs(claim.expiryNs())
             .mode(claim.mode().ordinal());
-        return sendName(OpenProducerEncoder.TEMPLATE_ID, OpenProducerEncoder.BLOCK_LENGTH, claim.name());
+        return head.sendWithText(OpenProducerEncoder.TEMPLATE_ID, OpenProducerEncoder.BLOCK_LENGTH, claim.name());
     }
 
     @Override
@@ -269,7 +266,7 @@ public final class RequestEncoder implements RequestOutbox
         savePosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .nextSequence(nextSequence);
-        return sendName(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
+        return head.sendWithText(SavePositionEncoder.TEMPLATE_ID, SavePositionEncoder.BLOCK_LENGTH, name);
     }
 
     @Override
@@ -277,7 +274,7 @@ public final class RequestEncoder implements RequestOutbox
     {
         askPosition.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
-        return sendName(AskPositionEncoder.TEMPLATE_ID, AskPositionEncoder.BLOCK_LENGTH, after);
+        return head.sendWithText(AskPositionEncoder.TEMPLATE_ID, AskPositionEncoder.BLOCK_LENGTH, after);
     }
 
     @Override
@@ -286,7 +283,7 @@ public final class RequestEncoder implements RequestOutbox
         askStart.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce)
             .timeNs(timeNs);
-        return sendName(AskStartEncoder.TEMPLATE_ID, AskStartEncoder.BLOCK_LENGTH, name);
+        return head.sendWithText(AskStartEncoder.TEMPLATE_ID, AskStartEncoder.BLOCK_LENGTH, name);
     }
 
     @Override
@@ -294,13 +291,7 @@ public final class RequestEncoder implements RequestOutbox
     {
         assign.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
-        return sendName(
+        return head.sendWithText(
             AssignSubscriptionEncoder.TEMPLATE_ID, AssignSubscriptionEncoder.BLOCK_LENGTH, name + " " + owner);
-    }
-
-    private boolean sendName(final int templateId, final int blockLength, final String name)
-    {
-        final byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
-        return head.sendWithBody(templateId, blockLength, new UnsafeBuffer(bytes), 0, bytes.length);
     }
 }

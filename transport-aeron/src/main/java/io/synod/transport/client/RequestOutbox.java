@@ -73,7 +73,6 @@ public interface RequestOutbox
      */
     default boolean sendTakeSnapshot(final long nonce)
     {
-        // Only implementations that send over a network need this.
         return true;
     }
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
@@ -62,56 +60,50 @@ final class RequestReader
     }
 
     /** Reads a request. Returns {@link FrameError#NONE} if the inbox was called. */
-    FrameError read(final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    FrameError read(final FrameLayout frame, final long connectionId)
     {
-        final int block = offset + ClientHead.BLOCK;
-        return switch (layout.templateId())
+        return switch (frame.templateId())
         {
-            case ConnectDecoder.TEMPLATE_ID -> onConnect(buffer, offset, layout, connectionId);
+            case ConnectDecoder.TEMPLATE_ID -> onConnect(frame, connectionId);
             case DisconnectDecoder.TEMPLATE_ID -> onDisconnect(connectionId);
-            case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(buffer, block, layout, connectionId);
-            case OpenSessionDecoder.TEMPLATE_ID -> onOpenSession(buffer, block, layout, connectionId);
-            case OpenProducerDecoder.TEMPLATE_ID -> onOpenProducer(buffer, offset, layout, connectionId);
-            case CloseSessionDecoder.TEMPLATE_ID -> onCloseSession(buffer, block, layout, connectionId);
-            case AskAnswersDecoder.TEMPLATE_ID -> onAskAnswers(buffer, block, layout, connectionId);
-            case AskMachineDecoder.TEMPLATE_ID -> onAskMachine(buffer, offset, layout, connectionId);
-            case SubscribeDecoder.TEMPLATE_ID -> onSubscribe(buffer, block, layout, connectionId);
-            case UnsubscribeDecoder.TEMPLATE_ID -> onUnsubscribe(buffer, block, layout, connectionId);
-            case CreditDecoder.TEMPLATE_ID -> onCredit(buffer, block, layout, connectionId);
-            case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(buffer, block, layout, connectionId);
-            case AskBackupDecoder.TEMPLATE_ID -> onAskBackup(buffer, block, layout, connectionId);
-            case TakeSnapshotDecoder.TEMPLATE_ID -> onTakeSnapshot(buffer, block, layout, connectionId);
-            case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(buffer, block, layout, connectionId);
-            case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(buffer, offset, layout, connectionId);
-            case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(buffer, offset, layout, connectionId);
-            case AskStartDecoder.TEMPLATE_ID -> onAskStart(buffer, offset, layout, connectionId);
-            case AssignSubscriptionDecoder.TEMPLATE_ID -> onAssignSubscription(buffer, offset, layout, connectionId);
+            case KeepAliveDecoder.TEMPLATE_ID -> onKeepAlive(frame, connectionId);
+            case OpenSessionDecoder.TEMPLATE_ID -> onOpenSession(frame, connectionId);
+            case OpenProducerDecoder.TEMPLATE_ID -> onOpenProducer(frame, connectionId);
+            case CloseSessionDecoder.TEMPLATE_ID -> onCloseSession(frame, connectionId);
+            case AskAnswersDecoder.TEMPLATE_ID -> onAskAnswers(frame, connectionId);
+            case AskMachineDecoder.TEMPLATE_ID -> onAskMachine(frame, connectionId);
+            case SubscribeDecoder.TEMPLATE_ID -> onSubscribe(frame, connectionId);
+            case UnsubscribeDecoder.TEMPLATE_ID -> onUnsubscribe(frame, connectionId);
+            case CreditDecoder.TEMPLATE_ID -> onCredit(frame, connectionId);
+            case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(frame, connectionId);
+            case AskBackupDecoder.TEMPLATE_ID -> onAskBackup(frame, connectionId);
+            case TakeSnapshotDecoder.TEMPLATE_ID -> onTakeSnapshot(frame, connectionId);
+            case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(frame, connectionId);
+            case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(frame, connectionId);
+            case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(frame, connectionId);
+            case AskStartDecoder.TEMPLATE_ID -> onAskStart(frame, connectionId);
+            case AssignSubscriptionDecoder.TEMPLATE_ID -> onAssignSubscription(frame, connectionId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
 
-    private FrameError onConnect(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onConnect(final FrameLayout frame, final long connectionId)
     {
-        connect.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        final int length = layout.bodyLength();
-        final boolean isChannel = length > 0 && length <= RequestInbox.MAX_CHANNEL_LENGTH &&
-            ClientRules.isAscii(buffer, from, length);
+        connect.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final boolean isChannel = frame.bodyLength() > 0 && frame.bodyLength() <= RequestInbox.MAX_CHANNEL_LENGTH &&
+            ClientRules.hasAsciiBody(frame);
         if (!isChannel)
         {
             return FrameError.CHANNEL;
         }
-        final String channel = buffer.getStringWithoutLengthAscii(from, length);
-        inbox.onConnect(
-            connectionId, connect.answersStreamId(), connect.commandsStreamId(), channel, layout.version());
+        final String channel = frame.bodyText();
+        inbox.onConnect(connectionId, connect.answersStreamId(), connect.commandsStreamId(), channel, frame.version());
         return FrameError.NONE;
     }
 
-    private FrameError onChangeMember(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onChangeMember(final FrameLayout frame, final long connectionId)
     {
-        changeMember.wrap(buffer, block, layout.blockLength(), layout.version());
+        changeMember.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final MemberChange change = MemberChange.of(changeMember.change());
         if (change == null)
         {
@@ -137,10 +129,9 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onKeepAlive(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onKeepAlive(final FrameLayout frame, final long connectionId)
     {
-        keepAlive.wrap(buffer, block, layout.blockLength(), layout.version());
+        keepAlive.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = keepAlive.sessionId();
         final long ackedThrough = keepAlive.ackedThrough();
         if (!ClientRules.isIdOrNone(sessionId))
@@ -155,19 +146,16 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onOpenSession(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onOpenSession(final FrameLayout frame, final long connectionId)
     {
-        openSession.wrap(buffer, block, layout.blockLength(), layout.version());
+        openSession.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.onOpenSession(connectionId, openSession.nonce());
         return FrameError.NONE;
     }
 
-    private FrameError onOpenProducer(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onOpenProducer(final FrameLayout frame, final long connectionId)
     {
-        openProducer.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
+        openProducer.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final ProducerClaim.Mode[] modes = ProducerClaim.Mode.values();
         if (openProducer.mode() < 0 || openProducer.mode() >= modes.length)
         {
@@ -179,20 +167,19 @@ final class RequestReader
         {
             return FrameError.RANGE;
         }
-        if (!ProducerDescriptor.isName(buffer, from, layout.bodyLength()))
+        if (!ProducerDescriptor.isName(frame.buffer(), frame.bodyOffset(), frame.bodyLength()))
         {
             return FrameError.MALFORMED_BODY;
         }
         inbox.onOpenProducer(connectionId, openProducer.nonce(), new ProducerClaim(
-            buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), modes[openProducer.mode()],
+            frame.bodyText(), modes[openProducer.mode()],
             openProducer.epoch(), openProducer.instance(), openProducer.startAfter(), openProducer.expiryNs()));
         return FrameError.NONE;
     }
 
-    private FrameError onCloseSession(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onCloseSession(final FrameLayout frame, final long connectionId)
     {
-        closeSession.wrap(buffer, block, layout.blockLength(), layout.version());
+        closeSession.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = closeSession.sessionId();
         if (!ClientRules.isId(sessionId))
         {
@@ -202,10 +189,9 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onAskAnswers(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onAskAnswers(final FrameLayout frame, final long connectionId)
     {
-        askAnswers.wrap(buffer, block, layout.blockLength(), layout.version());
+        askAnswers.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long sessionId = askAnswers.sessionId();
         final long requestId = askAnswers.requestId();
         final FrameError request = ClientRules.checkRequest(sessionId, requestId);
@@ -216,23 +202,21 @@ final class RequestReader
         return request;
     }
 
-    private FrameError onAskMachine(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onAskMachine(final FrameLayout frame, final long connectionId)
     {
-        askMachine.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
+        askMachine.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (askMachine.leastSequence() < MachineReplies.LATEST)
         {
             return FrameError.SEQUENCE;
         }
-        inbox.onAskMachine(connectionId, askMachine.nonce(), askMachine.leastSequence(), buffer,
-            offset + layout.bodyFrom(), layout.bodyLength());
+        inbox.onAskMachine(connectionId, askMachine.nonce(), askMachine.leastSequence(), frame.buffer(),
+            frame.bodyOffset(), frame.bodyLength());
         return FrameError.NONE;
     }
 
-    private FrameError onSubscribe(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onSubscribe(final FrameLayout frame, final long connectionId)
     {
-        subscribe.wrap(buffer, block, layout.blockLength(), layout.version());
+        subscribe.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long subscriptionId = subscribe.subscriptionId();
         final long fromSequence = subscribe.fromSequence();
         if (!ClientRules.isId(subscriptionId))
@@ -247,10 +231,9 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onUnsubscribe(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onUnsubscribe(final FrameLayout frame, final long connectionId)
     {
-        unsubscribe.wrap(buffer, block, layout.blockLength(), layout.version());
+        unsubscribe.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long subscriptionId = unsubscribe.subscriptionId();
         if (!ClientRules.isId(subscriptionId))
         {
@@ -260,10 +243,9 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onCredit(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onCredit(final FrameLayout frame, final long connectionId)
     {
-        credit.wrap(buffer, block, layout.blockLength(), layout.version());
+        credit.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (!ClientRules.isId(credit.subscriptionId()))
         {
             return FrameError.SUBSCRIPTION;
@@ -276,18 +258,16 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onAskStatus(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onAskStatus(final FrameLayout frame, final long connectionId)
     {
-        askStatus.wrap(buffer, block, layout.blockLength(), layout.version());
+        askStatus.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.onAskStatus(connectionId, askStatus.nonce());
         return FrameError.NONE;
     }
 
-    private FrameError onAskBackup(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onAskBackup(final FrameLayout frame, final long connectionId)
     {
-        askBackup.wrap(buffer, block, layout.blockLength(), layout.version());
+        askBackup.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long backupId = askBackup.backupId();
         final long leastSlot = askBackup.leastSlot();
         if (!ClientRules.isId(backupId))
@@ -306,85 +286,74 @@ final class RequestReader
         return FrameError.NONE;
     }
 
-    private FrameError onTakeSnapshot(
-        final DirectBuffer buffer, final int block, final FrameLayout layout, final long connectionId)
+    private FrameError onTakeSnapshot(final FrameLayout frame, final long connectionId)
     {
-        takeSnapshot.wrap(buffer, block, layout.blockLength(), layout.version());
+        takeSnapshot.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.onTakeSnapshot(connectionId, takeSnapshot.nonce());
         return FrameError.NONE;
     }
 
-    private FrameError onSavePosition(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onSavePosition(final FrameLayout frame, final long connectionId)
     {
-        savePosition.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
+        savePosition.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final long nextSequence = savePosition.nextSequence();
         if (!ClientRules.isIdOrNone(nextSequence))
         {
             return FrameError.SEQUENCE;
         }
-        if (!ClientRules.isName(buffer, from, layout.bodyLength()))
+        if (!ClientRules.hasNameBody(frame))
         {
             return FrameError.SUBSCRIPTION;
         }
-        inbox.onSavePosition(connectionId, savePosition.nonce(),
-            buffer.getStringWithoutLengthAscii(from, layout.bodyLength()), nextSequence);
+        inbox.onSavePosition(connectionId, savePosition.nonce(), frame.bodyText(), nextSequence);
         return FrameError.NONE;
     }
 
-    private FrameError onAssignSubscription(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onAssignSubscription(final FrameLayout frame, final long connectionId)
     {
-        assign.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
+        assign.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final int from = frame.bodyOffset();
         int nameLength = 0;
-        while (nameLength < layout.bodyLength() && buffer.getByte(from + nameLength) != ' ')
+        while (nameLength < frame.bodyLength() && frame.buffer().getByte(from + nameLength) != ' ')
         {
             nameLength++;
         }
         final int ownerFrom = from + nameLength + 1;
-        final int ownerLength = layout.bodyLength() - nameLength - 1;
-        if (!ClientRules.isName(buffer, from, nameLength) || ownerLength > OwnerRecord.MAX_OWNER_LENGTH ||
-            !ClientRules.isName(buffer, ownerFrom, ownerLength))
+        final int ownerLength = frame.bodyLength() - nameLength - 1;
+        if (!ClientRules.isName(frame.buffer(), from, nameLength) || ownerLength > OwnerRecord.MAX_OWNER_LENGTH ||
+            !ClientRules.isName(frame.buffer(), ownerFrom, ownerLength))
         {
             return FrameError.SUBSCRIPTION;
         }
-        inbox.onAssignSubscription(connectionId, assign.nonce(), buffer.getStringWithoutLengthAscii(from, nameLength),
-            buffer.getStringWithoutLengthAscii(ownerFrom, ownerLength));
+        inbox.onAssignSubscription(connectionId, assign.nonce(),
+            frame.buffer().getStringWithoutLengthAscii(from, nameLength),
+            frame.buffer().getStringWithoutLengthAscii(ownerFrom, ownerLength));
         return FrameError.NONE;
     }
 
-    private FrameError onAskStart(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onAskStart(final FrameLayout frame, final long connectionId)
     {
-        askStart.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        final int length = layout.bodyLength();
+        askStart.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         if (askStart.timeNs() < StartFound.END_OF_LOG)
         {
             return FrameError.RANGE;
         }
-        if (length > 0 && !ClientRules.isName(buffer, from, length))
+        if (frame.bodyLength() > 0 && !ClientRules.hasNameBody(frame))
         {
             return FrameError.SUBSCRIPTION;
         }
-        inbox.onAskStart(
-            connectionId, askStart.nonce(), askStart.timeNs(), buffer.getStringWithoutLengthAscii(from, length));
+        inbox.onAskStart(connectionId, askStart.nonce(), askStart.timeNs(), frame.bodyText());
         return FrameError.NONE;
     }
 
-    private FrameError onAskPosition(
-        final DirectBuffer buffer, final int offset, final FrameLayout layout, final long connectionId)
+    private FrameError onAskPosition(final FrameLayout frame, final long connectionId)
     {
-        askPosition.wrap(buffer, offset + ClientHead.BLOCK, layout.blockLength(), layout.version());
-        final int from = offset + layout.bodyFrom();
-        final int length = layout.bodyLength();
-        if (length > 0 && !ClientRules.isName(buffer, from, length))
+        askPosition.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (frame.bodyLength() > 0 && !ClientRules.hasNameBody(frame))
         {
             return FrameError.SUBSCRIPTION;
         }
-        inbox.onAskPosition(connectionId, askPosition.nonce(), buffer.getStringWithoutLengthAscii(from, length));
+        inbox.onAskPosition(connectionId, askPosition.nonce(), frame.bodyText());
         return FrameError.NONE;
     }
 }

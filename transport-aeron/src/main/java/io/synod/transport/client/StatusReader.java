@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
-import org.agrona.DirectBuffer;
-
 import io.synod.codecs.client.StatusDecoder;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
@@ -12,27 +10,11 @@ import io.synod.transport.FrameLayout;
 final class StatusReader
 {
     private final StatusDecoder decoder = new StatusDecoder();
-    private MemberStatus status = new MemberStatus();
 
-    /** The nonce of the status read last. */
-    long nonce()
+    /** Validates a status whose layout, including the group count, has been checked, and passes it to the inbox. */
+    FrameError read(final FrameLayout frame, final int memberId, final AdminReplyInbox inbox)
     {
-        return decoder.nonce();
-    }
-
-    /** The status read last. Valid only if it was not rejected. */
-    MemberStatus status()
-    {
-        return status;
-    }
-
-    /**
-     * Reads and validates a status whose layout, including the group count, has already been checked. Returns
-     * {@link FrameError#NONE} if {@link #status()} is valid.
-     */
-    FrameError read(final DirectBuffer buffer, final int block, final FrameLayout layout)
-    {
-        decoder.wrap(buffer, block, layout.blockLength(), layout.version());
+        decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         final FrameError log = checkLog();
         if (log != FrameError.NONE)
         {
@@ -43,10 +25,14 @@ final class StatusReader
         {
             return counters;
         }
-        status = new MemberStatus();
-        copyLog();
-        copyCounters();
-        return readMembers();
+        final MemberStatus status = new MemberStatus();
+        copyFields(status);
+        final FrameError members = readMembers(status);
+        if (members == FrameError.NONE)
+        {
+            inbox.onStatus(memberId, decoder.nonce(), status);
+        }
+        return members;
     }
 
     private FrameError checkLog()
@@ -84,7 +70,7 @@ final class StatusReader
         return inRange ? FrameError.NONE : FrameError.RANGE;
     }
 
-    private void copyLog()
+    private void copyFields(final MemberStatus status)
     {
         status.role = decoder.role();
         status.durability = decoder.durability();
@@ -96,10 +82,6 @@ final class StatusReader
         status.isJournalFull = decoder.isJournalFull() == 1;
         status.hasHole = decoder.hasHole() == 1;
         status.release = decoder.release();
-    }
-
-    private void copyCounters()
-    {
         status.tailPosition = decoder.tailPosition();
         status.durablePosition = decoder.durablePosition();
         status.campaigns = decoder.campaigns();
@@ -120,7 +102,7 @@ final class StatusReader
         }
     }
 
-    private FrameError readMembers()
+    private FrameError readMembers(final MemberStatus status)
     {
         final StatusDecoder.MembersDecoder members = decoder.members();
         while (members.hasNext())

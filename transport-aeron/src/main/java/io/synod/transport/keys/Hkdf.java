@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.keys;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
@@ -21,31 +22,21 @@ final class Hkdf
     /** Derives a 32-byte key for a purpose and context. It reveals neither the secret nor any other derived key. */
     static byte[] derive(final byte[] secret, final String purpose, final byte[]... context)
     {
-        final byte[] info = join(purpose.getBytes(StandardCharsets.UTF_8), context);
-        return expand(extract(new byte[HASH_LENGTH], secret), info, HASH_LENGTH);
-    }
-
-    /** Concatenates the parts, each prefixed with its length, so that different lists give different bytes. */
-    private static byte[] join(final byte[] purpose, final byte[]... context)
-    {
-        byte[] all = withLength(purpose);
+        final ByteArrayOutputStream info = new ByteArrayOutputStream();
+        writeWithLength(purpose.getBytes(StandardCharsets.UTF_8), info);
         for (final byte[] part : context)
         {
-            final byte[] next = withLength(part);
-            final int length = all.length;
-            all = Arrays.copyOf(all, length + next.length);
-            System.arraycopy(next, 0, all, length, next.length);
+            writeWithLength(part, info);
         }
-        return all;
+        return expand(extract(new byte[HASH_LENGTH], secret), info.toByteArray(), HASH_LENGTH);
     }
 
-    private static byte[] withLength(final byte[] part)
+    /** Prefixes each part with its length, so that different lists of parts give different bytes. */
+    private static void writeWithLength(final byte[] part, final ByteArrayOutputStream out)
     {
-        final byte[] whole = new byte[part.length + 2];
-        whole[0] = (byte)(part.length >>> 8);
-        whole[1] = (byte)part.length;
-        System.arraycopy(part, 0, whole, 2, part.length);
-        return whole;
+        out.write(part.length >>> 8);
+        out.write(part.length);
+        out.writeBytes(part);
     }
 
     static byte[] extract(final byte[] salt, final byte[] secret)

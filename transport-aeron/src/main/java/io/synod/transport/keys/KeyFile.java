@@ -17,6 +17,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -55,7 +56,7 @@ public final class KeyFile
     private static final String GRANT = "grant";
     private static final Pattern BLANKS = Pattern.compile("\\s+");
     private static final int MAX_LENGTH = 64 << 10;
-    private static final Set<PosixFilePermission> TOO_MANY = EnumSet.of(
+    private static final Set<PosixFilePermission> UNSAFE_PERMISSIONS = EnumSet.of(
         PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE, PosixFilePermission.GROUP_WRITE);
 
     private KeyFile()
@@ -111,13 +112,11 @@ public final class KeyFile
         {
             return;
         }
-        final Set<PosixFilePermission> permissions = EnumSet.noneOf(PosixFilePermission.class);
-        permissions.addAll(Files.getPosixFilePermissions(file));
-        permissions.retainAll(TOO_MANY);
-        if (!permissions.isEmpty())
+        final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+        if (!Collections.disjoint(permissions, UNSAFE_PERMISSIONS))
         {
-            throw wrong(file, "can be read or changed by others (" +
-                PosixFilePermissions.toString(Files.getPosixFilePermissions(file)) + "): chmod 600 " + file);
+            throw wrong(file, "can be read or changed by others (" + PosixFilePermissions.toString(permissions) +
+                "): chmod 600 " + file);
         }
     }
 
@@ -237,19 +236,13 @@ public final class KeyFile
 
     private static byte[] key(final Path file, final String text)
     {
-        try
+        final byte[] key = Keys.decodeBase64(text);
+        if (key.length != Keys.LENGTH)
         {
-            final byte[] key = Base64.getUrlDecoder().decode(text);
-            if (key.length == Keys.LENGTH)
-            {
-                return key;
-            }
+            // Do not quote the text, which may be most of a secret.
+            throw wrong(file, "has an incomplete key: copy the file again");
         }
-        catch (final IllegalArgumentException ex)
-        {
-            // Reported below without the text, which may be most of a secret.
-        }
-        throw wrong(file, "has an incomplete key: copy the file again");
+        return key;
     }
 
     private static ConfigException wrong(final Path file, final String problem)

@@ -4,6 +4,7 @@ package io.synod.transport.keys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +52,19 @@ public final class Keys
         final byte[] secret = new byte[LENGTH];
         new SecureRandom().nextBytes(secret);
         return new Keys(Party.MEMBER, Map.of(idOf(secret), secret));
+    }
+
+    /** Decodes URL-safe Base64. Malformed text gives no bytes, because an exception would quote a part of a secret. */
+    static byte[] decodeBase64(final String text)
+    {
+        try
+        {
+            return Base64.getUrlDecoder().decode(text);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return new byte[0];
+        }
     }
 
     static int idOf(final byte[] secret)

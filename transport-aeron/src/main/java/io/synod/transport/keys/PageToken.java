@@ -42,15 +42,7 @@ public final class PageToken
     /** Validates an untrusted token against the cluster's keys. */
     public static boolean isValid(final String token, final Keys cluster, final Instant now)
     {
-        final byte[] bytes;
-        try
-        {
-            bytes = Base64.getUrlDecoder().decode(token);
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            return false;
-        }
+        final byte[] bytes = Keys.decodeBase64(token);
         if (bytes.length < FIXED_LENGTH)
         {
             return false;

@@ -64,7 +64,8 @@ public final class SaslLogin
     public static Optional<SaslLogin> find(final String user, final Keys cluster)
     {
         final int dot = user.lastIndexOf('.');
-        final byte[] bytes = dot < 1 || user.length() > MAX_USER_LENGTH ? new byte[0] : decode(user.substring(dot + 1));
+        final byte[] bytes =
+            dot < 1 || user.length() > MAX_USER_LENGTH ? new byte[0] : Keys.decodeBase64(user.substring(dot + 1));
         if (bytes.length <= Integer.BYTES)
         {
             return Optional.empty();
@@ -76,18 +77,6 @@ public final class SaslLogin
         final byte[] key = party == null ? null : cluster.keyOf(secretId, party);
         return Optional.ofNullable(key).map(found -> new SaslLogin(party, secretId, found))
             .filter(login -> login.user.equals(user));
-    }
-
-    private static byte[] decode(final String text)
-    {
-        try
-        {
-            return Base64.getUrlDecoder().decode(text);
-        }
-        catch (final IllegalArgumentException ex)
-        {
-            return new byte[0];
-        }
     }
 
     public Party party()

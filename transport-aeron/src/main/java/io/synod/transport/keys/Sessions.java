@@ -175,19 +175,9 @@ public final class Sessions
     /** Seals a datagram for the other side of a session, using the session's latest successor. */
     public synchronized void seal(final Session session, final ByteBuffer datagram, final ByteBuffer sealed)
     {
-        append(session, datagram, datagram.position(), datagram.remaining(), sealed.clear());
-        sealed.flip();
-    }
-
-    /**
-     * Seals a part of {@code source} as one datagram of a session, or of its successor, and writes it at the position
-     * of {@code burst}. That position advances by {@code length} + {@link Session#OVERHEAD}.
-     */
-    public synchronized void append(
-        final Session session, final ByteBuffer source, final int offset, final int length, final ByteBuffer burst)
-    {
-        source.get(offset, in, 0, length);
-        burst.put(out, 0, session.newest().seal(in, length, out));
+        final int length = datagram.remaining();
+        datagram.get(datagram.position(), in, 0, length);
+        sealed.clear().put(out, 0, session.newest().seal(in, length, out)).flip();
     }
 
     private void greet(

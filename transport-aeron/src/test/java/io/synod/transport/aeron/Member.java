@@ -38,8 +38,9 @@ final class Member implements AutoCloseable
         final TransportConfig config, final MemberAddresses members, final int memberId, final HostNames names)
     {
         driver = TransportDriver.launch(config, this::onError);
-        peers = new PeerChannels(driver, config, members, memberId, names);
-        ingress = new ClientIngress(driver, config, members, memberId, names);
+        peers = new PeerChannels(driver, config, members, ListenAddress.of(members.address(memberId), ""), names);
+        ingress = new ClientIngress(driver, config, members, ListenAddress.of(members.address(memberId), ""), target ->
+            false, names);
     }
 
     private synchronized void onError(final Throwable error)

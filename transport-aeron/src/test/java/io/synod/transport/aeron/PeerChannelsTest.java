@@ -208,13 +208,15 @@ class PeerChannelsTest
         {
             assertTrue(socket.isBound());
             final ConfigException refusal = assertThrows(
-                ConfigException.class, () -> new PeerChannels(driver, CONFIG, members, 0, HostNames.SYSTEM));
+                ConfigException.class, () -> new PeerChannels(driver, CONFIG, members,
+                ListenAddress.of(members.address(0), ""), HostNames.SYSTEM));
             assertTrue(refusal.getMessage().startsWith(
                 "members: '" + members.address(0) + "' cannot be bound: "), refusal::getMessage);
             assertTrue(refusal.getMessage().contains("Address already in use"), refusal::getMessage);
 
             // The driver is as good as before.
-            new PeerChannels(driver, CONFIG, members, 1, HostNames.SYSTEM).close();
+            new PeerChannels(driver, CONFIG, members, ListenAddress.of(members.address(1), ""),
+                HostNames.SYSTEM).close();
         }
     }
 

@@ -81,7 +81,8 @@ class SlowNamesTest
                 .threadingMode(ThreadingMode.SHARED)
                 .nameResolver(ofTheDriver));
             TransportDriver driver = TransportDriver.connect(media.aeronDirectoryName(), error -> {});
-            ClientIngress ingress = new ClientIngress(driver, CONFIG, members, 0, names);
+            ClientIngress ingress = new ClientIngress(driver, CONFIG, members, ListenAddress.of(members.address(0), ""),
+                target -> false, names);
             Client client = new Client(CONFIG, members, "127.0.0.1"))
         {
             final Runnable dutyCycle = () ->

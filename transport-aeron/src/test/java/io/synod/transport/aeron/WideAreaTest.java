@@ -79,8 +79,10 @@ class WideAreaTest
         senderDriver = TransportDriver.launch(CONFIG, clock, errors::add);
         receiverDriver = TransportDriver.launch(CONFIG, clock, errors::add);
         sender = new PeerChannels(senderDriver, CONFIG,
-            MemberAddresses.parse(members.address(0) + ",1=127.0.0.1:" + link.port()), 0, HostNames.SYSTEM);
-        receiver = new PeerChannels(receiverDriver, CONFIG, members, 1, HostNames.SYSTEM);
+            MemberAddresses.parse(members.address(0) + ",1=127.0.0.1:" + link.port()),
+            ListenAddress.of(members.address(0), ""), HostNames.SYSTEM);
+        receiver = new PeerChannels(receiverDriver, CONFIG, members, ListenAddress.of(members.address(1), ""),
+            HostNames.SYSTEM);
         awaitStreams();
     }
 
@@ -170,7 +172,7 @@ class WideAreaTest
     {
         final int streamId = Channels.clientsStreamId(7);
         olderReceiver = new FrameSubscriptions(new FrameSubscription(receiverDriver.aeron(),
-            Channels.subscription("127.0.0.1", members.address(1).port()), streamId, "option").oldestFirst());
+            Channels.subscription("127.0.0.1", members.address(1).port(), true), streamId, "option").oldestFirst());
         commands = new GrowingPublication(
             target -> new RenewedPublication(senderDriver.aeron(), HostNames.SYSTEM, target, streamId, 1L << 50),
             Channels.publication("127.0.0.1", link.port(), 1 << 20, CONFIG), permits, clock);

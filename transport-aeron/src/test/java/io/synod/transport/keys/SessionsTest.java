@@ -121,11 +121,13 @@ final class SessionsTest
         final Session session = member.sessions.sessionWith(term, other.address, null, nowNs);
         for (int offset = 2; offset < 11; offset += 3)
         {
-            member.sessions.append(session, term, offset, 3, burst);
+            final ByteBuffer sealed = ByteBuffer.allocateDirect(100);
+            member.sessions.seal(session, term.limit(offset + 3).position(offset), sealed);
+            burst.put(sealed);
         }
         final int length = 3 + Session.OVERHEAD;
         assertEquals(3 * length, burst.position());
-        assertEquals(13, term.remaining());
+        assertEquals(3, term.remaining());
         burst.put(2 * length - 1, (byte)~burst.get(2 * length - 1));
 
         assertEquals("six", openPart(burst, 2 * length, length, other));
