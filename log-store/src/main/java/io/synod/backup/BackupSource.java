@@ -23,10 +23,7 @@ public final class BackupSource implements AutoCloseable
     @FunctionalInterface
     public interface Log
     {
-        /**
-         * Reads a decided entry, whose body is valid until the next call. Returns false if the entry is damaged, or has
-         * been truncated from the log.
-         */
+        /** Reads a decided entry, valid until the next call. Returns false if it is damaged or no longer in the log. */
         boolean read(long slot, Entry into);
     }
 

@@ -42,10 +42,7 @@ public final class DiskReserves
         return truncation.ensureFree(length);
     }
 
-    /**
-     * Returns whether a journal may grow. The catalog may use its reserve; other logs must leave space for both
-     * reserves.
-     */
+    /** Whether a journal may grow. The catalog may use its reserve; other logs must leave space for both reserves. */
     boolean mayGrow(final boolean isCatalog, final long length)
     {
         if (isCatalog)

@@ -98,10 +98,7 @@ public final class DiskStorage implements Storage
         return open(directory, Objects.requireNonNull(descriptors));
     }
 
-    /**
-     * Makes this journal share a node's reserved disk space ({@link DiskReserves}). Call this before its journal is
-     * opened.
-     */
+    /** Makes this journal share a node's reserved disk space. Call this before the journal is opened. */
     public DiskStorage reserving(final DiskReserves newReserves, final boolean isOfCatalog)
     {
         reserves = newReserves;

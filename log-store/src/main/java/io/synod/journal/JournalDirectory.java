@@ -202,10 +202,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /**
-     * A segment may be short if it is the last one, or if it was closed early, in which case the next one was created
-     * as a short file.
-     */
+    /** A segment may be short if it is the last one, or was closed early, as a short next segment shows. */
     private static boolean mayBeShort(final ReadableStorage storage, final Segments segments,
         final long nextBasePosition)
     {

@@ -161,10 +161,7 @@ final class JournalTail
         return position;
     }
 
-    /**
-     * Writes a record at the tail, with the open body of the record buffer if its kind has a body. Returns the new
-     * tail.
-     */
+    /** Writes a record at the tail, including the open body if its kind has a body. Returns the new tail. */
     long commit(final byte kind, final int length)
     {
         // Padding covers the rest of the segment, but only its header is written: the rest is zero already.

@@ -116,10 +116,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return isSmall;
     }
 
-    /**
-     * A small journal limits a batch to a few times its recent entries, so that its file and its record buffer stay
-     * short.
-     */
+    /** A small journal limits a batch to a few times its recent entries, to keep its file and its buffer short. */
     @Override
     public int batchLength(final int firstLength, final int maxLength)
     {
@@ -397,10 +394,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return files.segmentLength();
     }
 
-    /**
-     * Returns a position that precedes all records since a replicated time (the timestamp of entries), or 0 if none is
-     * known.
-     */
+    /** Returns a position before all entries with this or a later timestamp, or 0 if none is known. */
     public long positionFrom(final long timeNs)
     {
         return truncationPoints.positionFrom(timeNs);

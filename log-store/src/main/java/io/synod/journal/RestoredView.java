@@ -11,10 +11,7 @@ import io.synod.journal.WriteAheadFile.Piece;
 /** An in-memory copy of a segment as {@link WriteBack} would leave it, for read-only tools. */
 record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
 {
-    /**
-     * Returns the file itself if the write-ahead file has no bytes for it. Otherwise closes the file and returns a
-     * patched copy.
-     */
+    /** Returns the file itself if no write-ahead bytes belong in it. Otherwise closes it and returns a patched copy. */
     static Storage.MappedFile of(final Storage.MappedFile file, final List<Piece> ofGroup)
     {
         final List<Piece> pieces = WriteBack.piecesOf(file.buffer(), ofGroup);

@@ -232,10 +232,7 @@ final class Segments implements AutoCloseable
         wakeSyncer();
     }
 
-    /**
-     * Moves the writer to the successor. The syncer neither fills nor adds files until this method clears {@link
-     * #successor}.
-     */
+    /** Moves the writer to the successor. The syncer neither fills nor adds files until {@link #successor} is null. */
     void takeSuccessor()
     {
         successor.begin();

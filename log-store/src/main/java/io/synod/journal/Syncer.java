@@ -87,10 +87,7 @@ public final class Syncer
         }
     }
 
-    /**
-     * Hands the new records to the write-ahead file, if the journal uses one, and if the records are short and lie
-     * within one segment.
-     */
+    /** Hands the new records to the write-ahead file, if any, provided that they are short and lie in one segment. */
     private boolean tryShare()
     {
         if (shared == null)

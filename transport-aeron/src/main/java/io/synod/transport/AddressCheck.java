@@ -8,7 +8,7 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Checks that a frame is intact, is addressed to this member and comes from a peer. It does not check the sender's
- * incarnation.
+ * incarnation (the identity of its data directory).
  */
 class AddressCheck
 {
@@ -19,12 +19,12 @@ class AddressCheck
     final FrameHeaderDecoder header = new FrameHeaderDecoder();
 
     private final MemberIdentity own;
-    private final IntegrityCheck whole;
+    private final IntegrityCheck integrity;
 
     AddressCheck(final MemberIdentity own, final FrameFormat format)
     {
         this.own = own;
-        whole = new IntegrityCheck(format);
+        integrity = new IntegrityCheck(format);
     }
 
     /** The sender of the frame checked last. */
@@ -36,7 +36,7 @@ class AddressCheck
     /** The layout of the frame checked last. */
     final FrameLayout layout()
     {
-        return whole.layout();
+        return integrity.layout();
     }
 
     /** Runs {@link #checkFrom}, and then checks the message's layout. */
@@ -49,10 +49,10 @@ class AddressCheck
     /** Runs the checks in the order of {@link FrameError}. The sender must be in the given {@link MemberSet}. */
     final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError unharmed = whole.check(buffer, offset, length);
-        if (unharmed != FrameError.NONE)
+        final FrameError integrityError = integrity.check(buffer, offset, length);
+        if (integrityError != FrameError.NONE)
         {
-            return unharmed;
+            return integrityError;
         }
         header.wrap(buffer, offset);
         if (header.clusterId() != own.clusterId())

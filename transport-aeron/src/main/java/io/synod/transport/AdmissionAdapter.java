@@ -11,7 +11,8 @@ import io.synod.protocol.MembershipDescriptor;
 
 /**
  * Decodes the messages by which a member joins an existing cluster. Any process that knows the cluster's name may send
- * them, so this runs {@link PeerAdapter}'s checks except for the sender's membership and incarnation.
+ * them, so this runs {@link PeerAdapter}'s checks except for the sender's membership and incarnation (the identity of
+ * its data directory).
  */
 public final class AdmissionAdapter extends CountedFrames
 {

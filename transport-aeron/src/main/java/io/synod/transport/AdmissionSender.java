@@ -10,9 +10,7 @@ import io.synod.codecs.peer.AdmissionEncoder;
 import io.synod.codecs.peer.ApplicationEncoder;
 import io.synod.protocol.BufferCrc;
 
-/**
- * Sends the messages by which a member joins an existing cluster. They are rare, so it may allocate. Not thread-safe.
- */
+/** Sends the rare messages by which a member joins an existing cluster. May allocate. Not thread-safe. */
 public final class AdmissionSender
 {
     private final ApplicationEncoder application = new ApplicationEncoder();
@@ -20,7 +18,7 @@ public final class AdmissionSender
     private final BufferCrc crc = new BufferCrc();
     private final FrameHead head;
 
-    /** The digest of the member's incarnation must not be 0. */
+    /** {@code ownDigest} identifies the member's data directory, and must not be 0. */
     public AdmissionSender(final MemberIdentity own, final long ownDigest, final FrameSink sink)
     {
         head = new FrameHead(own, ownDigest, sink);

@@ -10,7 +10,7 @@ public interface Admissions
      * Called when a member requests admission, or announces a new address.
      *
      * @param from              the id that the sender has or wants.
-     * @param incarnationDigest the digest of the sender's incarnation; not 0.
+     * @param incarnationDigest identifies the sender's data directory; not 0.
      * @param address           {@code host:port}, not validated.
      * @param autoReplace       whether the sender may replace the member with its id, which has lost its directory,
      *                          without an operator's approval.
@@ -21,7 +21,7 @@ public interface Admissions
      * Called when a peer reports that this member was admitted.
      *
      * @param fromSlot    the slot of the entry that established the membership.
-     * @param formation   identifies this formation of the cluster to clients.
+     * @param formation a number that differs each time a cluster is formed, by which clients detect a new cluster.
      * @param description a validated copy of the membership, in the format of
      *                    {@link io.synod.protocol.MembershipDescriptor}.
      */

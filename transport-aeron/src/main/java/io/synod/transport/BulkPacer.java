@@ -7,10 +7,10 @@ import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 
 /**
- * Keeps fills and snapshot pieces out of a peer's stream until the link is about to need them, as
- * {@code TCP_NOTSENT_LOWAT} does. Otherwise election messages would queue behind them for seconds on a slow link, and
- * an abandoned fetch could not be cancelled. If accepts keep the stream full, bulk frames get as many bytes as accepts
- * do.
+ * Keeps bulk frames (old entries for catching up, and snapshot pieces) out of a peer's stream until the link is about
+ * to need them, as {@code TCP_NOTSENT_LOWAT} does. Otherwise election messages would queue behind bulk frames for
+ * seconds on a slow link, and an abandoned fetch could not be cancelled. If accepts keep the stream full, bulk frames
+ * get as many bytes as accepts do.
  */
 @Internal
 public final class BulkPacer
@@ -23,7 +23,8 @@ public final class BulkPacer
     /** The bytes of accepts that bulk frames have not matched yet. */
     private long credit;
     /**
-     * As in deficit round robin, only a waiting frame earns credit. Otherwise a former leader would flood the stream.
+     * Whether a bulk frame is waiting. Credit is earned only then (as in deficit round robin), or else a former leader
+     * would flood the stream.
      */
     private boolean isWaiting;
 

@@ -2,8 +2,8 @@
 package io.synod.transport;
 
 /**
- * Base class of adapters, which counts accepted frames, and rejected frames by {@link FrameError}. Adapters need
- * buffers that wrap an array or a {@link java.nio.ByteBuffer}. Not thread-safe.
+ * Base class of the adapters that decode received frames. It counts accepted frames, and rejected frames by {@link
+ * FrameError}. Adapters need buffers that wrap an array or a {@link java.nio.ByteBuffer}. Not thread-safe.
  */
 public abstract class CountedFrames
 {

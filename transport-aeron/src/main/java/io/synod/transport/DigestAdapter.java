@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.codecs.peer.StateDigestDecoder;
 
-/** Decodes the frames in which peers report their state machines' digests. */
+/** Decodes the frames in which peers report digests: hashes of their state machines, which detect divergence. */
 public final class DigestAdapter extends CountedFrames
 {
     public static final int TEMPLATE_ID = StateDigestDecoder.TEMPLATE_ID;

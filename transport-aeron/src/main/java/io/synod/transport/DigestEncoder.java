@@ -4,7 +4,7 @@ package io.synod.transport;
 import io.synod.codecs.peer.StateDigestEncoder;
 import io.synod.protocol.Verify;
 
-/** Sends digests of the member's state machine to peers. Does not allocate after construction. Not thread-safe. */
+/** Sends hashes of the member's state machine to peers. Does not allocate after construction. Not thread-safe. */
 public final class DigestEncoder
 {
     private final StateDigestEncoder stateDigest = new StateDigestEncoder();

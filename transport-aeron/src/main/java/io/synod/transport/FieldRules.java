@@ -29,7 +29,7 @@ public final class FieldRules
         return slot >= Slot.FIRST && slot <= MAX_SLOT;
     }
 
-    /** Whether a number is a slot or {@link Slot#NONE}, the value of a watermark in an empty log. */
+    /** Whether a number is a slot or {@link Slot#NONE}, as "decided through" is in an empty log. */
     public static boolean isSlotOrNone(final long slot)
     {
         return slot >= Slot.NONE && slot <= MAX_SLOT;
@@ -45,7 +45,9 @@ public final class FieldRules
         return ballot == Ballot.NONE || Ballot.isValid(ballot);
     }
 
-    /** Checks that a ballot belongs to the given member, the only one that may use it in this message. */
+    /**
+     * Checks that a ballot belongs to the given member, which is the only member whose ballot is valid in this message.
+     */
     public static FrameError checkOwned(final long ballot, final int memberId)
     {
         if (!Ballot.isValid(ballot))
@@ -55,7 +57,7 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /** Checks a value's origin ballot, which cannot be above the ballot at which the value is accepted. */
+    /** Checks that a value was first proposed at a valid ballot, and not above the ballot of its acceptance. */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))
@@ -65,8 +67,11 @@ public final class FieldRules
         return originBallot <= ballot ? FrameError.NONE : FrameError.BALLOT_ORDER;
     }
 
-    /** Checks the slot fields of an accept: all must be in range, and the slot must not precede its chain. */
-    static FrameError checkStream(final long slot, final long chainFrom, final long recoveryEnd,
+    /**
+     * Checks the slot fields of an accept: all must be in range, and the slot must not precede {@code chainFrom}, where
+     * the run of consecutive slots at this ballot begins.
+     */
+    static FrameError checkAcceptSlots(final long slot, final long chainFrom, final long recoveryEnd,
         final long decidedThrough)
     {
         if (!isSlot(slot) || !isSlot(chainFrom) || !isSlotOrNone(recoveryEnd) || !isSlotOrNone(decidedThrough))

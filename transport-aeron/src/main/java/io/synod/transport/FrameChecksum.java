@@ -8,8 +8,7 @@ import io.synod.protocol.BufferCrc;
 
 /**
  * Computes a frame's CRC32C, excluding the checksum field, which has the same offset in every schema. Frames between
- * members also exclude an entry's body, because the entry's checksum covers it and it should not be read twice. Not
- * thread-safe.
+ * members also exclude an entry's body, which has a separate checksum and should not be read twice. Not thread-safe.
  */
 public final class FrameChecksum
 {
@@ -32,7 +31,7 @@ public final class FrameChecksum
             .value();
     }
 
-    /** Computes the checksum of a whole frame whose head and body lie in two buffers, as in {@link FrameSink#offer}. */
+    /** Computes the checksum of a whole frame that lies in two buffers, as in {@link FrameSink#offer}. */
     public int compute(
         final DirectBuffer head,
         final int headLength,

@@ -3,7 +3,7 @@ package io.synod.transport;
 
 /**
  * The reason why a frame was dropped. Up to {@link #MALFORMED_BODY}, the constants are in the order of the checks, so
- * each implies that the earlier checks passed. The rest may come from any field check.
+ * each implies that the earlier checks passed. The later constants may come from any field check.
  */
 public enum FrameError
 {
@@ -31,7 +31,7 @@ public enum FrameError
     /** The frame belongs to another cluster. */
     FOREIGN_CLUSTER,
 
-    /** The frame belongs to another group, which has another log. */
+    /** The frame belongs to another log of the cluster. */
     FOREIGN_GROUP,
 
     /** The frame is for another member, so an address is misconfigured. */
@@ -43,16 +43,16 @@ public enum FrameError
     /** The sender has the id of this member. */
     OWN_FRAME,
 
-    /** The sender's data directory is not the expected one: it was wiped or replaced, or belongs to another member. */
+    /** The sender has an unexpected data directory: it was wiped or replaced, or belongs to another member. */
     FOREIGN_INCARNATION,
 
-    /** The sender's epoch is invalid. */
+    /** The sender's epoch (membership number) is invalid. */
     EPOCH,
 
     /** A block of the message does not have the length that its version requires. */
     BLOCK_LENGTH,
 
-    /** A group has more entries than allowed, or than fit into the frame. */
+    /** An SBE repeating group has more entries than allowed, or than fit into the frame. */
     GROUP_COUNT,
 
     /** There are bytes after the end of the message. */
@@ -61,7 +61,7 @@ public enum FrameError
     /** A ballot is invalid or missing. */
     BALLOT,
 
-    /** The ballot belongs to another member than the message requires. */
+    /** The ballot belongs to the wrong member for this message. */
     BALLOT_OWNER,
 
     /** Two ballots are in an impossible order. */
@@ -109,10 +109,10 @@ public enum FrameError
     /** Acknowledged requests are missing or not consecutive, or their sequences do not increase. */
     RUNS,
 
-    /** A part does not lie inside its entry, or not inside its snapshot. */
+    /** A chunk of an entry, a result or a snapshot lies outside the bounds of the whole. */
     PART,
 
-    /** A code is unknown. */
+    /** An enumerated value is unknown. */
     CODE,
 
     /** A member id is invalid, or the ids of a list do not increase. */

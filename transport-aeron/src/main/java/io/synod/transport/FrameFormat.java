@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * Describes a schema's frame header, and the layouts of the messages that one reader accepts. The reader rejects all
- * other messages. Not modified after it is built.
+ * other messages. As in SBE, a message has a block of fixed-length fields, and optionally a group (a list of
+ * fixed-length entries) or a body (variable-length bytes). Not modified after it is built.
  */
 public final class FrameFormat
 {
@@ -82,8 +83,8 @@ public final class FrameFormat
     }
 
     /**
-     * Returns the length of a message's block in a version, or {@link #UNKNOWN} if this format lacks the message. A
-     * newer version gets the newest known length. The methods below require a known message.
+     * Returns the length of a message's block in a version, or {@link #UNKNOWN} if this format lacks the message. For a
+     * version newer than this release, it returns the newest known length. The methods below require a known message.
      */
     int blockLength(final int templateId, final int version)
     {

@@ -14,7 +14,7 @@ public final class FrameGroups
     {
     }
 
-    /** Reads the id of the log without validating the frame. A frame that is too short is left to log 0 to reject. */
+    /** Reads the log's id without validating the frame. A frame that is too short gives 0; log 0 then rejects it. */
     public static int of(final DirectBuffer buffer, final int offset, final int length)
     {
         return length < OFFSET + Integer.BYTES ? 0 : buffer.getInt(offset + OFFSET, FrameHeaderDecoder.BYTE_ORDER);

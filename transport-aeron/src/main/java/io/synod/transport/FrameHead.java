@@ -7,19 +7,19 @@ import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.PromiseEncoder;
 import io.synod.protocol.PromisePart;
 
-/** Builds and sends the heads of frames between members. Call {@link #to} before each send. */
+/** Builds and sends frames between members. Call {@link #to} before each send. */
 final class FrameHead extends HeadWriter
 {
     /** Offset of a message's block. */
     static final int BLOCK = FrameHeaderEncoder.ENCODED_LENGTH;
 
-    /** The length of the longest head, which is a full promise part. It fits into one datagram. */
+    /** The length of the longest head: a promise with the most entry headers. It fits into one datagram. */
     static final int MAX_LENGTH = BLOCK + PromiseEncoder.BLOCK_LENGTH + PromiseEncoder.HeadersEncoder.HEADER_SIZE +
         PromisePart.MAX_HEADERS * PromiseEncoder.HeadersEncoder.sbeBlockLength();
 
     private final FrameHeaderEncoder header = new FrameHeaderEncoder();
     private final FrameSink sink;
-    /** Null for frames that belong to no membership. */
+    /** Null for frames that are independent of the membership, and have epoch 0. */
     private final PeerIdentity identity;
     private int receiverId;
 
@@ -28,7 +28,7 @@ final class FrameHead extends HeadWriter
         this(identity.own, identity.digest(identity.memberId()), identity, sink);
     }
 
-    /** A head for frames that belong to no membership. */
+    /** Creates a head for frames that are independent of the membership. */
     FrameHead(final MemberIdentity own, final long digest, final FrameSink sink)
     {
         this(own, digest, null, sink);

@@ -4,8 +4,9 @@ package io.synod.transport;
 import org.agrona.DirectBuffer;
 
 /**
- * Sends frames to members. A frame is passed as two buffers, so that its body is copied only once, from the journal
- * into the stream. It may be longer than a datagram. Aeron's {@code offer} takes the same two buffers.
+ * Sends frames to members. A frame is passed as two buffers, the body and the head before it, so that its body is
+ * copied only once, from the journal into the stream. A frame may be longer than a datagram. Aeron's {@code offer}
+ * takes the same two buffers.
  */
 public interface FrameSink
 {

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.peer.HelloDecoder;
 
 /**
- * Decodes hello messages, with the same checks as {@link PeerAdapter}, except that the sender's incarnation is not
- * checked: members learn it from these messages.
+ * Decodes hello messages, with the same checks as {@link PeerAdapter}, except that the sender's incarnation (the
+ * identity of its data directory) is not checked: members learn each other's incarnations from these messages.
  */
 public final class HelloAdapter extends CountedFrames
 {
@@ -26,7 +26,7 @@ public final class HelloAdapter extends CountedFrames
     public HelloAdapter(final MemberIdentity own, final long members, final HelloInbox inbox)
     {
         PeerIdentity.requireMember(members, own.memberId());
-        addresses = new AddressCheck(own, PeerFormats.GREETINGS);
+        addresses = new AddressCheck(own, PeerFormats.HELLOS);
         this.members = members;
         this.inbox = inbox;
     }

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-/** Receives the hello messages from which members learn each other's incarnations. */
+/** Receives the hello messages from which members learn each other's incarnations (ids of their data directories). */
 public interface HelloInbox
 {
     /**
-     * Called when a member has sent its incarnation and the others that it knows.
+     * Called when a member has sent its own incarnation and the incarnations that it knows of other members.
      *
      * @param from              the sender: a configured member, whose incarnation is not checked.
      * @param incarnationDigest the digest of the sender's incarnation; not 0.

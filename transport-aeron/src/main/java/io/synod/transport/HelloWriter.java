@@ -5,8 +5,8 @@ import io.synod.codecs.peer.HelloEncoder;
 import io.synod.protocol.Verify;
 
 /**
- * Sends hello messages, which members exchange before they can build a {@link PeerIdentity}. Does not allocate after
- * construction. Not thread-safe.
+ * Sends hello messages, by which members learn each other's incarnations (the identities of their data directories), as
+ * a {@link PeerIdentity} requires. Does not allocate after construction. Not thread-safe.
  */
 public final class HelloWriter
 {
@@ -20,7 +20,7 @@ public final class HelloWriter
         head = new FrameHead(own, ownDigest, sink);
     }
 
-    /** Sends this member's incarnation and the others that it knows; see {@link HelloInbox#onHello}. */
+    /** Sends this member's incarnation and the known incarnations of other members; see {@link HelloInbox#onHello}. */
     public boolean sendHello(final int to, final boolean wantsAnswer, final long origin, final long[] digests)
     {
         Verify.that(digests.length == PeerIdentity.DIGESTS_LENGTH, "digests by member id");

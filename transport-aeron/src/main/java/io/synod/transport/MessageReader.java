@@ -104,10 +104,11 @@ final class MessageReader
         final long chainFrom = accept.chainFrom();
         final long recoveryEnd = accept.recoveryEnd();
         final long decidedThrough = accept.decidedThrough();
-        final FrameError stream = FieldRules.checkStream(accept.entry().slot(), chainFrom, recoveryEnd, decidedThrough);
-        if (stream != FrameError.NONE)
+        final FrameError slots = FieldRules.checkAcceptSlots(accept.entry().slot(), chainFrom, recoveryEnd,
+            decidedThrough);
+        if (slots != FrameError.NONE)
         {
-            return stream;
+            return slots;
         }
         final FrameError refusal = entryCodec.decode(accept.entry(), ballot, frame);
         if (refusal == FrameError.NONE)
@@ -134,10 +135,10 @@ final class MessageReader
         final long chainFrom = reAccept.chainFrom();
         final long recoveryEnd = reAccept.recoveryEnd();
         final long decidedThrough = reAccept.decidedThrough();
-        final FrameError stream = FieldRules.checkStream(reAccept.slot(), chainFrom, recoveryEnd, decidedThrough);
-        if (stream != FrameError.NONE)
+        final FrameError slots = FieldRules.checkAcceptSlots(reAccept.slot(), chainFrom, recoveryEnd, decidedThrough);
+        if (slots != FrameError.NONE)
         {
-            return stream;
+            return slots;
         }
         bodiless
             .slot(reAccept.slot())
@@ -218,6 +219,7 @@ final class MessageReader
         return onHeartbeat(frame, from);
     }
 
+    /** A standing heartbeat is one that an idle log need not repeat: it remains valid until it is revoked. */
     private FrameError onStandingHeartbeat(final FrameLayout frame, final int from)
     {
         standing.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());

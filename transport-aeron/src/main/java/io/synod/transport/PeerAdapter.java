@@ -9,8 +9,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 
 /**
- * Decodes peers' frames and passes them to the protocol core. Each frame is validated completely first. A valid one
- * causes exactly one call, and any other is counted and dropped. No frame contents can cause an exception or an
+ * Decodes peers' frames and passes them to the protocol core. Each frame is validated completely first. A valid frame
+ * causes exactly one call, and an invalid frame is counted and dropped. No frame contents can cause an exception or an
  * allocation. Not thread-safe.
  */
 public final class PeerAdapter extends CountedFrames
@@ -19,7 +19,7 @@ public final class PeerAdapter extends CountedFrames
     private final PeerIdentity identity;
     private final MessageReader reader;
     /** The members whose last frame had schema version 0. */
-    private long first;
+    private long versionZeroMembers;
     /** The schema version of each member's last frame, by member id; 0 before its first frame. */
     private final int[] versions = new int[Ballot.MAX_MEMBER_ID + 1];
 
@@ -58,8 +58,10 @@ public final class PeerAdapter extends CountedFrames
         {
             final int from = check.senderId();
             versions[from] = check.layout().version();
-            first = check.layout().version() == 0 ? MemberSet.with(first, from) : MemberSet.without(first, from);
-            // Version 0 knows only the first membership: its votes would count in the wrong quorums.
+            versionZeroMembers = check.layout().version() == 0 ?
+                MemberSet.with(versionZeroMembers, from) : MemberSet.without(versionZeroMembers, from);
+            // A member with version 0 does not support membership changes, so its votes would be counted in the wrong
+            // quorums.
             refusal = identity.epoch() > 1 && check.layout().version() == 0 ?
                 FrameError.EPOCH : reader.read(check.layout(), from);
         }
@@ -78,7 +80,7 @@ public final class PeerAdapter extends CountedFrames
      */
     public long speakersOfFirstVersion()
     {
-        return first;
+        return versionZeroMembers;
     }
 
     /** The lowest schema version in a {@link MemberSet}; 0 if one of those members has sent no frame yet. */

@@ -28,7 +28,7 @@ import io.synod.protocol.Pulse;
 /** The messages of the peer schema, grouped by their adapters. */
 final class PeerFormats
 {
-    /** The bytes of a standing heartbeat that precede the block of a heartbeat. */
+    /** The extra bytes of an idle log's heartbeat (a standing heartbeat), before the fields of an ordinary one. */
     static final int STANDING_LENGTH =
         StandingHeartbeatDecoder.flagsEncodingOffset() + StandingHeartbeatDecoder.flagsEncodingLength();
 
@@ -56,7 +56,7 @@ final class PeerFormats
             HandOverDecoder.flagsEncodingOffset());
 
     /** The messages for {@link HelloAdapter}. */
-    static final FrameFormat GREETINGS = format()
+    static final FrameFormat HELLOS = format()
         .withGroup(HelloDecoder.TEMPLATE_ID, HelloDecoder.BLOCK_LENGTH,
             HelloDecoder.KnownDecoder.sbeBlockLength(), PeerIdentity.DIGESTS_LENGTH)
         .grownAt(HelloDecoder.TEMPLATE_ID, HelloDecoder.originSinceVersion(), HelloDecoder.originEncodingOffset());

@@ -11,8 +11,9 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 
 /**
- * Holds this member's identity and the incarnations of the current members. Each outgoing frame is stamped with the
- * identity, and each incoming frame is checked against it. It follows membership changes.
+ * This member's identity, and the incarnations (identities of the data directories) of the current members. Each
+ * outgoing frame is stamped with the identity, and each incoming frame is checked against it. The incarnations follow
+ * membership changes.
  */
 public final class PeerIdentity
 {

@@ -6,7 +6,10 @@ import io.synod.port.Inbox;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
-/** Reads and checks a part of a promise: its summary and its headers, which must be in order. */
+/**
+ * Reads and checks one message of a promise (phase 1b), which may take several. It has a summary of the acceptor's log,
+ * and the headers of accepted entries in slot order.
+ */
 final class PromiseReader
 {
     private static final int KNOWN_FLAGS = 0b1;

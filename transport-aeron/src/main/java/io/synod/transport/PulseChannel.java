@@ -10,14 +10,15 @@ import io.synod.codecs.peer.PulseEncoder;
 import io.synod.protocol.Pulse;
 
 /**
- * Encodes and decodes pulses. They belong to the node and to no membership, so the sender's incarnation is not checked.
- * Does not allocate after construction. Not thread-safe.
+ * Encodes and decodes pulses: messages between two nodes that replace the heartbeats of all their idle logs. A pulse
+ * belongs to no log's membership, so the identity of the sender's data directory is not checked. Does not allocate
+ * after construction. Not thread-safe.
  */
 public final class PulseChannel extends CountedFrames
 {
     public static final int TEMPLATE_ID = PulseDecoder.TEMPLATE_ID;
 
-    /** The {@code groupId} of pulses: the catalog's, which every node with named logs knows. */
+    /** The {@code groupId} of pulses. It is the id of the catalog log, which every node with named logs knows. */
     public static final int GROUP_ID = 1;
 
     private final PulseEncoder encoder = new PulseEncoder();

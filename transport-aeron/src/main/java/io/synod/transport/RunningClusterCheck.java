@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.protocol.MemberSet;
 
-/** Detects traffic from a running cluster for a member that has not joined one yet. Not thread-safe. */
+/** Lets a member that has not joined yet detect that a running cluster is sending it frames. Not thread-safe. */
 public final class RunningClusterCheck
 {
     private final AddressCheck addresses;

@@ -7,7 +7,7 @@ import io.synod.codecs.peer.ReleasedDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
 
-/** Decodes the frames by which members transfer snapshots and release commands for truncation. */
+/** Decodes the frames by which members transfer snapshots and report which commands may be truncated. */
 public final class SnapshotAdapter extends CountedFrames
 {
     private static final int KNOWN_FLAGS = 0b1;

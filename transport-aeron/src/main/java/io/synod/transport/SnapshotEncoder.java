@@ -7,7 +7,9 @@ import io.synod.codecs.peer.ReleasedEncoder;
 import io.synod.codecs.peer.SnapshotPieceEncoder;
 import io.synod.codecs.peer.SnapshotRequestEncoder;
 
-/** Sends the messages by which members transfer snapshots and release commands for truncation. Not thread-safe. */
+/**
+ * Sends the messages by which members transfer snapshots and report which commands may be truncated. Not thread-safe.
+ */
 public final class SnapshotEncoder
 {
     private final SnapshotRequestEncoder request = new SnapshotRequestEncoder();

@@ -3,11 +3,11 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Receives the messages by which members transfer snapshots and release commands for truncation. */
+/** Receives the messages by which members transfer snapshots and report which commands may be truncated. */
 public interface SnapshotInbox
 {
     /**
-     * Called when a peer requests a snapshot, because others have truncated slots that it lacks.
+     * Called when a peer requests a snapshot, because other members have truncated slots that the peer lacks.
      *
      * @param neededSlot the first slot that it lacks.
      * @param digest     the digest of the snapshot that it has partly received; 0 if there is none.

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport;
 
-/** Receives the digests of other members' state machines. */
+/** Receives the digests (hashes of the state, which detect divergence) of other members' state machines. */
 public interface StateDigests
 {
     /** Greatest number of digests in one message. */
@@ -9,8 +9,8 @@ public interface StateDigests
 
     /**
      * Called with a peer's digests, one for each consecutive command up to {@code lastSequence}, which is 0 if there is
-     * no command. The count exceeds neither {@link #MAX_DIGESTS} nor that sequence. The peer's incarnation has been
-     * checked.
+     * no command. The count exceeds neither {@link #MAX_DIGESTS} nor that sequence. The identity of the peer's data
+     * directory has been checked.
      */
     void onStateDigest(int from, long lastSequence, int count, Digests digests);
 

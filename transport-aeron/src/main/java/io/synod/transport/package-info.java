@@ -9,7 +9,7 @@
  *                                            | FrameCheck: length, version, checksum, addresses, layout
  *                                            + FrameError: one counter each
  * </pre>
- * Messages that the node handles itself have separate encoders and adapters, whose names begin with {@code Greeting},
+ * Messages that the node handles itself have separate encoders and adapters, whose names begin with {@code Hello},
  * {@code Digest}, {@code Snapshot}, {@code Admission} and {@code Pulse}. {@link
  * io.synod.transport.PeerAdapter#templateId} selects the adapter for a frame. {@link io.synod.transport.IntegrityCheck}
  * and its helpers also check client frames.

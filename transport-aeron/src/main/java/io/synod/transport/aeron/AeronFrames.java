@@ -19,8 +19,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Validates the lengths and offsets in a datagram before Aeron uses them, because Aeron 1.51 checks only the version.
- * These checks are stateless; {@link ReceivedStream} and {@link SentStream} have the stateful ones. Nothing here
- * allocates.
+ * These checks are stateless; {@link ReceivedStream} and {@link SentStream} have the stateful checks. Nothing here
+ * allocates. A <em>term</em> is one of the fixed-size buffers into which Aeron divides a stream.
  */
 final class AeronFrames
 {
@@ -140,7 +140,7 @@ final class AeronFrames
 
     private static boolean isStatus(final DirectBuffer datagram)
     {
-        // It may end with a group tag.
+        // A status message may end with a group tag.
         final int extra = intAt(datagram, 0) - StatusMessageFlyweight.HEADER_LENGTH;
         return (extra == 0 || extra == Long.BYTES) &&
             isTermOffset(intAt(datagram, STATUS_TERM_OFFSET)) && intAt(datagram, STATUS_WINDOW) >= 0;

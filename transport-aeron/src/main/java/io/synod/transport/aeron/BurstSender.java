@@ -16,12 +16,12 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * Sends the streams that have a backlog in {@link Burst}s. Aeron's sender offers one datagram per stream and cycle. If
  * more are waiting, {@link SendEndpoint} declines it and defers the stream to this class. After the cycle, this class
- * pulls one datagram after another from the stream, and each passes flow and congestion control as usual. It never
- * waits for more data. Belongs to the driver's sender thread.
+ * pulls one datagram after another from the stream, and each passes flow and congestion control as usual. This class
+ * never waits for more data. Belongs to the driver's sender thread.
  */
 final class BurstSender
 {
-    /** The limit per stream and cycle, so that other streams and the member's own work get their turn. */
+    /** The limit per stream and cycle, so that other streams and the member's other work are not starved. */
     private static final int MAX_BYTES = 256 << 10;
 
     /** {@code NetworkPublication.send}; null in a version of Aeron that does not have it. */

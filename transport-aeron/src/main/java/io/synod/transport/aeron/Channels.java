@@ -6,12 +6,12 @@ import io.aeron.CommonContext;
 import org.agrona.BitUtil;
 
 /**
- * Builds all Aeron channels and stream ids. A channel that a client sends is never used directly; only its endpoint is
- * extracted.
+ * Builds all Aeron channels and stream ids. A channel string received from a client is never used directly; only its
+ * endpoint is extracted. A <em>term</em> is one of the three fixed-size buffers of an Aeron stream.
  */
 final class Channels
 {
-    /** Stream of heartbeats between members, which is never retransmitted. 0.0.3 and earlier do not receive it. */
+    /** Stream of heartbeats between members, which is never retransmitted. Releases up to 0.0.3 do not receive it. */
     static final int HEARTBEATS_STREAM_ID = 0;
 
     /** Stream of frames between members. */
@@ -74,8 +74,8 @@ final class Channels
         return ipc(termLength, config, true);
     }
 
-    /** Returns the target with fully allocated terms, so that a short stream keeps working when memory runs low. */
-    static StreamTarget whole(final StreamTarget target)
+    /** Returns the target with fully allocated terms, so that the stream keeps working when memory runs low. */
+    static StreamTarget preallocated(final StreamTarget target)
     {
         return new StreamTarget(target.host(), target.port(), target.termLength(), target.mtuLength(), false);
     }
@@ -149,7 +149,7 @@ final class Channels
             return null;
         }
         final Endpoint endpoint = Endpoint.parse(channel.substring(UDP_PREFIX.length()));
-        if (endpoint.problem() != null || Endpoint.isNobodys(endpoint.host()))
+        if (endpoint.problem() != null || Endpoint.isWildcardOrMulticast(endpoint.host()))
         {
             return null;
         }

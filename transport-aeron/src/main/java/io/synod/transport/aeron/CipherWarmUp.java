@@ -12,10 +12,11 @@ import io.synod.transport.keys.SessionPair;
 /**
  * Makes the JIT compile AES-GCM before the first burst of traffic. HotSpot uses the CPU's AES and carry-less
  * multiplication instructions only in code that C2 has compiled, which takes thousands of calls. Until then, the cipher
- * is about 50 times slower. Short datagrams count as calls just like long ones, and cost far less.
+ * is about 50 times slower. A short datagram advances the JIT's call counters as much as a long datagram, and costs far
+ * less.
  * <p>
- * One background thread works in short slices, and only while a media driver with credentials is open. It stops after
- * a number of datagrams that only compiled code reaches in that many slices, or when the slices are used up.
+ * One background thread works in short slices, and only while a media driver with credentials is open. It stops when
+ * its slices are used up, or after {@link #MAX_DATAGRAMS}, which only compiled code can encrypt within those slices.
  */
 final class CipherWarmUp
 {
@@ -24,7 +25,10 @@ final class CipherWarmUp
         TimeUnit.SECONDS.toNanos(1), hasC2(System.getProperty("java.vm.info", "")) ? 1000 : 0);
 
     private static final long SLICE_NS = TimeUnit.MICROSECONDS.toNanos(500);
-    /** Leaves the CPU to the compilers. Must be short: HotSpot drops a queued method that is not called for 50 ms. */
+    /**
+     * The pause between slices, which leaves the CPU to the compilers. It must be short: HotSpot drops a queued method
+     * that is not called for 50 ms.
+     */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int MAX_LENGTH = 8192;
 
@@ -120,13 +124,16 @@ final class CipherWarmUp
         slicesLeft--;
     }
 
-    /** Mostly short, with and without a partial last block. Newer JDKs have separate code for long inputs. */
+    /**
+     * Returns a datagram's length: mostly short, with and without a partial last block. A few are long, because newer
+     * JDKs have separate code for long inputs.
+     */
     private static int lengthOf(final int datagram)
     {
         return datagram % 509 == 0 ? MAX_LENGTH : (datagram % 5 == 0 ? 512 : 8) + datagram % 8 * 8;
     }
 
-    /** How many datagrams were sealed and opened. Exact only while no thread is running. */
+    /** How many datagrams were encrypted and decrypted. Exact only while no thread is running. */
     synchronized int datagrams()
     {
         return datagrams;

@@ -17,9 +17,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LinkSink;
 
 /**
- * Manages a client's streams: two request streams to each member, which reconnect automatically, and the streams on
- * which members respond. Members that share the client's media driver respond through shared memory. All others respond
- * to one port of the client's host, directly or on a return route (see {@link ResponsePath}).
+ * Manages a client's streams: two request streams to each member (one for commands, and a <em>prompt</em> stream for
+ * all other requests), which reconnect automatically, and the streams on which members respond. Members that share the
+ * client's media driver respond through shared memory. All others respond to one port of the client's host, directly
+ * or, through NAT, on a return route (see {@link ResponsePath}).
  * <p>
  * The driver's thread makes all calls. Another thread may use only the sinks from {@link #link} and
  * {@link #promptLink}, and not during {@link #advance}, {@link #close} or {@link TransportDriver#workForClient}.
@@ -27,7 +28,10 @@ import io.synod.transport.client.LinkSink;
 @Internal
 public final class ClientChannels implements AutoCloseable
 {
-    /** Enough for the longest query. Keep-alives would eventually fill longer terms, whose memory is never released. */
+    /**
+     * The limit of the prompt stream's term buffers, which suffices for the longest query. Keep-alives would eventually
+     * fill longer terms, whose memory is never released.
+     */
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
     private final ElasticStream[] streams = new ElasticStream[Ballot.MAX_MEMBER_ID + 1];
@@ -52,7 +56,7 @@ public final class ClientChannels implements AutoCloseable
     private int lastStreamId;
     /** Null while the port is unknown. */
     private String responseChannel;
-    /** Null while the port is unknown, and if the driver was not started here. */
+    /** Null while the port is unknown, and if the media driver is external. */
     private RouteRequests routes;
 
     /**
@@ -166,7 +170,7 @@ public final class ClientChannels implements AutoCloseable
     {
         final int id = member.memberId();
         streams[id] = newElasticStream(member);
-        promptStreams[id] = newStream(names, member, Channels.whole(
+        promptStreams[id] = newStream(names, member, Channels.preallocated(
             target(config, member, Math.min(config.requestTermLength(), MAX_PROMPT_TERM_LENGTH))));
         promptLinks[id] = promptStreams[id]::offer;
     }
@@ -206,7 +210,7 @@ public final class ClientChannels implements AutoCloseable
         return stream.current();
     }
 
-    /** Returns the sink for commands to a member, which it may leave unread for a while. Always the same object. */
+    /** Returns the sink for commands to a member, always the same object. The member may be slow to read them. */
     public LinkSink link(final int memberId)
     {
         stream(memberId);
@@ -214,8 +218,8 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * Returns the sink for commands to named logs, which do not queue behind log 0's. The first call begins to open the
-     * stream, and must be made by the driver's thread.
+     * Returns the sink for commands to named logs, so that they do not queue behind the default log's commands. The
+     * first call begins to open the stream, and must be made by the driver's thread.
      */
     public LinkSink namedLink(final int memberId)
     {

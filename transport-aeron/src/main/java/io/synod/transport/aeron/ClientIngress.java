@@ -20,7 +20,7 @@ import io.synod.transport.keys.Session;
 @Internal
 public final class ClientIngress implements AutoCloseable
 {
-    /** Limits the streams with long terms, each of which takes 24 MiB. Other streams keep their short terms. */
+    /** Limits the streams with long Aeron term buffers, which take 24 MiB each. Other streams keep short terms. */
     private static final int MAX_GROWN_STREAMS = 4;
 
     final SmallMtuHosts smallMtuHosts = new SmallMtuHosts();
@@ -75,7 +75,7 @@ public final class ClientIngress implements AutoCloseable
      * Passes received requests to a handler, and continues to open links to clients. Returns the number of fragments
      * read.
      */
-    public int poll(final ControlledFrameHandler taker, final int fragmentLimit)
+    public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
         if (!opening.isEmpty())
         {
@@ -89,7 +89,7 @@ public final class ClientIngress implements AutoCloseable
             }
             open.get(next++).advance();
         }
-        return requests.poll(taker, fragmentLimit);
+        return requests.poll(handler, fragmentLimit);
     }
 
     private void advanceOpening()
@@ -109,7 +109,7 @@ public final class ClientIngress implements AutoCloseable
         }
     }
 
-    /** Returns the sender of the frame that {@link #poll} is passing. Without a key file, it has a member's rights. */
+    /** Returns the sender of the frame that {@link #poll} is passing; without a key file, {@link Party#MEMBER}. */
     public Party sender()
     {
         final Session client = requests.sender(driver.sealed);
@@ -154,7 +154,7 @@ public final class ClientIngress implements AutoCloseable
     {
         final ReturnRoute route = routes.ofChannel(channel, System.nanoTime());
         final StreamTarget target = route == null ? Channels.responsePublication(channel, termLength, config) :
-            Channels.whole(Channels.publication(
+            Channels.preallocated(Channels.publication(
                 route.alias.getAddress().getHostAddress(), route.alias.getPort(), termLength, config));
         if (target == null || !Channels.isClientsStreamId(streamId))
         {
@@ -166,7 +166,7 @@ public final class ClientIngress implements AutoCloseable
             return null;
         }
         final Session client = requests.sender(driver.sealed);
-        // A client without credentials has no session, and one inside a peer uses that peer's session.
+        // A client without credentials has no encryption session, and a client inside a peer uses that peer's session.
         final boolean isForSession = client != null && client.id() != 0 && !toPeer.test(target);
         final Runnable unseal = isForSession ? driver.sealed.replyIn(client, streamId, target.port()) : () -> {};
         final String host = route == null ? target.host() : route.client.getAddress().getHostAddress();

@@ -22,9 +22,9 @@ public final class CommandsStream implements AutoCloseable
     }
 
     /** Passes received commands to a handler, and returns the number of fragments read. */
-    public int poll(final ControlledFrameHandler taker, final int fragmentLimit)
+    public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
-        return subscriptions.poll(taker, fragmentLimit);
+        return subscriptions.poll(handler, fragmentLimit);
     }
 
     @Override

@@ -19,7 +19,7 @@ final class CongestionWindow
     static final int INITIAL_DATAGRAMS = 16;
     static final int MIN_DATAGRAMS = 4;
 
-    /** After this many rounds without a queue or congestion, the window doubles in each round. */
+    /** After this many calm rounds (without a queue or congestion), the window doubles in each round. */
     private static final int MAX_CALM_ROUNDS = 64;
     /** After a queue has overflowed, fast growth waits for this many calm rounds, in which TCP flows recover. */
     private static final int YIELDED_ROUNDS = 24;
@@ -47,7 +47,7 @@ final class CongestionWindow
     private long usedThrough;
     private long usedNs;
 
-    /** Losses among the bytes up to here belong to congestion that the window has already reacted to. */
+    /** Losses among the bytes up to this count belong to congestion that the window has already reacted to. */
     private long recoveryLimit;
     /** The bytes that were in flight when congestion was detected, minus those reported lost since. */
     private long survivors;

@@ -41,8 +41,8 @@ final class DriverContexts
     static final long EXTERNAL_DRIVER_TIMEOUT_MS = 10_000;
 
     /**
-     * 32768 counters, enough for a thousand clients. All of them are written at launch, and Aeron's default of 8 MiB
-     * would need 40 MiB with the labels.
+     * Space for 32768 counters, enough for a thousand clients. The whole buffer is written at launch, so Aeron's
+     * default of 8 MiB would take 40 MiB of memory, including the labels.
      */
     private static final int COUNTER_VALUES_LENGTH = 4 << 20;
 
@@ -70,7 +70,7 @@ final class DriverContexts
         // Request only what the system grants, or the launch would fail with a warning on System.err.
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
         final int sendLength = granted(StandardSocketOptions.SO_SNDBUF, config.socketBufferLength());
-        // Half of the buffer, so that two peers can send at once. But the window must hold at least one datagram.
+        // Half of the buffer, so that two peers can send at once. But at least one datagram must fit into the window.
         final int windowLength = Math.max(
             Math.min(config.receiverWindowLength(), receiveLength / 2),
             Math.max(config.mtuLength(), config.loopbackMtuLength()));
@@ -106,7 +106,7 @@ final class DriverContexts
             .publicationUnblockTimeoutNs(TimeUnit.MILLISECONDS.toNanos(OWN_DRIVER_TIMEOUT_MS * 5 / 4))
             // After this much silence a peer is considered gone, and frames for it are rejected instead of queued.
             .publicationConnectionTimeoutNs(TimeUnit.SECONDS.toNanos(5))
-            // After this much silence the terms that hold a sender's frames are freed.
+            // After this much silence the term buffers that contain a sender's frames are freed.
             .imageLivenessTimeoutNs(TimeUnit.SECONDS.toNanos(10))
             // A closed stream's last frames can still be retransmitted for this long.
             .publicationLingerTimeoutNs(TimeUnit.SECONDS.toNanos(2))
@@ -183,7 +183,7 @@ final class DriverContexts
             "send unencrypted: extend " + own.getName());
     }
 
-    /** The size of a receive buffer if the system grants less than the configured one; otherwise 0. */
+    /** The size of a receive buffer if the system grants less than the configured size; otherwise 0. */
     static int receiveBufferLimit(final TransportConfig config)
     {
         final int length = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());

@@ -22,9 +22,9 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 
 /**
- * Creates, locks and cleans up the directory of an embedded media driver, in a memory file system if possible. A
- * {@link DirectoryLock} is held until the directory is deleted. Without it, a killed process's files could not be
- * distinguished from a running one's.
+ * Creates, locks and cleans up the directory of an embedded media driver, in a memory file system if possible. A {@link
+ * DirectoryLock} is held until the directory is deleted. Without the lock, the files of a killed process could not be
+ * distinguished from the files of a running process.
  */
 final class DriverDirectory
 {
@@ -32,7 +32,7 @@ final class DriverDirectory
     private static final String DRIVER = "driver";
     private static final int ATTEMPTS = 100;
 
-    /** Enough for a member of a cluster of three, with busy peers and some clients. */
+    /** The free space needed in {@code /dev/shm}: enough for one of three members, with busy peers and some clients. */
     private static final long MEMORY_NEEDED = 512L << 20;
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -44,10 +44,10 @@ final class DriverDirectory
     /** The heartbeat timeout for drivers of older Synod releases, which hold no lock. */
     private static final long DEAD_AFTER_MS = DriverContexts.OWN_DRIVER_TIMEOUT_MS;
 
-    /** The directory that was created here and must be deleted; null if the user has chosen the driver's directory. */
+    /** The private parent directory, which this class creates and deletes; null if the user chose the directory. */
     private final Path own;
     final String driver;
-    /** Null if the driver is not started here. */
+    /** Null if the driver is external. */
     private final Path lockFile;
     private DirectoryLock lock;
 
@@ -72,7 +72,7 @@ final class DriverDirectory
         }
         final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         final String prefix = "synod-" + System.getProperty("user.name").replaceAll("[^A-Za-z0-9_]", "_") + "-";
-        // Clean both places before choosing, because leftovers may be the reason why memory is short.
+        // Clean both locations before choosing one, because leftovers may be what fills the memory file system.
         deleteLeftOvers(MEMORY, prefix);
         deleteLeftOvers(temporary, prefix);
         final Path base = hasMemory() ? MEMORY : temporary;
@@ -92,7 +92,7 @@ final class DriverDirectory
     {
         for (int i = 0; i < ATTEMPTS; i++)
         {
-            // The driver creates a world-readable directory, so it goes inside a private one.
+            // The driver creates a world-readable directory, so put that inside a private directory.
             final Path own = createPrivate(newName(base, prefix));
             final DirectoryLock lock = lockNew(own);
             if (lock != null)
@@ -215,7 +215,7 @@ final class DriverDirectory
             for (final Path entry : entries)
             {
                 final String name = entry.getFileName().toString();
-                if (!DRIVER_ENTRIES.contains(name) || !isDrivers && !isRest(entry))
+                if (!DRIVER_ENTRIES.contains(name) || !isDrivers && !isLeftOver(entry))
                 {
                     return name;
                 }
@@ -225,7 +225,7 @@ final class DriverDirectory
     }
 
     /** Whether a file may be left over from a driver that was killed while it created or deleted its directory. */
-    private static boolean isRest(final Path entry) throws IOException
+    private static boolean isLeftOver(final Path entry) throws IOException
     {
         if (!Files.isDirectory(entry))
         {
@@ -249,14 +249,14 @@ final class DriverDirectory
     private static Path real(final Path path)
     {
         final Path absolute = path.toAbsolutePath().normalize();
-        Path there = absolute;
-        while (there.getParent() != null && !Files.exists(there))
+        Path existing = absolute;
+        while (existing.getParent() != null && !Files.exists(existing))
         {
-            there = there.getParent();
+            existing = existing.getParent();
         }
         try
         {
-            return there.toRealPath().resolve(there.relativize(absolute)).normalize();
+            return existing.toRealPath().resolve(existing.relativize(absolute)).normalize();
         }
         catch (final IOException ex)
         {
@@ -264,7 +264,7 @@ final class DriverDirectory
         }
     }
 
-    /** The directory of a driver that is not started here, and that is not deleted here either. */
+    /** Returns the directory of an external driver, which this class never deletes. */
     static DriverDirectory existing(final String directory)
     {
         return new DriverDirectory(null, new File(directory).getAbsolutePath(), null, null);
@@ -321,8 +321,8 @@ final class DriverDirectory
         {
             if (lock != null)
             {
-                // A new process may be about to lock it. Rename it first, so that the process notices and creates
-                // another.
+                // A new process may be about to lock the directory. Rename it first, so that the process notices and
+                // creates another directory.
                 final Path renamed = Files.move(candidate, newName(candidate.getParent(), prefix));
                 deleteDriverFile(renamed.resolve(DRIVER));
                 IoUtil.delete(renamed.toFile(), true);

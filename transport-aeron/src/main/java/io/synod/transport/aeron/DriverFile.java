@@ -67,8 +67,8 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
 
     /**
      * Waits until a driver runs in a directory. If its process is not visible from here, or its clock differs from the
-     * wall clock, this waits for its next heartbeat. Returns false if none ran within the timeout, or if this thread
-     * was interrupted.
+     * wall clock, this waits for its next heartbeat. Returns false if no driver ran within the timeout, or if this
+     * thread was interrupted.
      */
     static boolean awaitRunning(final Path directory, final long timeoutMs)
     {

@@ -106,14 +106,14 @@ final class DriverFilesKeeper implements AutoCloseable
 
     private void run()
     {
-        while (look())
+        while (check())
         {
             LockSupport.parkNanos(INTERVAL_NS);
         }
     }
 
     /** Checks the directory once. Returns false once this keeper is closed. */
-    private synchronized boolean look()
+    private synchronized boolean check()
     {
         try
         {

@@ -11,26 +11,26 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.client.LinkSink;
 
 /**
- * A client's command stream, whose terms are only as long as its recent frames require. A stream soon occupies all
- * three of its terms at both ends, so terms for the longest possible command would cost a member 48 MiB for every
- * client.
+ * A client's command stream, whose terms (Aeron's fixed-size stream buffers) are only as long as its recent frames
+ * require. A stream soon occupies all three of its terms at both ends, so terms for the longest possible command would
+ * cost a member 48 MiB for every client.
  * <p>
  * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then a frame that
- * is too long is back-pressured. The old stream still delivers what it holds, but new frames may overtake that: the
- * leader then reports a gap and the client resends. On a distant or lossy path that would be expensive, so there all
- * frames are back-pressured until the old stream is delivered.
+ * is too long is back-pressured. The old stream still delivers its remaining frames, but new frames may overtake them:
+ * the leader then reports a gap and the client resends. On a distant or lossy path resending is expensive, so on such a
+ * path all frames are back-pressured until the old stream is delivered.
  * <p>
  * Half a term can be in flight, so the terms also grow while they limit the throughput to a distant member.
  */
 final class ElasticStream implements LinkSink, AutoCloseable
 {
-    /** The terms shrink after a whole period in which no frame needed them. */
+    /** The terms shrink after a whole period in which no frame needed their current length. */
     static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(5);
 
     private static final String OPTION = "requestTermLength";
     private static final int FRAMES_PER_TERM = 8;
 
-    /** Allows 50 MB/s at a round trip of 80 ms. */
+    /** The term length for a distant member, which allows 50 MB/s at a round trip of 80 ms. */
     private static final int FAR_TERM_LENGTH = 8 << 20;
 
     private final NanoClock clock;

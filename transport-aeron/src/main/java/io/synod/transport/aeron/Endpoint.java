@@ -25,18 +25,18 @@ record Endpoint(String host, int port, String problem)
         final int colon = text.lastIndexOf(':');
         if (colon < 0)
         {
-            return wrong("has no port, must be host:port");
+            return invalid("has no port, must be host:port");
         }
         final String hostPart = text.substring(0, colon);
         final String hostProblem = hostPart.startsWith("[") ? problemOfBracketed(hostPart) : problemOfName(hostPart);
         if (hostProblem != null)
         {
-            return wrong(hostProblem);
+            return invalid(hostProblem);
         }
         final int port = portOf(text.substring(colon + 1));
         if (port == 0)
         {
-            return wrong("has port '" + text.substring(colon + 1) + "', must be a number in [1, " + MAX_PORT + "]");
+            return invalid("has port '" + text.substring(colon + 1) + "', must be a number in [1, " + MAX_PORT + "]");
         }
         final boolean isBracketed = hostPart.startsWith("[");
         return new Endpoint(isBracketed ? hostPart.substring(1, hostPart.length() - 1) : hostPart, port, null);
@@ -52,10 +52,10 @@ record Endpoint(String host, int port, String problem)
     static String problemOfHost(final String host)
     {
         final String problem = host.indexOf(':') < 0 ? problemOfName(host) : problemOfBracketed("[" + host + "]");
-        return problem == null ? problemOfMany(host) : problem;
+        return problem == null ? problemOfMulticast(host) : problem;
     }
 
-    private static String problemOfMany(final String host)
+    private static String problemOfMulticast(final String host)
     {
         final InetAddress address = literal(host);
         return address == null || !address.isMulticastAddress() ? null :
@@ -79,14 +79,14 @@ record Endpoint(String host, int port, String problem)
     static String problemOfResponseHost(final String host)
     {
         final String problem = problemOfHost(host);
-        return problem == null && isNobodys(host) ?
+        return problem == null && isWildcardOrMulticast(host) ?
             "has host '" + host + "', a wildcard or multicast address, must be an address at which the members can " +
                 "reach this machine" :
             problem;
     }
 
     /** Whether a host is a multicast or wildcard address, at which no client can be reached. */
-    static boolean isNobodys(final String host)
+    static boolean isWildcardOrMulticast(final String host)
     {
         final InetAddress address = literal(host);
         if (address instanceof Inet4Address)
@@ -117,7 +117,7 @@ record Endpoint(String host, int port, String problem)
         return host.matches("\\d{1,3}(\\.\\d{1,3}){3}");
     }
 
-    private static Endpoint wrong(final String problem)
+    private static Endpoint invalid(final String problem)
     {
         return new Endpoint("", 0, problem);
     }

@@ -27,11 +27,11 @@ final class FrameSubscription implements AutoCloseable
 
     private final ControlledFragmentAssembler assembler = new ControlledFragmentAssembler(this::onWhole);
     private final ControlledFragmentHandler fragments = this::onFragment;
-    /** The term offset of the first fragment of each sender's latest frame, by session id. */
+    /** The offset in Aeron's term buffer of the first fragment of each sender's latest frame, by Aeron session id. */
     private final Int2IntHashMap firstOffsets = new Int2IntHashMap(-1);
     private final Subscription subscription;
     private final boolean isShared;
-    private ControlledFrameHandler taker;
+    private ControlledFrameHandler handler;
     private int streamId;
     private int sessionId;
     private boolean isRefused;
@@ -100,23 +100,26 @@ final class FrameSubscription implements AutoCloseable
     {
         streamId = header.streamId();
         sessionId = header.sessionId();
-        isRefused = !taker.onFrame(buffer, offset, length);
+        isRefused = !handler.onFrame(buffer, offset, length);
         return isRefused ? Action.ABORT : Action.CONTINUE;
     }
 
-    /** Returns the session of the latest frame's sender, or null if the frame came through shared memory. */
+    /** Returns the encryption session of the latest frame's sender, or null if the frame came through shared memory. */
     Session sender(final SealedSockets sealed)
     {
         return isShared ? null : sealed.owner(streamId, sessionId);
     }
 
-    int poll(final ControlledFrameHandler newTaker, final int fragmentLimit)
+    int poll(final ControlledFrameHandler newHandler, final int fragmentLimit)
     {
-        taker = newTaker;
+        handler = newHandler;
         return isOldestFirst ? pollOldest(fragmentLimit) : subscription.controlledPoll(fragments, fragmentLimit);
     }
 
-    /** Reads a stream only while all older ones are empty, so that a {@link GrowingPublication} stays in order. */
+    /**
+     * Makes {@link #poll} read a sender's stream only while all older streams are empty, so that a {@link
+     * GrowingPublication} stays in order.
+     */
     FrameSubscription oldestFirst()
     {
         isOldestFirst = true;

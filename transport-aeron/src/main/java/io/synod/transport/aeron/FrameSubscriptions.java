@@ -16,10 +16,10 @@ final class FrameSubscriptions implements AutoCloseable
     private final FrameSubscription[] all;
     private int first;
     private FrameSubscription polled;
-    private FrameHandler handler;
+    private FrameHandler acceptingHandler;
     private final ControlledFrameHandler acceptingAll = (buffer, offset, length) ->
     {
-        handler.onFrame(buffer, offset, length);
+        acceptingHandler.onFrame(buffer, offset, length);
         return true;
     };
 
@@ -54,35 +54,35 @@ final class FrameSubscriptions implements AutoCloseable
     /** Polls for a handler that never applies back pressure. */
     int pollAll(final FrameHandler newHandler, final int fragmentLimit)
     {
-        handler = newHandler;
+        acceptingHandler = newHandler;
         return poll(acceptingAll, fragmentLimit);
     }
 
-    int poll(final ControlledFrameHandler taker, final int fragmentLimit)
+    int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
         first = first + 1 < all.length ? first + 1 : 0;
         int fragments = 0;
         for (int i = first; i < all.length && fragments < fragmentLimit; i++)
         {
-            fragments += poll(all[i], taker, fragmentLimit - fragments);
+            fragments += poll(all[i], handler, fragmentLimit - fragments);
         }
         for (int i = 0; i < first && fragments < fragmentLimit; i++)
         {
-            fragments += poll(all[i], taker, fragmentLimit - fragments);
+            fragments += poll(all[i], handler, fragmentLimit - fragments);
         }
         return fragments;
     }
 
-    private int poll(final FrameSubscription next, final ControlledFrameHandler taker, final int fragmentLimit)
+    private int poll(final FrameSubscription next, final ControlledFrameHandler handler, final int fragmentLimit)
     {
         final FrameSubscription last = polled;
         polled = next;
-        final int fragments = next.poll(taker, fragmentLimit);
+        final int fragments = next.poll(handler, fragmentLimit);
         polled = fragments == 0 ? last : next;
         return fragments;
     }
 
-    /** Returns the session of the latest frame's sender; null without a key file, or for shared memory. */
+    /** Returns the encryption session of the latest frame's sender; null without a key file, or for shared memory. */
     Session sender(final SealedSockets sealed)
     {
         return sealed == null ? null : polled.sender(sealed);

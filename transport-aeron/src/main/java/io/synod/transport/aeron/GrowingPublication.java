@@ -10,19 +10,20 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A {@link RenewedPublication} that switches to longer terms while short ones would limit the throughput to a distant
- * receiver, because only half a term can be in flight. Aeron cannot resize a term, so another publication takes over
- * once it is connected and the previous one is delivered. The receiver must read the older of the two first.
+ * A {@link RenewedPublication} that switches to longer terms (Aeron's fixed-size stream buffers) while short terms
+ * would limit the throughput to a distant receiver, because only half a term can be in flight. Aeron cannot resize a
+ * term, so another publication takes over once it is connected and all frames of the previous publication are
+ * delivered. The receiver must read the older of the two first.
  * <p>
  * Threads are as in {@link RenewedPublication}: the sender calls {@link #toSend()}, and the owner everything else.
  */
 final class GrowingPublication implements AutoCloseable
 {
-    /** Allows about 50 MB/s at a round trip of 80 ms. */
+    /** The term length for a distant receiver, which allows about 50 MB/s at a round trip of 80 ms. */
     static final int FAR_TERM_LENGTH = 8 << 20;
 
     /** The terms shrink after they were not needed for this time. It is also the pause after a failure to resize. */
-    static final long HOLD_NS = TimeUnit.SECONDS.toNanos(5);
+    static final long SHRINK_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     /**
      * Instructs the sender to switch to {@code next} once {@code flow} has delivered everything in the previous
@@ -113,7 +114,7 @@ final class GrowingPublication implements AutoCloseable
         {
             neededNs = nowNs;
         }
-        else if (nowNs - neededNs >= HOLD_NS && nowNs - resizeAtNs >= 0)
+        else if (nowNs - neededNs >= SHRINK_AFTER_NS && nowNs - resizeAtNs >= 0)
         {
             resize(shortTermLength);
         }
@@ -127,7 +128,7 @@ final class GrowingPublication implements AutoCloseable
     private void resize(final int termLength)
     {
         next = opener.apply(current.target().withTermLength(termLength));
-        resizeAtNs = clock.nanoTime() + HOLD_NS;
+        resizeAtNs = clock.nanoTime() + SHRINK_AFTER_NS;
     }
 
     private int replace()
@@ -156,7 +157,7 @@ final class GrowingPublication implements AutoCloseable
         {
             // The new stream did not connect in time, so one of the two ends lacks the memory.
             next.close();
-            resizeAtNs = clock.nanoTime() + HOLD_NS;
+            resizeAtNs = clock.nanoTime() + SHRINK_AFTER_NS;
         }
         handOver = null;
         next = null;

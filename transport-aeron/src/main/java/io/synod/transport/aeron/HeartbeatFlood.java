@@ -9,7 +9,7 @@ final class HeartbeatFlood
 {
     static final long PERIOD_NS = 500_000_000L;
 
-    /** About 50 KB a second. */
+    /** The most heartbeats in a period that are not a flood: about 50 KB a second. */
     static final int MAX_PER_PERIOD = 128;
 
     private long periodNs;

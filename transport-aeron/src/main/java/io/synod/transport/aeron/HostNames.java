@@ -22,7 +22,7 @@ import io.synod.support.Daemon;
  */
 final class HostNames
 {
-    /** Looks up one name. Tests replace the name service of the machine. */
+    /** Looks up one name. Tests implement this to replace the machine's name service. */
     @FunctionalInterface
     interface Resolver
     {

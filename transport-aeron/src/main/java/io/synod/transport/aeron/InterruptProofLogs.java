@@ -21,10 +21,10 @@ import io.synod.support.Daemon;
 
 /**
  * Lets Aeron map the files of new streams on application threads, which may be interrupted at any time. Java closes a
- * file channel on an interrupt, and Aeron would lose the stream, whoever it is for. So the mapping is repeated on a
- * thread that no interrupt reaches.
+ * file channel on an interrupt, and Aeron would lose the stream, even if it belongs to another thread. So the mapping
+ * is repeated on a thread that no interrupt reaches.
  * <p>
- * Aeron's two hooks for this are not public. With a version that lacks them, nothing is installed, and a client
+ * Aeron's two hooks for this are not public. With an Aeron version that lacks them, nothing is installed, and a client
  * recovers from such an interrupt by reconnecting.
  */
 final class InterruptProofLogs implements LogFactory

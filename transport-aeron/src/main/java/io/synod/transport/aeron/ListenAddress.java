@@ -6,11 +6,11 @@ import io.synod.protocol.ConfigException;
 
 /**
  * The address to which a member binds. That is its address in {@code members}, unless the option {@code listen} names
- * another: in a container or behind NAT, the address that others use is not local.
+ * another address: in a container or behind NAT, the advertised address is not local.
  *
- * @param advertised    the advertised address, at which others reach the member.
- * @param host    a name or address of this machine; an IPv6 address has no brackets.
- * @param isApart whether {@code listen} is set, in which case the host is used unchanged.
+ * @param advertised the address at which peers and clients reach the member.
+ * @param host       a name or address of this machine; an IPv6 address has no brackets.
+ * @param isApart    whether {@code listen} is set, in which case the host is used unchanged.
  */
 @Internal
 public record ListenAddress(MemberAddress advertised, String host, int port, boolean isApart)
@@ -59,7 +59,7 @@ public record ListenAddress(MemberAddress advertised, String host, int port, boo
      */
     public String responseHost(final MemberAddresses members)
     {
-        return !isApart ? advertised.host() : Endpoint.isNobodys(host) ? OwnHost.towards(members) : host;
+        return !isApart ? advertised.host() : Endpoint.isWildcardOrMulticast(host) ? OwnHost.towards(members) : host;
     }
 
     /** The option that sets this address, for error messages. */

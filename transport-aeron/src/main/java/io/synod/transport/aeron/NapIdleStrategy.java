@@ -12,17 +12,17 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.annotation.Internal;
 
 /**
- * An idle strategy that polls a few more times, and then sleeps until it is woken. With more threads than cores,
- * polling for longer would take the CPU from the threads that produce the work. It also wakes on a timer, for work that
- * comes without a wake-up.
+ * An idle strategy that yields and polls a few times when there is no work, and then sleeps until it is woken. With
+ * more threads than cores, polling for longer would take the CPU from the threads that produce the work. It also wakes
+ * on a timer, for work that comes without a wake-up.
  */
 @Internal
 public final class NapIdleStrategy implements IdleStrategy
 {
-    /** A member has four threads. With at least this many cores, each can afford to poll for longer. */
+    /** A member has four threads. With at least this many cores, each thread can afford to poll for longer. */
     private static final int MANY_PROCESSORS = 4;
-    private static final int FEW_TURNS = 16;
-    private static final int MANY_TURNS = 70;
+    private static final int FEW_YIELDS = 16;
+    private static final int MANY_YIELDS = 70;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
@@ -31,18 +31,18 @@ public final class NapIdleStrategy implements IdleStrategy
      * yielding for a while.
      */
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
-    private static final long CROWDED_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long NO_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** A thread rests after this long without activity. */
+    /** After this long without activity, a thread rests (see {@link #resting}). */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final int maxTurns =
-        Runtime.getRuntime().availableProcessors() < MANY_PROCESSORS ? FEW_TURNS : MANY_TURNS;
+    private final int maxYields =
+        Runtime.getRuntime().availableProcessors() < MANY_PROCESSORS ? FEW_YIELDS : MANY_YIELDS;
     private final Sleeper sleeper;
     private final long maxSleepNs;
     private final NanoClock clock;
-    private long crowdedUntilNs;
-    private int turns;
+    private long noYieldUntilNs;
+    private int yields;
     private long sleepNs;
     private IntPredicate activity = workCount -> true;
     private long restNs;
@@ -50,8 +50,9 @@ public final class NapIdleStrategy implements IdleStrategy
     private long activeNs;
 
     /**
-     * Creates a strategy for one thread, which others wake through its sleeper. The first sleep lasts at most a
-     * millisecond, and each doubles up to {@code maxSleepNs}. That limit bounds how late the thread notices a deadline.
+     * Creates a strategy for one thread, which other threads wake through its sleeper. The first sleep lasts at most a
+     * millisecond, and each further sleep doubles up to {@code maxSleepNs}. That limit bounds how late the thread
+     * notices a deadline.
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {
@@ -61,7 +62,7 @@ public final class NapIdleStrategy implements IdleStrategy
     NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs, final NanoClock clock)
     {
         this.clock = clock;
-        crowdedUntilNs = clock.nanoTime();
+        noYieldUntilNs = clock.nanoTime();
         this.sleeper = sleeper;
         this.maxSleepNs = maxSleepNs;
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
@@ -99,7 +100,7 @@ public final class NapIdleStrategy implements IdleStrategy
             sleeper.sleep(isResting ? restNs : sleepNs);
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
         }
-        else if (isResting || turns >= maxTurns || !tryYield(nowNs))
+        else if (isResting || yields >= maxYields || !tryYield(nowNs))
         {
             sleeper.prepare();
         }
@@ -113,21 +114,21 @@ public final class NapIdleStrategy implements IdleStrategy
 
     private boolean tryYield(final long startNs)
     {
-        if (startNs - crowdedUntilNs < 0)
+        if (startNs - noYieldUntilNs < 0)
         {
             return false;
         }
-        turns++;
+        yields++;
         YieldingIdleStrategy.INSTANCE.idle();
         final long endNs = clock.nanoTime();
-        crowdedUntilNs = endNs + (endNs - startNs >= SLOW_YIELD_NS ? CROWDED_NS : 0);
+        noYieldUntilNs = endNs + (endNs - startNs >= SLOW_YIELD_NS ? NO_YIELD_NS : 0);
         return true;
     }
 
     @Override
     public void reset()
     {
-        turns = 0;
+        yields = 0;
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
         sleeper.rise();
     }

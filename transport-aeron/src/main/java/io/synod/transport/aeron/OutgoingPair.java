@@ -11,13 +11,13 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.BulkPacer;
 
 /**
- * Sends to one target over two streams: one with short terms for most frames, and one with long terms. Each term is
- * filled completely before it is reused, so a stream soon needs memory for all its terms, however short its frames are.
- * Short terms also stay in the CPU's caches. The long terms carry frames that do not fit into the short ones, and are
- * used while a distant target needs more bytes in flight.
+ * Sends to one target over two streams: one with short terms (Aeron's fixed-size stream buffers) for most frames, and
+ * one with long terms. Each term is filled completely before it is reused, so a stream soon needs memory for all its
+ * terms, however short its frames are. Short terms also stay in the CPU's caches. The long terms carry frames that do
+ * not fit into the short terms, and are used while a distant target needs more bytes in flight.
  * <p>
  * If a frame overtook an earlier one on the other stream, the protocol would treat that as a loss. So only one stream
- * is in use at a time, and the other takes over only when nothing is left to overtake.
+ * is in use at a time, and the other stream takes over only when no frame is left to overtake.
  */
 final class OutgoingPair implements AutoCloseable
 {
@@ -25,7 +25,7 @@ final class OutgoingPair implements AutoCloseable
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** On a distant path a change of streams costs a round trip, so the long terms stay in use for this time. */
-    private static final long FAR_HOLD_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long FAR_KEEP_LONG_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final OutgoingStream shortFrames;
     private final OutgoingStream longFrames;
@@ -64,11 +64,12 @@ final class OutgoingPair implements AutoCloseable
         final int frameLength = headLength + bodyLength;
         if (isLong)
         {
-            stayOrReturn(frameLength);
+            switchBackIfDue(frameLength);
         }
         else if (isDraining || frameLength > maxShortLength || needsLongTerms(shortFrames))
         {
-            // Short frames could overtake frames that the receiver has not read yet. A long one takes longer to arrive.
+            // Short frames could overtake frames that the receiver has not read yet. A long frame is unlikely to,
+            // because it takes longer to arrive.
             isLong = shortFrames.isDelivered() ||
                 frameLength > maxShortLength && (shortFrames.isClear() || shortFrames.isSent());
             isDraining = !isLong;
@@ -89,7 +90,7 @@ final class OutgoingPair implements AutoCloseable
         return (isLong ? shortFrames : longFrames).offer(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    private void stayOrReturn(final int frameLength)
+    private void switchBackIfDue(final int frameLength)
     {
         final long nowNs = clock.nanoTime();
         if (frameLength > maxShortLength || needsLongTerms(longFrames))
@@ -99,7 +100,7 @@ final class OutgoingPair implements AutoCloseable
         else if (nowNs - longSentNs >= SILENCE_NS && longFrames.isSent())
         {
             final PathFlow path = longFrames.path();
-            isLong = path != null && path.isFar() && nowNs - longNeededNs < FAR_HOLD_NS;
+            isLong = path != null && path.isFar() && nowNs - longNeededNs < FAR_KEEP_LONG_NS;
         }
         longSentNs = nowNs;
     }

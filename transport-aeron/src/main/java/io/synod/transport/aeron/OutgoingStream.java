@@ -19,13 +19,13 @@ import io.synod.transport.BulkPacer;
 final class OutgoingStream implements AutoCloseable
 {
     /**
-     * Counted from the disconnect, which Aeron notices after five seconds. The total of ten seconds is how long a
-     * receiver keeps its side of a silent stream.
+     * The stream is reopened this long after a disconnect, which Aeron notices after five seconds. The total of ten
+     * seconds is how long a receiver keeps its side of a silent stream.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** While the stream has no receiver, its host is resolved again at this interval. */
-    private static final long FIND_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RESOLVE_AFTER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final long[] counts = new long[SendResult.COUNT];
     private final RenewedPublication publications;
@@ -40,7 +40,7 @@ final class OutgoingStream implements AutoCloseable
     private boolean isLost;
     /** Null if the host is not being looked up again. */
     private CompletableFuture<InetAddress> lookup;
-    private long soughtNs;
+    private long resolvedNs;
 
     /**
      * Begins to open the stream. The Aeron client must belong to this thread. {@code option} names the setting for the
@@ -60,12 +60,12 @@ final class OutgoingStream implements AutoCloseable
         this.option = option;
         isNamed = target.isNamed();
         clock = aeron.context().nanoClock();
-        soughtNs = clock.nanoTime();
+        resolvedNs = clock.nanoTime();
         maxFrameLength = TransportConfig.maxFrameLength(target.termLength());
         publications = new RenewedPublication(aeron, names, target, streamId, RENEW_AFTER_NS);
     }
 
-    /** Begins to open another stream to the same target. It keeps the shorter datagrams that this one has needed. */
+    /** Begins to open another stream to the same target. It inherits any reduction of the datagram length. */
     OutgoingStream withTermLength(final int newTermLength)
     {
         return new OutgoingStream(aeron, names, publications.target().withTermLength(newTermLength), streamId, option);
@@ -97,7 +97,7 @@ final class OutgoingStream implements AutoCloseable
         final ExclusivePublication publication = publications.toSend();
         if (isNamed && publication != null)
         {
-            isLost |= noticeMove(publication);
+            isLost |= hasAddressChanged(publication);
         }
         if (isLost)
         {
@@ -107,11 +107,11 @@ final class OutgoingStream implements AutoCloseable
         return publications.advance();
     }
 
-    private boolean noticeMove(final ExclusivePublication publication)
+    private boolean hasAddressChanged(final ExclusivePublication publication)
     {
         if (lookup == null)
         {
-            if (!publication.isConnected() && clock.nanoTime() - soughtNs >= FIND_AFTER_NS)
+            if (!publication.isConnected() && clock.nanoTime() - resolvedNs >= RESOLVE_AFTER_NS)
             {
                 findHost();
             }
@@ -132,7 +132,7 @@ final class OutgoingStream implements AutoCloseable
     {
         if (isNamed && lookup == null)
         {
-            soughtNs = clock.nanoTime();
+            resolvedNs = clock.nanoTime();
             lookup = names.find(target.host());
         }
     }
@@ -178,7 +178,7 @@ final class OutgoingStream implements AutoCloseable
         return flow == null || position() <= flow.deliveredPosition() || !isConnected();
     }
 
-    /** Whether terms of some length, of which half may be in flight, would limit the current throughput. */
+    /** Whether Aeron term buffers of this length, half of which may be in flight, would limit the throughput now. */
     boolean exceeds(final int otherTermLength)
     {
         final StreamFlow flow = publications.flow();

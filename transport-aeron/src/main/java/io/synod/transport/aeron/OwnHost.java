@@ -76,8 +76,8 @@ public final class OwnHost
 
     /**
      * Replaces a client's loopback address, which is the default, if a member runs on another machine and could not
-     * respond to it. Waits at most a second for the members' names. Returns {@link #ANY} if none of them is known
-     * yet, so that return routes work once they are.
+     * respond to it. Waits at most a second for the members' names. Returns {@link #ANY} if no name resolves yet, so
+     * that return routes ({@link ResponsePath}) work once the names do.
      */
     static String insteadOfLoopback(final HostNames names, final String loopback, final MemberAddresses members)
     {

@@ -13,7 +13,7 @@ import io.synod.transport.client.LinkStatus;
  * <p>
  * Aeron's status messages are rare and stop at the first gap, so they do not show what is in flight. The sender
  * therefore puts <i>probes</i> between its datagrams: Aeron's RTT measurement frames, which every receiver echoes. An
- * echo shows that all bytes before the probe have arrived or are lost. The echoed value holds the time and the byte
+ * echo shows that all bytes before the probe have arrived or are lost. The echoed value contains the time and the byte
  * count, so probes need no state here.
  * <p>
  * Belongs to the driver's sender thread, except where a method is documented otherwise.
@@ -28,10 +28,12 @@ final class PathFlow
 
     private static final int SHORT_ALLOWANCE = 8 << 10;
     private static final int PROBES_PER_WINDOW = 8;
-    /** An echo releases a burst of the bytes between two probes. The queues of a distant path may be short. */
+    /** A distant path gets many probes: each echo releases the bytes between two probes, and queues may be short. */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
-    /** On a local network without loss the CPU is the limit, and a probe with its echo costs as much as a burst. */
+    /**
+     * A lossless local path gets few probes: the CPU is the limit, and a probe and its echo cost as much as a burst.
+     */
     private static final int PROBES_PER_CLEAR_WINDOW = 3;
     private static final int MAX_DATAGRAMS_PER_PROBE = 256;
     private static final int MAX_DATAGRAMS_PER_FAR_PROBE = 24;
@@ -165,13 +167,13 @@ final class PathFlow
         }
     }
 
-    /** For any thread. */
+    /** For any thread: whether the base round-trip time is at least {@link #FAR_NS}. */
     boolean isFar()
     {
         return window.roundTrip.baseNs() >= FAR_NS;
     }
 
-    /** For any thread: the rate that the window allows; 0 until a round trip has been measured. */
+    /** The rate that the window allows; 0 until a round trip has been measured. Any thread may call this. */
     double bytesPerSecond()
     {
         final long roundTripNs = window.roundTrip.averageNs();
@@ -196,7 +198,7 @@ final class PathFlow
         return lossRate;
     }
 
-    /** For any thread. Includes retransmissions. */
+    /** For any thread: the bytes sent, including retransmissions. */
     long sentBytes()
     {
         return sentBytes.get();

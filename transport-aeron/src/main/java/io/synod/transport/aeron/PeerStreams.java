@@ -14,13 +14,13 @@ import io.synod.transport.PeerAdapter;
 
 /**
  * The streams to one peer. Frames are delivered reliably and in order, except for heartbeats: a heartbeat that waited
- * behind other frames or for a retransmission would make a healthy member look dead. Whenever that could happen, it
- * takes a separate stream, whose receiver skips lost datagrams. On a clear local network it stays in order, and shares
- * datagrams with other frames.
+ * behind other frames or for a retransmission would make a healthy member look dead. Whenever that could happen, the
+ * heartbeat takes a separate stream, whose receiver skips lost datagrams. On a local network without loss or backlog it
+ * stays in order, and shares datagrams with other frames.
  */
 final class PeerStreams implements AutoCloseable
 {
-    /** Half of it may be in flight: several hundred heartbeats, which also carry read rounds. */
+    /** Half a term buffer may be in flight: several hundred heartbeats, which also confirm linearizable reads. */
     private static final int HEARTBEATS_TERM_LENGTH = 256 << 10;
     private static final String OPTION = "peerTermLength";
 
@@ -28,7 +28,7 @@ final class PeerStreams implements AutoCloseable
     private final BulkPacer pacer = new BulkPacer();
     private final NanoClock clock;
     private final HeartbeatFlood flood;
-    /** Never connects to 0.0.3 and earlier, which get heartbeats on the idle stream of the pair instead. */
+    /** Never connects to releases up to 0.0.3, which get heartbeats on the idle stream of {@link #ordered}. */
     private final OutgoingStream heartbeats;
     /** Null until a stream has connected. */
     private volatile PathFlow path;
@@ -73,7 +73,10 @@ final class PeerStreams implements AutoCloseable
             ordered.overtake(head, headLength, body, bodyOffset, bodyLength);
     }
 
-    /** Whether a frame may overtake others. During a flood, standing heartbeats may not; pulses keep the logs alive. */
+    /**
+     * Whether a frame may overtake other frames. During a {@link HeartbeatFlood}, the heartbeats of idle logs (standing
+     * heartbeats) may not; the node-wide pulses keep those logs alive.
+     */
     private boolean isUrgent(final int templateId)
     {
         return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||

@@ -63,7 +63,7 @@ public final class Probe
     /**
      * The state that a member reports about itself.
      *
-     * @param notMet a bit set of the members that it is waiting for before it participates.
+     * @param notMet a bit set of the members that it must hear from before it participates.
      * @param alarm  its most severe alarm; null if it has none.
      */
     public record Reply(int memberId, String clusterName, long notMet, Alarm alarm)

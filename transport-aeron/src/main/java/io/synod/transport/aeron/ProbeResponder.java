@@ -20,7 +20,9 @@ import io.synod.protocol.Ballot;
 @Internal
 public final class ProbeResponder
 {
-    /** The most datagrams that {@link #readForDriver} reads from a socket. Any that are not probes are dropped. */
+    /**
+     * The most datagrams that {@link #readForDriver} reads from a socket. Datagrams that are not probes are dropped.
+     */
     private static final int MAX_DATAGRAMS = 256;
 
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
@@ -38,14 +40,16 @@ public final class ProbeResponder
         replies = newReplies;
     }
 
-    /** Whether a member has probed this one within a time, even if its other traffic does not arrive. */
+    /**
+     * Whether a peer has probed this member within the last {@code limitNs}, even if its other traffic does not arrive.
+     */
     public boolean wasAskedBy(final int memberId, final long limitNs)
     {
         final long lastNs = askedNs.get(memberId);
         return lastNs != 0 && System.nanoTime() - lastNs < limitNs;
     }
 
-    /** Requires probes to be encrypted from now on. Others get no reply. */
+    /** Requires probes to be encrypted from now on. Unencrypted probes get no reply. */
     void openWith(final SealedSockets newSealed)
     {
         sealed = newSealed;

@@ -59,7 +59,7 @@ final class PublicationRequest implements AutoCloseable
         }
         catch (final RegistrationException ex)
         {
-            // The driver has reported it to its error handler.
+            // The driver has reported the failure to its error handler.
             isFailed = true;
         }
         if (publication != null || isFailed)

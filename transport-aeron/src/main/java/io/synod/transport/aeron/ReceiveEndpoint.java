@@ -23,10 +23,11 @@ import io.synod.transport.keys.Session;
 
 /**
  * The media driver's receiving socket. Its datagrams wake the driver's thread, and it is read only when one is waiting.
- * It also answers probes and forwards the datagrams of return routes, which are not for Aeron.
+ * It also handles datagrams that are not for Aeron: it answers {@link Probe}s, and forwards the datagrams of {@link
+ * ReturnRoute}s.
  * <p>
  * Aeron's poller would read only one datagram per cycle. So {@link #receive} handles all datagrams itself, and keeps
- * reading while long ones arrive.
+ * reading while long datagrams arrive.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
  * Aeron's invalid packets unless it may be an ordinary duplicate.
@@ -34,16 +35,16 @@ import io.synod.transport.keys.Session;
 @Internal
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
-    /** After a read of this length, more is probably waiting. After a shorter one, trying would only add latency. */
+    /** After a read this long, more is probably waiting. After a shorter read, reading again only adds latency. */
     private static final int LONG_READ = 1024;
     /** If this many cycles in a row find a datagram, the socket has a backlog, and short reads continue too. */
     private static final int BACKLOG_CYCLES = 8;
 
-    /** The limit per cycle, so that the member's own work gets its turn. */
+    /** The limit per cycle, so that the member's other work is not starved. */
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_READS = MAX_BYTES / LONG_READ;
-    /** More than Linux coalesces, so that a forged datagram cannot cause much more work than a real read. */
-    private static final int MAX_PIECES = 128;
+    /** The most datagrams taken from one read, to bound the work that a forged datagram causes. Linux joins fewer. */
+    private static final int MAX_DATAGRAMS_PER_READ = 128;
 
     private final UnsafeBuffer frame = new UnsafeBuffer();
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
@@ -62,11 +63,11 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     /** Null if there are no keys. */
     private SealedSockets sealed;
     private SocketSleeper.ReadyFlag readyFlag;
-    /** The session of the latest datagram's sender. */
+    /** The encryption session of the latest datagram's sender. */
     private Session session;
     /** Whether one read may return several datagrams. */
     private boolean isCoalescing;
-    private int fruitfulCycles;
+    private int busyCycles;
 
     /** Creates an endpoint without opening its socket. */
     public ReceiveEndpoint(
@@ -106,8 +107,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
         final InetSocketAddress first = readyFlag == null || readyFlag.takeReady() ? super.receive(buffer) : null;
-        fruitfulCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, fruitfulCycles + 1);
-        final int leastLength = fruitfulCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
+        busyCycles = first == null ? 0 : Math.min(BACKLOG_CYCLES, busyCycles + 1);
+        final int leastLength = busyCycles == BACKLOG_CYCLES ? 0 : LONG_READ;
         int reads = 0;
         int bytes = 0;
         InetSocketAddress source = first;
@@ -140,7 +141,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             probe.wrap(frame);
         }
         int offset = 0;
-        int pieces = 0;
+        int datagrams = 0;
         do
         {
             final int length = isCoalescing ? Coalesced.lengthAt(frame, offset, limit) : limit;
@@ -152,7 +153,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             onDatagram(buffer.clear().position(length), source);
             offset += length;
         }
-        while (offset < limit && ++pieces < MAX_PIECES);
+        while (offset < limit && ++datagrams < MAX_DATAGRAMS_PER_READ);
     }
 
     /** Whether to drop a received datagram. Subclasses override this to simulate a faulty network. */
@@ -258,7 +259,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         }
     }
 
-    /** Echoes a probe. Aeron leaves the reception delta at 0; here it carries the gap-free position plus 1. */
+    /** Echoes an RTT probe. Aeron leaves the reception delta at 0; here it carries the gap-free position plus 1. */
     @Override
     public void sendRttMeasurement(
         final int transportIndex,
@@ -348,7 +349,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         final ReceivedStream stream = streams.find(header.streamId(), header.sessionId());
         if (stream == null)
         {
-            // Without an image Aeron only asks for a setup frame.
+            // Aeron has no buffers (image) for this stream yet, and only asks the sender for a setup frame.
             return super.onDataPacket(header, buffer, length, source, transportIndex);
         }
         stream.source.onReceived(source, length);

@@ -7,7 +7,8 @@ import io.aeron.logbuffer.LogBufferDescriptor;
  * Tracks the ranges of an incoming stream that Aeron has stored. Aeron lets a datagram overwrite an earlier one. A
  * sender could then make a frame end inside another frame's payload, and have that payload read as a header with any
  * length and any sender's ids. So each byte of a stream is stored at most once. Belongs to the driver's receiver
- * thread.
+ * thread. In Aeron, an <em>image</em> is the receiver's copy of a stream, and a <em>term</em> is one of its fixed-size
+ * buffers.
  */
 final class ReceivedStream
 {

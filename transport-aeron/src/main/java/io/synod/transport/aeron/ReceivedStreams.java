@@ -7,13 +7,16 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The incoming streams of one socket. A stream is known from its first setup frame on, and for at least as long as
- * Aeron has an image of it. Aeron does not announce the end of an image, but it sends status messages until then.
- * Belongs to the driver's receiver thread.
+ * Aeron has an image (receive buffers) of it. Aeron does not announce the end of an image, but it sends status messages
+ * until then. Belongs to the driver's receiver thread.
  */
 final class ReceivedStreams
 {
     static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
-    /** Counted in sweeps, so that a stall or a jump of the clock does not remove a stream that has an image. */
+    /**
+     * The idle time after which a stream is forgotten. It is counted in sweeps, so that a stall or a jump of the clock
+     * does not remove a stream that has an image.
+     */
     static final int IDLE_SWEEPS = 3;
 
     private final Long2ObjectHashMap<ReceivedStream> streams = new Long2ObjectHashMap<>();
@@ -25,7 +28,7 @@ final class ReceivedStreams
         sweptNs = nowNs;
     }
 
-    /** Handles a well-formed setup frame. Returns false if it contradicts an earlier one. */
+    /** Handles a well-formed setup frame. Returns false if it contradicts an earlier setup frame. */
     boolean onSetup(
         final int streamId, final int sessionId, final int initialTermId, final int termLength, final long nowNs)
     {

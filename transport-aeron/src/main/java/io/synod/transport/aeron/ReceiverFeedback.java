@@ -6,10 +6,11 @@ import java.util.concurrent.TimeUnit;
 import io.aeron.driver.media.ImageConnection;
 
 /**
- * Adapts the NAKs and the window of an incoming stream to the round-trip time, which the sender states in its probes.
- * Aeron asks only for the first gap, so it would repair one loss per round trip. Here each gap is requested as soon as
- * it appears, and again at intervals. Streams from senders that do not probe (0.0.3 and earlier) are left to Aeron,
- * because those senders have no congestion control. Belongs to the driver's receiver thread.
+ * Adapts the NAKs and the window of an incoming stream to the round-trip time, which the sender reports in its RTT
+ * probes ({@link PathFlow}). Aeron asks only for the first gap, so it would repair one loss per round trip. Here each
+ * gap is requested as soon as it appears, and again at intervals. Streams from senders that do not probe (releases up
+ * to 0.0.3) are left to Aeron, because those senders have no congestion control. Belongs to the driver's receiver
+ * thread.
  */
 final class ReceiverFeedback
 {
@@ -17,7 +18,7 @@ final class ReceiverFeedback
     static final long WINDOW_SPAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Below this, Aeron's short delay before a NAK is kept, because it tolerates reordering. */
+    /** Below this round-trip time, Aeron's short delay before a NAK is kept, because the delay tolerates reordering. */
     private static final long MIN_EAGER_ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MIN_REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MAX_CREDIT = 1024;
@@ -33,9 +34,9 @@ final class ReceiverFeedback
     private ImageConnection[] connections;
     private int sessionId;
     private int streamId;
-    /** 0 if the sender has not stated it. */
+    /** 0 if the sender has not reported it. */
     private long roundTripNs;
-    /** Each stored datagram pays for one extra NAK, so a forged source address cannot multiply traffic. */
+    /** The extra NAKs allowed. Each stored datagram earns one, so a forged source address cannot multiply traffic. */
     private int credit;
     private long requestedLimit;
     private long firstGap = -1;

@@ -11,10 +11,10 @@ import org.agrona.concurrent.NanoClock;
 /**
  * A publication that is replaced by a new one to the same target if it has had no receiver for a while. There are two
  * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session forever, and
- * accepts only a new one (Aeron up to 1.51). And the host's name may now resolve to another address.
+ * accepts only a new session (Aeron up to 1.51). And the host's name may now resolve to another address.
  * <p>
- * It is also replaced, by one with shorter datagrams, if the path silently drops its long ones. Aeron cannot split a
- * frame that is already in the term, so the frames that were not delivered are lost.
+ * It is also replaced, by a publication with shorter datagrams, if the path silently drops long datagrams. Aeron cannot
+ * split a frame that is already in its buffer, so the frames that were not delivered are lost.
  * <p>
  * One thread, the <i>owner</i>, opens, advances and closes it. The same or another thread, the <i>sender</i>, may use
  * the result of {@link #toSend()} until it calls that method again.
@@ -32,7 +32,7 @@ final class RenewedPublication implements AutoCloseable
     /** Written by the owner; null while none is open. */
     private volatile ExclusivePublication publication;
 
-    /** Written by the sender: the publication that it uses. Older ones may be closed. */
+    /** Written by the sender: the publication that it uses. The owner may close older publications. */
     private volatile ExclusivePublication inUse;
 
     /** The previous publication, until the sender no longer uses it. */
@@ -43,7 +43,7 @@ final class RenewedPublication implements AutoCloseable
     private PublicationRequest request;
     private boolean wasConnected;
     private boolean isRefused;
-    private long askAtNs;
+    private long requestAtNs;
 
     /**
      * Begins to open a publication with an Aeron client that belongs to the owner's thread. The publication is replaced
@@ -90,14 +90,14 @@ final class RenewedPublication implements AutoCloseable
             // Without revocation, the driver would keep trying to deliver the rest.
             current.revokeOnClose();
             target = target.withMtuLength(StreamFlow.SAFE_MTU_LENGTH);
-            return request == null ? ask(clock.nanoTime()) : takeReply(clock.nanoTime());
+            return request == null ? requestIfDue(clock.nanoTime()) : pollRequest(clock.nanoTime());
         }
         if (current != null && current.isConnected())
         {
             if (!wasConnected)
             {
                 flow = StreamFlows.find(aeron, current);
-                askAtNs = clock.nanoTime();
+                requestAtNs = clock.nanoTime();
             }
             wasConnected = true;
             forgetRequest();
@@ -107,14 +107,14 @@ final class RenewedPublication implements AutoCloseable
         if (wasConnected)
         {
             wasConnected = false;
-            askAtNs = nowNs + renewAfterNs;
+            requestAtNs = nowNs + renewAfterNs;
         }
-        return request == null ? ask(nowNs) : takeReply(nowNs);
+        return request == null ? requestIfDue(nowNs) : pollRequest(nowNs);
     }
 
-    private int ask(final long nowNs)
+    private int requestIfDue(final long nowNs)
     {
-        if (askAtNs - nowNs > 0 || replaced != null)
+        if (requestAtNs - nowNs > 0 || replaced != null)
         {
             return 0;
         }
@@ -122,7 +122,7 @@ final class RenewedPublication implements AutoCloseable
         return 1;
     }
 
-    private int takeReply(final long nowNs)
+    private int pollRequest(final long nowNs)
     {
         final ExclusivePublication answer = request.poll();
         if (answer != null)
@@ -131,12 +131,12 @@ final class RenewedPublication implements AutoCloseable
             publication = answer;
             flow = null;
             wasConnected = false;
-            askAtNs = nowNs + renewAfterNs;
+            requestAtNs = nowNs + renewAfterNs;
         }
         else if (request.isFailed())
         {
             isRefused = true;
-            askAtNs = nowNs + (publication == null ? RETRY_AFTER_NS : renewAfterNs);
+            requestAtNs = nowNs + (publication == null ? RETRY_AFTER_NS : renewAfterNs);
         }
         else
         {
@@ -164,7 +164,7 @@ final class RenewedPublication implements AutoCloseable
             lost.close();
         }
         wasConnected = false;
-        askAtNs = clock.nanoTime();
+        requestAtNs = clock.nanoTime();
     }
 
     /** For the owner: the progress of the current publication; null if it is not known. */
@@ -208,6 +208,6 @@ final class RenewedPublication implements AutoCloseable
         CloseHelper.close(current);
         CloseHelper.close(replaced);
         replaced = null;
-        askAtNs = clock.nanoTime() + Long.MAX_VALUE;
+        requestAtNs = clock.nanoTime() + Long.MAX_VALUE;
     }
 }

@@ -22,8 +22,8 @@ import io.synod.transport.client.LinkSink;
 public final class ResponseLink implements LinkSink, AutoCloseable
 {
     /**
-     * Longer than the default time after which a silent client is removed, so that only links to clients that still
-     * send, but do not receive, are renewed.
+     * A link without a receiver is renewed after this time. It is longer than the default time after which a silent
+     * client is removed, so that only links to clients that still send, but do not receive, are renewed.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -40,7 +40,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
     /** Written by the thread of the ingress until the link is open, and then by the thread that offers. */
     private volatile boolean isFailed;
 
-    /** {@code host} is the client's real host, which differs from the target's on a return route. */
+    /** {@code host} is the client's real host, which differs from the target's host on a {@link ReturnRoute}. */
     ResponseLink(
         final ClientIngress ingress,
         final Aeron aeron,

@@ -8,20 +8,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Chooses how one member's responses reach a client: directly, at the address that the client names, or on a return
- * route. The client takes the route if the member sees another address than the client has, or if no direct response
- * arrives. Once a direct response has arrived, no more route requests are sent.
+ * Chooses how one member's responses reach a client: directly, at the address that the client names, or on a <em>return
+ * route</em>, which leads from the member's socket back to the source address of the client's datagrams, and so passes
+ * NAT. The client takes the route if the member sees a different address from the client's own, or if no direct
+ * response arrives. Once a direct response has arrived, no more route requests are sent.
  * <p>
  * The client's thread makes all calls, except for {@link #onAnswer} and {@link #isAt}.
  */
 final class ResponsePath
 {
-    /** A member before 0.1.0 never answers, so the first request waits only briefly. */
+    /** A member before release 0.1.0 never answers, so the first request waits only briefly. */
     static final long FIRST_ANSWER_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     static final long CONFIRMATION_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
-    /** A direct response takes two round trips. */
+    /** How long to wait for a direct response, which takes two round trips. */
     static final long DIRECT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
-    /** Keeps the NAT mapping open, and lets the member follow a new one before the client gives up on the member. */
+    /**
+     * The interval between route requests. They keep the NAT mapping open, and let the member follow a new mapping
+     * before the client gives up on the member.
+     */
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /**
@@ -55,7 +59,7 @@ final class ResponsePath
     private final Network network;
     private final AtomicReference<Answer> answer = new AtomicReference<>();
 
-    /** Null until it has been looked up. */
+    /** The member's address; null until its name has been resolved. */
     private volatile InetSocketAddress address;
     private CompletableFuture<InetAddress> lookup;
     private boolean isDirect;
@@ -63,7 +67,7 @@ final class ResponsePath
     private boolean isTranslated;
     private boolean wasConnected;
     private boolean isUndecided;
-    /** 0 until the member has answered. */
+    /** The member's latest {@link RouteMessage#cookie}; 0 until the member has answered. */
     private long cookie;
     private int attempt;
     private int unanswered;

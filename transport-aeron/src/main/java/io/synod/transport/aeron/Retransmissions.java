@@ -3,8 +3,9 @@ package io.synod.transport.aeron;
 
 /**
  * The ranges of a stream that its receiver has asked for again. A range waits until the congestion window allows it,
- * and is then in flight until the path has cleared it. Meanwhile further NAKs for it are ignored, so it is sent at most
- * once per round trip, however often the receiver asks. Belongs to the driver's sender thread.
+ * and is then in flight until it is <em>cleared</em>: known to have arrived or to be lost. Meanwhile further NAKs for
+ * it are ignored, so it is sent at most once per round trip, however often the receiver asks. Belongs to the driver's
+ * sender thread.
  */
 final class Retransmissions
 {
@@ -64,7 +65,7 @@ final class Retransmissions
         return lost;
     }
 
-    /** Forgets the delivered ranges. If space is short, it also forgets those that have cleared the path. */
+    /** Forgets the delivered ranges. If the table is over half full, it also forgets the cleared ranges. */
     void onDelivered(final long position, final long cleared)
     {
         int delivered = 0;

@@ -4,7 +4,10 @@ package io.synod.transport.aeron;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 
-/** A member's record of the route to one client. Shared by the threads of the media driver. */
+/**
+ * A member's route to one client behind NAT: from the member's socket back to the source address of the client's
+ * datagrams. Shared by the threads of the media driver.
+ */
 final class ReturnRoute
 {
     /**

@@ -18,13 +18,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A member's routes to clients that it cannot reach directly. It stores nothing for an address, and sends it no more
- * than it received, until the client has returned a cookie from there. For all threads of a media driver.
+ * A member's routes to clients that it cannot reach directly. Until a client has returned a cookie from its address,
+ * the member stores nothing for that address, and sends no more bytes to it than it received. Used by all threads of a
+ * media driver.
  */
 final class ReturnRoutes
 {
     static final int MAX_ROUTES = 1 << 14;
-    /** A client confirms its route twice a second. */
+    /** A route expires after this long without a confirmation. A client confirms its route twice a second. */
     static final long EXPIRY_NS = TimeUnit.SECONDS.toNanos(10);
     static final long COOKIE_LIFETIME_NS = TimeUnit.MINUTES.toNanos(1);
 
@@ -114,7 +115,10 @@ final class ReturnRoutes
         }
     }
 
-    /** A route outlives its expiry, because an endpoint may open just before that, and the client may return. */
+    /**
+     * Whether a route can be deleted. It is kept beyond its expiry, because an endpoint may open just before the
+     * expiry, and the client may return.
+     */
     private static boolean isUnused(final ReturnRoute route, final long nowNs)
     {
         return route.endpoint == null && nowNs - route.confirmedNs >= 2 * EXPIRY_NS;

@@ -25,9 +25,9 @@ final class RoundTrip
     private int jumpSamples;
 
     /**
-     * Adds a positive sample. If several in a row are far above the base value although the path is idle, the route has
-     * changed, and the base value follows immediately. One such sample is enough if its probe was sent after a silence,
-     * because a peer that returns is busy catching up.
+     * Adds a positive sample. If several samples in a row are far above the base value although the path is idle, the
+     * route has changed, and the base value follows immediately. One such sample is enough if its probe was sent after
+     * a silence, because a peer that has just come back is busy catching up, so that the path does not become idle.
      */
     void add(final long sampleNs, final boolean isIdle, final long nowNs)
     {

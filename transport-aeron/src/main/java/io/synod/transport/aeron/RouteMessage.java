@@ -6,19 +6,19 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * A datagram with which a client sets up a return route and keeps it open, or a member's answer to it.
+ * A datagram with which a client sets up a {@link ReturnRoute} and keeps it open, or a member's answer to it.
  * <pre>
  *   0        4           8      12      20       28        44     48
  *   +--------+-----------+------+-------+--------+---------+------+
  *   | "SYNR" | 0 0 FF FF | kind | token | cookie | address | port |
  *   +--------+-----------+------+-------+--------+---------+------+
  * </pre>
- * Numbers are big-endian. To Aeron it is an extension frame, which members before 0.1.0 ignore. An answer is as long as
- * its request.
+ * Numbers are big-endian. To Aeron it is an extension frame, which members before release 0.1.0 ignore. An answer is as
+ * long as its request.
  *
  * @param token  the client's random name for the route.
- * @param cookie from the member, for the address that it saw. A request that returns it proves that the client receives
- *               datagrams there.
+ * @param cookie a value that the member derives from the source address that it saw. A request that returns it proves
+ *     that the client receives datagrams there.
  * @param seen   in an answer, the request's source address, as from {@link #bytesOf}.
  */
 record RouteMessage(int kind, long token, long cookie, ByteBuffer seen)

@@ -59,7 +59,10 @@ final class RouteRequests implements ResponsePath.Network, AutoCloseable
         all().forEach(path -> path.onAnswer(answer, !ownAddress.equals(answer.seen())));
     }
 
-    /** For the driver's receiver thread. A stream from a member's own port has taken a return route. */
+    /**
+     * For the driver's receiver thread. Records that a host reaches this client directly, unless the stream comes from
+     * a member's listening port, which means that it took a return route.
+     */
     void onStreamWorks(final InetSocketAddress source, final DatagramChannel receiver)
     {
         if (receiver == socket && directHosts.size() < MAX_DIRECT_HOSTS && all().noneMatch(path -> path.isAt(source)))

@@ -12,8 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Separates return-route datagrams from the others that a media driver receives, and passes them to the member's
- * {@link ReturnRoutes} or to the clients' {@link RouteRequests}. For all threads of the driver.
+ * Separates return-route datagrams from the others that a media driver receives, and passes them to the member's {@link
+ * ReturnRoutes} or to the clients' {@link RouteRequests}. Used by all threads of the driver.
  */
 final class RouteSockets
 {
@@ -55,7 +55,7 @@ final class RouteSockets
         clients.remove(client);
     }
 
-    /** Returns the route that has this alias, or null if it is an ordinary address. */
+    /** Returns the route that has this {@link ReturnRoute#alias}, or null if it is an ordinary address. */
     ReturnRoute routeOf(final InetSocketAddress endpoint)
     {
         final ReturnRoutes routes = served;
@@ -63,8 +63,8 @@ final class RouteSockets
     }
 
     /**
-     * Forwards what a client sends back on its route to the route's {@link RoutedEndpoint}. The datagram is unopened,
-     * and ends at the buffer's position. Returns false if it is for the socket that received it.
+     * Forwards what a client sends back on its route to the route's {@link RoutedEndpoint}. The datagram is still
+     * encrypted, and ends at the buffer's position. Returns false if it is for the socket that received it.
      */
     boolean forward(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {

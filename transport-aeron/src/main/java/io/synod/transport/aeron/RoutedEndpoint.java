@@ -13,8 +13,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * Sends the streams of one {@link ReturnRoute}. It sends from the member's socket, because NAT and firewalls admit only
  * datagrams from the address that the client has sent to. The client's status messages and NAKs therefore arrive at the
- * member's socket, which forwards them unopened to this endpoint's own socket. That delivers them to the driver's
- * sender thread in every threading mode.
+ * member's socket, which forwards them, still encrypted, to this endpoint's own socket. That delivers them to the
+ * driver's sender thread in every threading mode.
  */
 final class RoutedEndpoint extends SendEndpoint
 {
@@ -54,7 +54,7 @@ final class RoutedEndpoint extends SendEndpoint
     @Override
     public void checkForReResolution(final long nowNs, final DriverConductorProxy conductorProxy)
     {
-        // Aeron would connect the member's socket to the route's alias.
+        // Do nothing: Aeron would connect the member's socket to the route's alias.
     }
 
     @Override

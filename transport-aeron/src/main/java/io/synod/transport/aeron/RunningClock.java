@@ -14,20 +14,20 @@ import org.agrona.concurrent.NanoClock;
 final class RunningClock implements NanoClock, EpochClock
 {
     /**
-     * Shorter than every timeout after which a driver closes something, and longer than the heartbeat interval of
-     * clients.
+     * The most time that a pause adds. It is shorter than every timeout after which a driver closes something, and
+     * longer than the heartbeat interval of clients.
      */
     static final long MAX_GAP_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** Interval between two checks for a pause. Only these checks write shared fields. */
-    private static final long LOOK_INTERVAL_NS = MAX_GAP_NS / 10;
+    private static final long CHECK_INTERVAL_NS = MAX_GAP_NS / 10;
 
     private final NanoClock source;
     private final long startNs;
     private final long startMs;
     private long pausedNs;
     /** Written after {@link #pausedNs}, and read before it. */
-    private volatile long lookedNs;
+    private volatile long checkedNs;
 
     /**
      * Creates a clock that starts now. {@code startMs} should be the wall-clock time, as other Aeron programs expect.
@@ -37,27 +37,27 @@ final class RunningClock implements NanoClock, EpochClock
         this.source = source;
         this.startMs = startMs;
         startNs = source.nanoTime();
-        lookedNs = startNs;
+        checkedNs = startNs;
     }
 
     @Override
     public long nanoTime()
     {
-        final long lastNs = lookedNs;
+        final long lastNs = checkedNs;
         final long paused = pausedNs;
         final long nowNs = source.nanoTime();
-        return nowNs - lastNs < LOOK_INTERVAL_NS ? nowNs - paused : look();
+        return nowNs - lastNs < CHECK_INTERVAL_NS ? nowNs - paused : checkForPause();
     }
 
-    private synchronized long look()
+    private synchronized long checkForPause()
     {
         final long nowNs = source.nanoTime();
-        final long gapNs = nowNs - lookedNs;
+        final long gapNs = nowNs - checkedNs;
         if (gapNs > MAX_GAP_NS)
         {
             pausedNs += gapNs - MAX_GAP_NS;
         }
-        lookedNs = nowNs;
+        checkedNs = nowNs;
         return nowNs - pausedNs;
     }
 

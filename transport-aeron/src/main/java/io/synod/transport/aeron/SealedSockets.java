@@ -16,13 +16,14 @@ import io.synod.transport.keys.Session;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Encrypts the datagrams of a media driver that has a key file. Each datagram is sealed as late and opened as early as
- * possible, so that Aeron never sees unauthenticated data. It also tracks which session owns each incoming stream.
+ * Encrypts the datagrams of a media driver that has a key file. Each datagram is sealed (encrypted and authenticated)
+ * as late as possible, and opened (verified and decrypted) as early as possible, so that Aeron never sees
+ * unauthenticated data. It also tracks which encryption {@link Session} owns each incoming stream.
  */
 final class SealedSockets
 {
     /** Space left in each datagram for the encryption overhead, rounded up to Aeron's alignment. */
-    static final int ROOM = 64;
+    static final int RESERVED_LENGTH = 64;
 
     private static final int MAX_LENGTH = 1 << 16;
     private static final int FEW_STREAMS = 64;
@@ -37,9 +38,9 @@ final class SealedSockets
     private final Long2ObjectHashMap<Session> owners = new Long2ObjectHashMap<>();
     /**
      * The session for each response stream, by stream id and port. Each claim is a distinct object, so that releasing
-     * an earlier claim leaves a later one in place.
+     * an earlier claim does not remove a later claim.
      */
-    private final Map<Long, Supplier<Session>> answered = new ConcurrentHashMap<>();
+    private final Map<Long, Supplier<Session>> responseSessions = new ConcurrentHashMap<>();
     private int forgetAt = FEW_STREAMS;
 
     SealedSockets(final Keys keys, final ProbeResponder probes, final RouteSockets routes)
@@ -59,14 +60,14 @@ final class SealedSockets
     {
         final Long key = key(streamId, port);
         final Supplier<Session> claim = () -> session;
-        answered.put(key, claim);
-        return () -> answered.remove(key, claim);
+        responseSessions.put(key, claim);
+        return () -> responseSessions.remove(key, claim);
     }
 
     /** Returns the client session of a response stream, or null if the stream is for the member at its address. */
     Session sessionOf(final int streamId, final int port)
     {
-        final Supplier<Session> claim = answered.get(key(streamId, port));
+        final Supplier<Session> claim = responseSessions.get(key(streamId, port));
         return claim == null ? null : claim.get();
     }
 
@@ -90,7 +91,7 @@ final class SealedSockets
         return sessions.sealReply(datagram, to, replied) ? replied : sessions.keys().isOpen() ? datagram : null;
     }
 
-    /** Opens a datagram in place. Null if there is nothing for Aeron in it. */
+    /** Opens a datagram in place, and returns its session. Returns null if it contains nothing for Aeron. */
     Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
         return sessions.open(

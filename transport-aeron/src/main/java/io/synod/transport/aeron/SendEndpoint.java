@@ -31,9 +31,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /**
  * The media driver's sending socket, which is polled less often than in stock Aeron. It receives only feedback such as
  * status messages and NAKs. But a member has one such socket for each peer and client, and polling them all in each
- * cycle would take longer than polling the one that receives commands. So it is read only when a datagram is waiting,
- * or at intervals if that is unknown. The intervals are measured in time rather than cycles, because a cycle may take
- * milliseconds on a busy CPU.
+ * cycle would take longer than polling the socket that receives commands. So a sending socket is read only when a
+ * datagram is waiting, or at intervals if that is unknown. The intervals are measured in time rather than cycles,
+ * because a cycle may take milliseconds on a busy CPU.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
  * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion. A
@@ -42,7 +42,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 @Internal
 public class SendEndpoint extends SendChannelEndpoint
 {
-    /** Much shorter than the time that it takes to send {@link TransportConfig#receiverWindowLength()} bytes. */
+    /** The polling interval, far less than the time to send {@link TransportConfig#receiverWindowLength()} bytes. */
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
     /** After a burst was rejected, datagrams are sent one by one for this long. The route or the device may change. */
@@ -63,7 +63,7 @@ public class SendEndpoint extends SendChannelEndpoint
     private SocketSleeper.ReadyFlag readyFlag;
     /** Null if there are no keys. */
     private SealedSockets sealed;
-    /** The session of the latest datagram's sender; null if there are no keys. */
+    /** The encryption session of the latest datagram's sender; null if there are no keys. */
     private Session sender;
     private long nextReceiveNs;
     /** Null if the receivers of its streams need no verification. */
@@ -207,7 +207,7 @@ public class SendEndpoint extends SendChannelEndpoint
         return outcome != Burst.Outcome.BLOCKED;
     }
 
-    /** Seals a datagram in a session, or for the address if the session is null, and sends it. */
+    /** Encrypts and sends a datagram. If the session is null, it uses the session with the destination address. */
     private int emit(final ByteBuffer buffer, final Session session, final InetSocketAddress address)
     {
         final int length = buffer.remaining();

@@ -16,12 +16,12 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 /**
  * Tracks where the frames of an outgoing stream start, in order to validate NAKs. Aeron retransmits from any offset
  * that a NAK names. From an offset inside a payload it would read the payload as frames, and send a client's bytes as
- * if they were this member's. Aeron retransmits less than a term, so one term of offsets is enough. Belongs to the
- * driver's sender thread.
+ * if they were this member's. Aeron retransmits less than a term, so one term (one of Aeron's fixed-size stream
+ * buffers) of offsets is enough. Belongs to the driver's sender thread.
  */
 final class SentStream
 {
-    /** The session of the client that the stream is for; null if it is for a member, or there are no credentials. */
+    /** The encryption session of the receiving client; null if the receiver is a member, or without a key file. */
     final Session session;
 
     /** Whether {@link SetupBudget} applies: the stream is for a client's address that has not answered yet. */
@@ -41,7 +41,7 @@ final class SentStream
         this.session = session;
     }
 
-    /** Whether a datagram holds data or padding. A heartbeat does not. */
+    /** Whether a datagram contains data or padding. A heartbeat does not. */
     static boolean hasData(final ByteBuffer datagram)
     {
         final int type = typeOf(datagram);
@@ -84,7 +84,7 @@ final class SentStream
         return offset;
     }
 
-    /** Sets the first bit of a frame, and clears the others, which the previous term may have set. */
+    /** Sets the first bit of a frame, and clears its other bits, which the previous term may have set. */
     private void markFrame(final int first, final int limit)
     {
         int bit = first;

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /**
  * Limits the setup frames that a member sends to a response address that has never answered. Without credentials anyone
- * can name any address in a forged request, and Aeron would send ten frames a second there. A few frames are free, at
- * growing intervals. The others are paid for by the bytes that request streams have brought from the same host, so a
- * client that is running gets all of them. For the driver's sender and receiver threads.
+ * can name any address in a forged request, and Aeron would send ten frames a second there. A few frames are always
+ * allowed, at growing intervals. Further frames need credit, which the bytes received from the same host on request
+ * streams earn, so a running client gets every setup frame. Used by the driver's sender and receiver threads.
  */
 final class SetupBudget
 {

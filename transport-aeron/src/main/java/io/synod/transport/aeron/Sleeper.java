@@ -28,9 +28,9 @@ public class Sleeper
     }
 
     /** Sleeps until another thread calls {@link #wake}, or the time has passed. */
-    public void sleep(final long mostNs)
+    public void sleep(final long maxNs)
     {
-        LockSupport.parkNanos(this, mostNs);
+        LockSupport.parkNanos(this, maxNs);
     }
 
     /** Cancels an announced sleep, because the thread has found work. */
@@ -57,12 +57,12 @@ public class Sleeper
         }
         else if (sleeping != null)
         {
-            rouse(sleeping);
+            unpark(sleeping);
         }
     }
 
     /** Ends a thread's current sleep, or otherwise its next one. */
-    void rouse(final Thread sleeping)
+    void unpark(final Thread sleeping)
     {
         LockSupport.unpark(sleeping);
     }

@@ -53,7 +53,7 @@ public final class Sleepers
         return sockets != null;
     }
 
-    /** Called when a thread stops running the media driver. Wakes another to take over, unless one already has. */
+    /** Called when a thread stops running the media driver. Wakes another thread to take over, if none has yet. */
     public void handOver()
     {
         if (sockets != null && atSockets.get() == null && !wakeOne(all))
@@ -108,19 +108,19 @@ public final class Sleepers
     private final class Poller extends Sleeper
     {
         /** Catches a wake-up that arrives just before this thread starts to wait on the sockets. */
-        private final AtomicBoolean isRoused = new AtomicBoolean();
+        private final AtomicBoolean isWoken = new AtomicBoolean();
 
         @Override
-        public void sleep(final long mostNs)
+        public void sleep(final long maxNs)
         {
             final Sleeper socketSleeper = sockets;
             if (socketSleeper != null && atSockets.compareAndSet(null, this))
             {
                 try
                 {
-                    if (!isRoused.getAndSet(false))
+                    if (!isWoken.getAndSet(false))
                     {
-                        socketSleeper.sleep(mostNs);
+                        socketSleeper.sleep(maxNs);
                     }
                 }
                 finally
@@ -130,21 +130,21 @@ public final class Sleepers
             }
             else
             {
-                super.sleep(mostNs);
+                super.sleep(maxNs);
             }
             // The caller checks for work next, so a pending wake-up is obsolete.
-            isRoused.set(false);
+            isWoken.set(false);
         }
 
         @Override
-        void rouse(final Thread sleeping)
+        void unpark(final Thread sleeping)
         {
-            isRoused.set(true);
-            super.rouse(sleeping);
+            isWoken.set(true);
+            super.unpark(sleeping);
             final Sleeper socketSleeper = sockets;
             if (socketSleeper != null && atSockets.get() == this)
             {
-                socketSleeper.rouse(sleeping);
+                socketSleeper.unpark(sleeping);
             }
         }
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Remembers the hosts whose paths have recently dropped long datagrams. Discovering that costs a stream its frames in
- * flight, so without this a transfer that restarts on a new stream would fail every time. Not thread-safe.
+ * Remembers the hosts whose paths have recently dropped long datagrams. A stream that discovers this loses its frames
+ * in flight, so without this memory a transfer that restarts on a new stream would fail every time. Not thread-safe.
  */
 final class SmallMtuHosts
 {
-    /** As Linux's {@code net.ipv4.route.mtu_expires}. */
+    /** How long a host is remembered; the same as Linux's {@code net.ipv4.route.mtu_expires}. */
     static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(10);
     static final int MAX_HOSTS = 1024;
 

@@ -15,7 +15,7 @@ import org.agrona.CloseHelper;
 /**
  * A {@link Sleeper} for the thread that runs a media driver, which also wakes when a datagram arrives. Polling instead
  * would cost CPU time and add latency. It also reports which sockets are readable: a member has one for each peer and
- * client, and reading each in every iteration would nearly always waste a system call.
+ * client, and reading every socket in every iteration would nearly always waste a system call.
  */
 final class SocketSleeper extends Sleeper implements AutoCloseable
 {
@@ -96,12 +96,12 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
 
     /** Rounds the timeout down to whole milliseconds, with a minimum of one. */
     @Override
-    public void sleep(final long mostNs)
+    public void sleep(final long maxNs)
     {
         selecting.lock();
         try
         {
-            select(selector, Math.max(1, TimeUnit.NANOSECONDS.toMillis(mostNs)));
+            select(selector, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
             // If another thread runs the media driver, it may find a datagram one iteration later.
             hasJustSlept = true;
         }
@@ -128,17 +128,17 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         }
     }
 
-    private static void select(final Selector selector, final long mostMs)
+    private static void select(final Selector selector, final long maxMs)
     {
         try
         {
-            if (mostMs == 0)
+            if (maxMs == 0)
             {
                 selector.selectNow(SocketSleeper::onReady);
             }
             else
             {
-                selector.select(SocketSleeper::onReady, mostMs);
+                selector.select(SocketSleeper::onReady, maxMs);
             }
         }
         catch (final IOException ex)
@@ -152,7 +152,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     }
 
     @Override
-    void rouse(final Thread sleeping)
+    void unpark(final Thread sleeping)
     {
         selector.wakeup();
     }

@@ -9,12 +9,13 @@ import java.util.Map;
 import io.synod.transport.keys.Party;
 
 /**
- * Records which party owns each response stream. A client chooses the stream's id and port, which select the key that
- * encrypts the stream, so no client may name a stream that is open for other credentials.
+ * Records which party (a member, or a client with credentials) owns each response stream. A client chooses the stream's
+ * id and port, which select the key that encrypts the stream, so no client may name a stream that is open for other
+ * credentials.
  */
 final class StreamClaims
 {
-    /** By stream id and port. The links of one client may overlap while a failed one is replaced. */
+    /** By stream id and port. The links of one client may overlap while a failed link is replaced. */
     private final Map<Long, List<Claim>> claims = new HashMap<>();
 
     /** One link's use of a stream. */

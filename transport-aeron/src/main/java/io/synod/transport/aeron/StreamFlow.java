@@ -24,7 +24,10 @@ final class StreamFlow
     /** With encryption and the headers of UDP and IPv6, this fits into IPv6's minimum MTU of 1280 bytes. */
     static final int SAFE_MTU_LENGTH = 1152;
 
-    /** At 20 % random loss, one datagram in a billion is lost this often. */
+    /**
+     * A datagram that is lost this many times in a row is assumed to be too long for the path. At 20 % random loss,
+     * that happens to one datagram in a billion.
+     */
     private static final int REPEATS_OF_BLACK_HOLE = 12;
     private static final int REPEATS_OF_KNOWN_BLACK_HOLE = 3;
 
@@ -48,7 +51,7 @@ final class StreamFlow
     private final Retransmissions retransmissions = new Retransmissions();
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
-    /** Stands in for the delivered position if the receiver does not report it: sent, and cleared by a probe. */
+    /** The position sent before the last echoed probe. It is assumed delivered if the receiver reports no position. */
     private volatile long assumedPosition;
     private volatile boolean isStuck;
     private long lastProbe;
@@ -116,7 +119,7 @@ final class StreamFlow
         return sent;
     }
 
-    /** Whether Aeron's datagram could start a burst: more data follows it in its term, and the window has room. */
+    /** Whether a datagram could start a burst: more data follows it in Aeron's buffer, and the window is not full. */
     boolean hasBacklog(final ByteBuffer datagram)
     {
         final int length = datagram.remaining();
@@ -153,7 +156,7 @@ final class StreamFlow
         onDelivered(stream.position(termId, termOffset));
     }
 
-    /** Handles a probe's echo, which reports the receiver's gap-free position plus 1. 0.0.3 and earlier report 0. */
+    /** Handles a probe's echo, which reports the receiver's gap-free position plus 1. Releases up to 0.0.3 report 0. */
     void onEcho(final long value, final long report)
     {
         onDelivered(report - 1);
@@ -235,7 +238,7 @@ final class StreamFlow
             retransmissions.remove(index, 1);
             return;
         }
-        // Each repeat follows an echo, so short datagrams get through.
+        // Each retransmission follows a probe's echo, which proves that the path delivers short datagrams.
         final int repeats = path.dropsLongDatagrams() ? REPEATS_OF_KNOWN_BLACK_HOLE : REPEATS_OF_BLACK_HOLE;
         if (firstResentLength > SAFE_MTU_LENGTH && retransmissions.repeats(index) >= repeats)
         {

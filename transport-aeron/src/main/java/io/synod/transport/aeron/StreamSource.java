@@ -36,7 +36,7 @@ final class StreamSource
         return isFirst;
     }
 
-    /** The source of the latest datagram. Aeron knows only the first, which is lost when a NAT mapping changes. */
+    /** The source of the latest datagram. Aeron keeps the first source, which a new NAT mapping makes invalid. */
     InetSocketAddress address()
     {
         return address;

@@ -5,7 +5,7 @@ import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 
 /**
- * The target of a stream, and the lengths of its terms and datagrams.
+ * The target of a stream, and the lengths of its Aeron term buffers and datagrams.
  *
  * @param host     name or address; null for shared memory.
  * @param isSparse whether memory is allocated page by page at the first write, and not all at once.

@@ -48,8 +48,8 @@ import io.synod.protocol.ConfigException;
  * @param receiverWindowLength how many bytes a sender may be ahead of its receiver. It is capped at half the granted
  *                             socket buffer, so that two senders cannot overrun it. A distant sender gets it once for
  *                             each 5 ms of round trip, up to half a term. Ignored with {@link DriverMode#EXTERNAL}.
- * @param keys                 the key file that encrypts and authenticates every datagram. If empty, any host that can
- *                             reach a member has full access. Not supported with {@link DriverMode#EXTERNAL}.
+ * @param keys the key file that encrypts and authenticates every datagram. If empty, any host that can reach a member
+ *     has full access. Not supported with {@link DriverMode#EXTERNAL}.
  */
 public record TransportConfig(
     DriverMode driverMode,
@@ -225,7 +225,8 @@ public record TransportConfig(
     /** Returns how much of a datagram is left for Aeron after the encryption overhead, if there is a key file. */
     int plainLength(final int datagramLength)
     {
-        return keys.isEmpty() ? datagramLength : Math.max(MIN_MTU_LENGTH, datagramLength - SealedSockets.ROOM);
+        return keys.isEmpty() ? datagramLength : Math.max(MIN_MTU_LENGTH,
+            datagramLength - SealedSockets.RESERVED_LENGTH);
     }
 
     public TransportConfig withPeerTermLength(final int newPeerTermLength)

@@ -33,7 +33,7 @@ public final class TransportDriver implements AutoCloseable
     private static final String NO_SPACE = "transport.driverDirectory has no space for another stream, so a client " +
         "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
-    /** More bytes than a single command in flight causes, and fewer than a full datagram. */
+    /** The driver runs again after moving this many bytes: more than one command causes, less than a full datagram. */
     private static final int MANY_BYTES = 1024;
     private static final int MAX_INVOCATIONS = 8;
 
@@ -43,7 +43,7 @@ public final class TransportDriver implements AutoCloseable
     private final DriverDirectory directory;
     private final MediaDriver mediaDriver;
     private final SocketHelpers helpers;
-    /** Null if the driver is not started here, or if this system does not support restoring its files. */
+    /** Null if the driver is external, or if this system does not support restoring its files. */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
@@ -53,7 +53,7 @@ public final class TransportDriver implements AutoCloseable
     private final SocketSleeper sleeper;
     /** Null if there are no keys. */
     final SealedSockets sealed;
-    /** Has no sockets if the driver is not started here. */
+    /** Has no sockets if the driver is external. */
     final RouteSockets routes;
     /** Null if the driver runs elsewhere. */
     private final InvokedAgent driverAgent;
@@ -269,7 +269,9 @@ public final class TransportDriver implements AutoCloseable
         return sleeper;
     }
 
-    /** Returns the responder for probes at this driver's sockets. It gets none if the driver runs elsewhere. */
+    /**
+     * Returns the responder for probes at this driver's sockets. It receives no probes if the driver runs elsewhere.
+     */
     public ProbeResponder probes()
     {
         return helpers.probes();
@@ -287,7 +289,7 @@ public final class TransportDriver implements AutoCloseable
         return keyWatch == null ? null : keyWatch.state();
     }
 
-    /** The hosts that have claimed to be members with a secret that is not known here. */
+    /** The hosts that have claimed to be members with a secret that this process does not have. */
     public UnknownSecrets unknownSecrets()
     {
         return sealed == null ? new UnknownSecrets() : sealed.sessions.unknownSecrets();

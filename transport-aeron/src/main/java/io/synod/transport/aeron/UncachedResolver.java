@@ -13,7 +13,10 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class UncachedResolver implements HostNames.Resolver
 {
-    /** Allows about a thousand spellings. This bounds the cache if the application has made its entries permanent. */
+    /**
+     * Only this many letters are randomized, which gives about a thousand spellings. This bounds the cache if the
+     * application has made its entries permanent.
+     */
     private static final int SPELLED_LETTERS = 10;
 
     @Override

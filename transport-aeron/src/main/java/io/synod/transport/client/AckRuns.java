@@ -6,8 +6,8 @@ import io.synod.protocol.Verify;
 
 /**
  * The sequences assigned to a session's acknowledged requests, encoded as runs in which request id and sequence both
- * increase by one. The request ids have no gaps, even between runs. Mutable and reusable; holds up to {@link #MAX_RUNS}
- * runs.
+ * increase by one. The request ids have no gaps, even between runs. Mutable and reusable; stores up to {@link
+ * #MAX_RUNS} runs.
  */
 @Internal
 public final class AckRuns
@@ -32,8 +32,8 @@ public final class AckRuns
     }
 
     /**
-     * Adds the next request: its id is one above the last one's, and its sequence is greater. Returns false, and adds
-     * nothing, if it needs a new run and there is no room for one.
+     * Adds the next request: its id is one above the previous request's id, and its sequence is greater. Returns false,
+     * and adds nothing, if it needs a new run and there are already {@link #MAX_RUNS}.
      */
     public boolean add(final long requestId, final long sequence)
     {
@@ -47,7 +47,7 @@ public final class AckRuns
         return addRun(requestId, sequence, 1);
     }
 
-    /** Adds a run of at least one request. Returns false if there is no room. */
+    /** Adds a run of at least one request. Returns false if there are already {@link #MAX_RUNS} runs. */
     public boolean addRun(final long firstRequestId, final long firstSequence, final int count)
     {
         if (size == MAX_RUNS)

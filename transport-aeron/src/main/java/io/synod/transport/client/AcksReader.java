@@ -5,7 +5,7 @@ import io.synod.codecs.client.AcksDecoder;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
-/** Reads and checks acknowledgements, whose runs must be in order. */
+/** Reads and checks acknowledgements, whose {@linkplain AckRuns runs} must be in order. */
 final class AcksReader
 {
     private final AcksDecoder acks = new AcksDecoder();

@@ -3,7 +3,10 @@ package io.synod.transport.client;
 
 import io.synod.annotation.Internal;
 
-/** Receives members' responses to administrative requests, as {@link ReplyInbox} does for all other requests. */
+/**
+ * Receives members' responses to administrative requests, as {@link ReplyInbox} does for all other requests. By
+ * default, each response is ignored.
+ */
 @Internal
 public interface AdminReplyInbox
 {

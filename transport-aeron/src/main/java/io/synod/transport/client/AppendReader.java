@@ -13,9 +13,9 @@ import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
 /**
- * Reads the appends in frames that have passed {@link ClientFrameCheck}, and calls the inbox for each command. The
- * inbox may have no room for a command. The frame is then passed again later, and its commands that were accepted
- * before are skipped.
+ * Reads the appends in frames that have passed {@link ClientFrameCheck}, and calls the inbox for each command. If the
+ * inbox has no capacity for a command, the frame is passed again later, and the commands that the inbox has already
+ * accepted are skipped.
  */
 final class AppendReader
 {
@@ -26,15 +26,16 @@ final class AppendReader
     private static final long NOTHING = 0;
 
     /**
-     * Greatest number of connections in the map, which may contain closed ones. If there are more, the map is cleared,
-     * and commands may be passed to the inbox twice. That is safe, because the log refuses duplicates.
+     * The greatest number of connections in {@link #retainedRequests}, which may include closed connections. If there
+     * are more, the map is cleared, and commands may be passed to the inbox twice. That is safe, because the log
+     * refuses duplicates.
      */
     private static final int MAX_RETAINED = 1024;
 
     private final AppendDecoder append = new AppendDecoder();
     private final AppendBatchDecoder batch = new AppendBatchDecoder();
     private final AppendAtomicDecoder atomic = new AppendAtomicDecoder();
-    /** For each connection, the first request of a batch for which there was no room. */
+    /** For each connection, the first request of a batch for which the inbox had no capacity. */
     private final Long2LongHashMap retainedRequests = new Long2LongHashMap(NOTHING);
     private final RequestInbox inbox;
     private boolean isTaken;

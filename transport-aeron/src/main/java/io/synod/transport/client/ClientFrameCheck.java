@@ -18,7 +18,7 @@ final class ClientFrameCheck
 
     private final ClientHeaderDecoder header = new ClientHeaderDecoder();
     private final ClientIdentity identity;
-    private final IntegrityCheck whole;
+    private final IntegrityCheck integrity;
     private final int memberId;
     private final long connectionId;
 
@@ -28,7 +28,7 @@ final class ClientFrameCheck
         this.identity = identity;
         this.memberId = memberId;
         this.connectionId = connectionId;
-        whole = new IntegrityCheck(format);
+        integrity = new IntegrityCheck(format);
     }
 
     /** For a member: accepts frames for this member from any connection. */
@@ -60,20 +60,20 @@ final class ClientFrameCheck
     /** The layout of the frame checked last. */
     FrameLayout layout()
     {
-        return whole.layout();
+        return integrity.layout();
     }
 
     /** Does all checks in the order of {@link FrameError}, with the connection after the other addresses. */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
-        final FrameError unharmed = whole.check(buffer, offset, length);
-        if (unharmed != FrameError.NONE)
+        final FrameError integrityError = integrity.check(buffer, offset, length);
+        if (integrityError != FrameError.NONE)
         {
-            return unharmed;
+            return integrityError;
         }
         header.wrap(buffer, offset);
         final FrameError addressed = checkAddresses();
-        return addressed == FrameError.NONE ? whole.layout().check() : addressed;
+        return addressed == FrameError.NONE ? integrity.layout().check() : addressed;
     }
 
     private FrameError checkAddresses()

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.codecs.client.ClientHeaderEncoder;
 import io.synod.transport.HeadWriter;
 
-/** Builds and sends the heads of frames between one client and one member, in one direction. */
+/** Builds and sends frames between one client and one member, in one direction. */
 final class ClientHead extends HeadWriter
 {
     /** Offset of a message's block. */

@@ -10,7 +10,7 @@ import static io.synod.transport.FieldRules.require;
  * The log to which a frame between a client and a member belongs.
  *
  * @param clusterId any value but 0, so that zeroed memory belongs to no cluster.
- * @param groupId   the log within the node, from 0.
+ * @param groupId the log within the cluster, from 0.
  */
 public record ClientIdentity(long clusterId, int groupId)
 {

@@ -24,7 +24,7 @@ public final class CommandsAdapter extends CountedFrames
     private final Part part = new Part();
     private final ClientFrameCheck check;
     private final CommandsInbox inbox;
-    private boolean hasNoRoom;
+    private boolean isBackPressured;
 
     /** Creates an adapter for one client, whose connection id must not be 0. */
     public CommandsAdapter(final ClientIdentity identity, final long connectionId, final CommandsInbox inbox)
@@ -34,13 +34,13 @@ public final class CommandsAdapter extends CountedFrames
     }
 
     /**
-     * Validates and dispatches a frame, without copying its part. Returns true if the frame was accepted, or counted
-     * and dropped. Returns false if {@link CommandsInbox#onCommands} had no capacity; the frame is then not counted,
-     * and must be passed again.
+     * Validates and dispatches a frame, without copying its commands. Returns true if the frame was accepted, or
+     * counted and dropped. Returns false if {@link CommandsInbox#onCommands} had no capacity; the frame is then not
+     * counted, and must be passed again.
      */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        hasNoRoom = false;
+        isBackPressured = false;
         FrameError refusal = check.check(buffer, offset, length);
         if (refusal == FrameError.NONE)
         {
@@ -51,7 +51,7 @@ public final class CommandsAdapter extends CountedFrames
                 default -> read(check.layout());
             };
         }
-        if (hasNoRoom)
+        if (isBackPressured)
         {
             return false;
         }
@@ -82,7 +82,7 @@ public final class CommandsAdapter extends CountedFrames
             return FrameError.PART;
         }
         part.wrap(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
-        hasNoRoom = !inbox.onCommands(check.memberId(), subscriptionId, part);
+        isBackPressured = !inbox.onCommands(check.memberId(), subscriptionId, part);
         return FrameError.NONE;
     }
 

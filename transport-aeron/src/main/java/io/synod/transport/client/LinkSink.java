@@ -10,8 +10,9 @@ import io.synod.annotation.Internal;
 public interface LinkSink
 {
     /**
-     * Sends a complete frame, or nothing. Both buffers are copied before the call returns. The head begins at offset 0.
-     * If the body is empty, its buffer is ignored. Returns false under back pressure, or if there is no receiver.
+     * Sends a complete frame, or nothing. Both buffers are copied before the call returns. The head (everything before
+     * the body) begins at offset 0. If the body is empty, its buffer is ignored. Returns false under back pressure, or
+     * if there is no receiver.
      */
     boolean offer(DirectBuffer head, int headLength, DirectBuffer body, int bodyOffset, int bodyLength);
 

@@ -10,7 +10,7 @@ public final class MachineReplies
     /** The maximum length of a result in bytes. */
     public static final int MAX_LENGTH = 1 << 20;
 
-    /** The longest result that is sent in one frame, and the longest part of a longer one. */
+    /** The longest result that is sent in one frame, and the longest part of a longer result. */
     public static final int MAX_PART_LENGTH = 16 << 10;
 
     /** The first client schema version that supports results in parts. */

@@ -24,7 +24,7 @@ public final class MemberState
     private boolean knowsPositions = true;
     private boolean knowsProducers = true;
 
-    /** Sets the ballot of the leader that the member follows, its own if it leads, or {@link Ballot#NONE}. */
+    /** Sets the ballot of the member's leader, which may be the member itself, or {@link Ballot#NONE}. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
     {
         leaderBallot = newLeaderBallot;
@@ -46,8 +46,8 @@ public final class MemberState
     }
 
     /**
-     * Sets the durability of acknowledgements (1 flushed, 2 written), the last sequence known decided, and whether
-     * entries are refused because the disk is full.
+     * Sets the durability of acknowledgements (1 flushed, 2 written), the last sequence known to be decided, and
+     * whether entries are refused because the disk is full.
      */
     public MemberState log(final int newDurability, final long newDecidedSequence, final boolean journalFull)
     {
@@ -124,7 +124,7 @@ public final class MemberState
         return formation;
     }
 
-    /** Sets whether the member can save the positions of subscriptions: those of the first release cannot. */
+    /** Sets whether the member can save the positions of subscriptions: members of the first release cannot. */
     public MemberState knowsPositions(final boolean newKnowsPositions)
     {
         knowsPositions = newKnowsPositions;

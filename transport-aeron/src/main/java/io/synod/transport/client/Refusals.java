@@ -28,7 +28,7 @@ public final class Refusals
     /** For backups only: the member cannot read all the data that the backup needs. */
     public static final int UNREADABLE = 6;
 
-    /** For backups only: the member is already sending one. */
+    /** For backups only: the member is already sending a backup. */
     public static final int BACKUP_LIMIT = 7;
 
     private Refusals()

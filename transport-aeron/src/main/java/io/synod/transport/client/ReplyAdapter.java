@@ -9,9 +9,9 @@ import io.synod.transport.CountedFrames;
 import io.synod.transport.FrameError;
 
 /**
- * Decodes members' responses and passes them to the client. Each frame is validated completely first. A valid one
- * causes exactly one call, and any other is counted and dropped. No frame contents can cause an exception, and frames
- * on the command path allocate nothing. Not thread-safe.
+ * Decodes members' responses and passes them to the client. Each frame is validated completely first. A valid frame
+ * causes exactly one call, and an invalid frame is counted and dropped. No frame contents can cause an exception, and
+ * frames on the command path allocate nothing. Not thread-safe.
  */
 @Internal
 public final class ReplyAdapter extends CountedFrames

@@ -8,7 +8,8 @@ import io.synod.session.ProducerState;
 
 /**
  * Receives members' responses on the client. Each method matches one of {@link ReplyOutbox}, such as {@code onAcks} and
- * {@link ReplyOutbox#sendAcks}, and has the same arguments plus the member's id.
+ * {@link ReplyOutbox#sendAcks}, and has the same arguments plus the member's id. The default methods ignore the
+ * response, so a client overrides only the responses to requests that it sends.
  */
 @Internal
 public interface ReplyInbox

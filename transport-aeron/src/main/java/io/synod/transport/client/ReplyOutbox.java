@@ -8,7 +8,9 @@ import io.synod.session.ProducerState;
 
 /**
  * Sends a member's responses to one client, where {@link ReplyInbox} receives them. Under back pressure, a method sends
- * nothing and returns false. Arguments are copied before the call returns.
+ * nothing and returns false. Arguments are copied before the call returns. The default methods send nothing; only an
+ * implementation that sends over a network must override them. The messages that add details to a status are sent
+ * before {@link #sendStatus}, with the same nonce.
  */
 @Internal
 public interface ReplyOutbox
@@ -20,8 +22,9 @@ public interface ReplyOutbox
     boolean sendSessionOpened(long nonce, long result);
 
     /**
-     * Responds to a producer's claim with the session id and the state in which the session starts, or with a code of
-     * {@code Proposal} and null. The epoch is the name's if the claim was granted or stale, and otherwise 0.
+     * Responds to a request to open a producer (a named series of sessions) with the session id and the state in which
+     * the session starts, or with a code of {@code Proposal} and null. The epoch is the producer name's current epoch
+     * if the request was granted or stale, and otherwise 0.
      */
     boolean sendProducerOpened(long nonce, long result, long epoch, ProducerState state);
 
@@ -93,10 +96,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /**
-     * The maximum length in bytes of a result that is sent whole. Longer ones are sent in parts of at least this
-     * length.
-     */
+    /** The longest result, in bytes, that is sent whole. Longer results are sent in parts of at least this length. */
     default int maxWholeReply()
     {
         return MachineReplies.MAX_PART_LENGTH;
@@ -111,8 +111,8 @@ public interface ReplyOutbox
     }
 
     /**
-     * Reports that the results up to a request have been discarded, so any that the client lacks are lost. The client
-     * must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
+     * Reports that the results up to a request have been discarded, so results that the client has not received are
+     * lost. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
     default boolean sendAnswersLost(final long sessionId, final long throughRequest)
     {
@@ -131,10 +131,7 @@ public interface ReplyOutbox
         return true;
     }
 
-    /**
-     * Sends a named subscription's position. {@code result} is 0, or a code of {@code Proposal} that says why it was
-     * not saved.
-     */
+    /** Sends a named subscription's position. {@code result} is 0, or a {@code Proposal} code if saving it failed. */
     boolean sendSavedPosition(long nonce, SavedPosition position, long result);
 
     boolean sendStatus(long nonce, MemberStatus status);

@@ -19,13 +19,19 @@ public interface RequestInbox
     /** The lowest rate of a backup, in bytes per second. */
     long MIN_BACKUP_RATE = 1 << 16;
 
-    /** A copy with a higher id is not recorded as the member's last backup, because it may be part of a larger one. */
+    /**
+     * A backup with a higher id than this is not recorded as the member's last backup, because it may be only one part
+     * of a backup of several logs.
+     */
     long PROVISIONAL_BACKUPS = 1L << 48;
 
-    /** This backup id requests no copy, but records that a whole backup was written. An empty part acknowledges it. */
+    /**
+     * This backup id requests no data, but tells the member to record that a complete backup was written. The member
+     * acknowledges it with an empty backup part.
+     */
     long BACKUP_CONFIRMATION = 1L << 49;
 
-    /** A client connects. It supports this schema version, and must not be sent newer messages. */
+    /** Called when a client connects. The client supports this schema version, and must not be sent newer messages. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 
@@ -57,7 +63,7 @@ public interface RequestInbox
 
     default void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
     {
-        // Only named logs count credit.
+        // Only named logs use credit-based flow control.
     }
 
     void onAskStatus(long connectionId, long nonce);

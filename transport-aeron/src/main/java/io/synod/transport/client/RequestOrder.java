@@ -16,9 +16,9 @@ import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 
 /**
- * Determines which requests must reach a member in order: those that make up a session. All others use a separate
- * stream, because a leader with a slow disk leaves commands waiting in theirs. If keep-alives and queries queued behind
- * these commands, the client would look for another leader.
+ * Determines which requests must reach a member in order: the requests that make up a session. All other requests use a
+ * separate stream, because a leader with a slow disk leaves commands unread in the command stream. If keep-alives and
+ * queries queued behind these commands, the client would look for another leader.
  */
 @Internal
 public final class RequestOrder
@@ -27,7 +27,7 @@ public final class RequestOrder
     {
     }
 
-    /** Whether the request with this head belongs in the stream of commands; others may overtake commands. */
+    /** Whether a request belongs in the command stream; other requests may overtake commands. */
     public static boolean isKept(final DirectBuffer frame, final int offset)
     {
         return switch (templateId(frame, offset))
@@ -39,7 +39,7 @@ public final class RequestOrder
         };
     }
 
-    /** Whether the request with this head begins a connection, and so is sent in both streams. */
+    /** Whether a request begins a connection, and so is sent in both streams. */
     public static boolean isFirst(final DirectBuffer frame, final int offset)
     {
         return templateId(frame, offset) == ConnectDecoder.TEMPLATE_ID;

@@ -30,19 +30,19 @@ public interface RequestOutbox
 
     boolean sendOpenSession(long nonce);
 
-    /** Asks to append a command, which may be empty. The request id is one above the last one of the session. */
+    /** Asks to append a command, which may be empty. The request id is one above the session's previous request id. */
     boolean sendAppend(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Asks to append several commands. The member's inbox gets each of them separately. The request id is that of the
-     * first, as in {@link #sendAppend}; the others follow without gaps. The buffer has for each command its length as
-     * an int32 and then its bytes, without padding.
+     * Asks to append several commands. The member's inbox gets each of them separately. The request id belongs to the
+     * first command, and the other commands get the following ids. The buffer contains each command's length as an
+     * int32 and then its bytes, without padding.
      */
     boolean sendAppendBatch(long sessionId, long requestId, DirectBuffer buffer, int offset, int length);
 
     /**
      * As {@link #sendAppendBatch}, but all commands go into one entry, or none does. Members before 0.2.0 drop this
-     * request and the next one: see {@link MemberState#knowsProducers}.
+     * request and {@link #sendOpenProducer}: see {@link MemberState#knowsProducers}.
      */
     boolean sendAppendAtomic(long sessionId, long requestId, DirectBuffer list, int offset, int length);
 
@@ -79,7 +79,7 @@ public interface RequestOutbox
     /**
      * Asks for a backup of the member's log.
      *
-     * @param backupId       chosen by the client, at least 1. While it is sent, asking again has no effect.
+     * @param backupId chosen by the client, at least 1. While this backup is being sent, asking again has no effect.
      * @param leastSlot      the member begins when it knows this slot to be decided.
      * @param bytesPerSecond the greatest rate, at least {@link RequestInbox#MIN_BACKUP_RATE}.
      */
@@ -99,15 +99,16 @@ public interface RequestOutbox
      */
     boolean sendAskStart(long nonce, long timeNs, String name);
 
-    /** Asks to give a named subscription to the client with this name. */
+    /** Asks to transfer the ownership of a named subscription to the client named {@code owner}. */
     boolean sendAssignSubscription(long nonce, String name, String owner);
 
-    /** Asks for the position of the next name in ascending order. The first one comes after the empty name. */
+    /** Asks for the position of the next name in ascending order. Pass the empty name to get the first position. */
     boolean sendAskPosition(long nonce, String after);
 
     /**
-     * Asks the leader for all of this session's results: those already produced, and from now on also an empty one
-     * whenever the state machine gives none. {@code requestId} is the first request whose result is missing.
+     * Asks the leader for all of this session's results: those already produced, and all future results, including an
+     * empty result whenever the state machine gives none. {@code requestId} is the first request whose result is
+     * missing.
      */
     boolean sendAskAnswers(long sessionId, long requestId);
 

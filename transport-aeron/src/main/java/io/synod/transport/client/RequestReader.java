@@ -30,7 +30,7 @@ import io.synod.transport.FrameLayout;
 
 /**
  * Reads the request in a frame that has passed {@link ClientFrameCheck}. Checks each field, and then calls the inbox
- * once. Appends are read by {@link AppendReader}, because the inbox may have no room for them.
+ * once. Appends are read by {@link AppendReader}, because the inbox may have no capacity for them.
  */
 final class RequestReader
 {

@@ -5,7 +5,8 @@ import io.synod.annotation.Internal;
 
 /**
  * The rules for credit-based flow control of subscriptions to named logs. A process's subscriptions share one stream,
- * so a member sends a part only while the subscription's earlier parts have cost less than the client's limit.
+ * so a member sends the next part of an entry only while the total {@linkplain #costOf cost} of the subscription's
+ * earlier parts is below the limit that the client has set.
  */
 @Internal
 public final class SubscriptionCredit

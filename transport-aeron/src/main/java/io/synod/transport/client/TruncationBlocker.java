@@ -19,10 +19,10 @@ public enum TruncationBlocker
     /** The retention options require the rest of the log. */
     OPTIONS("retention.bytes or retention.age retains the rest of its log: lower them, and restart it"),
 
-    /** A named subscription or a backup needs it, or an application has not released it. */
+    /** A named subscription or a backup needs the log, or an application has not released it. */
     READERS("a named subscription, a backup or an application still needs its log: see 'synod subscriptions'"),
 
-    /** Only whole files can be deleted, and the last ones are in use. */
+    /** Only whole files can be deleted, and the remaining files are in use. */
     LAST_FILES("its log is already at its minimum size: the disk is too small, or other files are filling it");
 
     private static final TruncationBlocker[] ALL = values();

@@ -20,7 +20,7 @@ final class Aead
     private final Cipher cipher;
     private final Parameters parameters = new Parameters();
 
-    /** Reusable, which saves an object and a copy of the nonce for each datagram. */
+    /** Reusable cipher parameters, which save an object and a copy of the nonce for each datagram. */
     private static final class Parameters extends GCMParameterSpec
     {
         private byte[] nonce;

@@ -157,7 +157,7 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
         return isNumber;
     }
 
-    /** Whether this is a grant for a topic, and the log holds that topic's groups. Does not allocate. */
+    /** Whether this is a grant for a topic, and the log stores that topic's consumer groups. Does not allocate. */
     boolean hasGroupsIn(final String log)
     {
         return scope == Scope.TOPIC && log.length() == name.length() + GROUPS.length() && log.startsWith(name) &&

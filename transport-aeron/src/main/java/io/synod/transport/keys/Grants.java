@@ -21,7 +21,10 @@ public record Grants(List<Grant> list)
     /** The most grants in one key file. */
     public static final int MAX_COUNT = 32;
 
-    /** The maximum length of all grants, including the blanks between them, so that a probe fits an Ethernet frame. */
+    /**
+     * The maximum length of all grants, including the blanks between them, so that an encrypted probe datagram, which
+     * carries them, fits an Ethernet frame.
+     */
     public static final int MAX_LENGTH = 750;
 
     /** Sorts the grants and removes repeats, so that equal credentials have the same text and the same key. */
@@ -119,7 +122,7 @@ public record Grants(List<Grant> list)
         return false;
     }
 
-    /** Whether the log holds the groups of a topic, and the client may use some of them. */
+    /** Whether the log stores the consumer groups of a topic, and the client may use some of them. */
     public boolean haveGroupIn(final String log)
     {
         for (int i = 0; i < list.size(); i++)
@@ -140,7 +143,7 @@ public record Grants(List<Grant> list)
 
     /**
      * Returns the key prefixes that confine the client in a topic's group store, such as {@code "billing/ shipping/"}.
-     * The slashes keep a group from matching another whose name starts with its name.
+     * The slashes keep a group from matching another group whose name starts with its name.
      */
     public String groupPrefixesIn(final String log)
     {
@@ -167,15 +170,15 @@ public record Grants(List<Grant> list)
     }
 
     /**
-     * Whether the catalog lists a log for this client. A producer also sees the group log, which marks a complete
-     * topic.
+     * Whether the catalog lists a log for this client. A producer also sees a topic's log of consumer groups, whose
+     * existence shows that the topic is completely created.
      */
     public boolean show(final String log)
     {
         return list.stream().anyMatch(grant -> grant.appliesTo(log) || grant.hasGroupsIn(log));
     }
 
-    /** Whether these grants allow everything that the others do, whichever logs exist. */
+    /** Whether these grants allow everything that the other grants do, whichever logs exist. */
     boolean cover(final Grants others)
     {
         return others.list.stream().allMatch(other -> coverGroupOf(other) && other.rights().stream().allMatch(right ->

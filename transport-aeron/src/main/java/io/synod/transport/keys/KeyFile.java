@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads, writes and edits key files, which hold {@link Keys} as text so that they can be copied between terminals.
+ * Reads, writes and edits key files, which store {@link Keys} as text so that they can be copied between terminals.
  *
  * <pre>
  *   synod-keys 1                      synod-client-keys 1
@@ -41,8 +41,8 @@ import io.synod.protocol.ConfigException;
  *   restricted reports read
  *   open
  * </pre>
- * All secrets are valid, and the first is preferred. {@code withdrawn} revokes a client's credentials,
- * {@code restricted} revokes only those that allow more than the line does, and {@code open} also admits processes
+ * All secrets are valid, and the first is preferred. {@code withdrawn} revokes a client's credentials, {@code
+ * restricted} revokes only the credentials that allow more than the line does, and {@code open} also admits processes
  * without credentials.
  * <p>
  * In the lines {@code client} and {@code restricted}, the word {@value #SEE_GRANTS} refers to the lines
@@ -75,22 +75,22 @@ public final class KeyFile
             checkPermissions(file);
             if (Files.size(file) > MAX_LENGTH)
             {
-                throw wrong(file, "has " + Files.size(file) + " bytes, and is not a key file");
+                throw invalid(file, "has " + Files.size(file) + " bytes, and is not a key file");
             }
             // Some editors prepend a byte order mark.
             return parse(file, new String(Files.readAllBytes(file), StandardCharsets.UTF_8).replace("\uFEFF", ""));
         }
         catch (final NoSuchFileException ex)
         {
-            throw wrong(file, "does not exist; 'synod keys new' creates a key file");
+            throw invalid(file, "does not exist; 'synod keys new' creates a key file");
         }
         catch (final AccessDeniedException ex)
         {
-            throw wrong(file, DeniedAccess.explain(file, System.getProperty("user.name")));
+            throw invalid(file, DeniedAccess.explain(file, System.getProperty("user.name")));
         }
         catch (final IOException ex)
         {
-            throw wrong(file, "cannot be read: " + ex);
+            throw invalid(file, "cannot be read: " + ex);
         }
     }
 
@@ -100,7 +100,7 @@ public final class KeyFile
         return file.isEmpty() ? null : read(Path.of(file));
     }
 
-    /** Returns the party of the key file that an option names. Without a key file, a process has all rights. */
+    /** Returns the identity and rights in the named key file. Without a key file, a process has all rights. */
     public static Party partyOf(final String file)
     {
         return file.isEmpty() ? Party.MEMBER : read(Path.of(file)).party();
@@ -115,7 +115,7 @@ public final class KeyFile
         final Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         if (!Collections.disjoint(permissions, UNSAFE_PERMISSIONS))
         {
-            throw wrong(file, "can be read or changed by others (" + PosixFilePermissions.toString(permissions) +
+            throw invalid(file, "can be read or changed by others (" + PosixFilePermissions.toString(permissions) +
                 "): chmod 600 " + file);
         }
     }
@@ -163,13 +163,13 @@ public final class KeyFile
             else if (!isAnnouncedGrant(words, isClient ? "client" : "restricted", lines))
             {
                 // Do not quote the line, which may contain a secret.
-                throw wrong(file, "has an invalid line: line " +
+                throw invalid(file, "has an invalid line: line " +
                     (1 + text.lines().takeWhile(each -> !content(each).equals(line)).count()));
             }
         }
         if (secrets.isEmpty() || isClient && party.isMember())
         {
-            throw wrong(file, "is incomplete: copy it again");
+            throw invalid(file, "is incomplete: copy it again");
         }
         return new Keys(party, secrets, limits, isOpen);
     }
@@ -178,7 +178,7 @@ public final class KeyFile
     {
         if (!CLIENT.equals(firstLine) && !CLUSTER.equals(firstLine))
         {
-            throw wrong(file, "must begin with '" + CLUSTER + "' or '" + CLIENT + "', as synod keys writes it");
+            throw invalid(file, "must begin with '" + CLUSTER + "' or '" + CLIENT + "', as synod keys writes it");
         }
         return CLIENT.equals(firstLine);
     }
@@ -196,7 +196,7 @@ public final class KeyFile
             .map(words -> words.get(2)).toList();
         if (grants.isEmpty())
         {
-            throw wrong(file, "is incomplete: it has no grants for '" + client + "'. Copy it again");
+            throw invalid(file, "is incomplete: it has no grants for '" + client + "'. Copy it again");
         }
         return Grants.parse(grants);
     }
@@ -230,7 +230,7 @@ public final class KeyFile
         }
         catch (final NumberFormatException ex)
         {
-            throw wrong(file, "has a key whose id is not 8 hexadecimal digits: copy the file again");
+            throw invalid(file, "has a key whose id is not 8 hexadecimal digits: copy the file again");
         }
     }
 
@@ -240,12 +240,12 @@ public final class KeyFile
         if (key.length != Keys.LENGTH)
         {
             // Do not quote the text, which may be most of a secret.
-            throw wrong(file, "has an incomplete key: copy the file again");
+            throw invalid(file, "has an incomplete key: copy the file again");
         }
         return key;
     }
 
-    private static ConfigException wrong(final Path file, final String problem)
+    private static ConfigException invalid(final Path file, final String problem)
     {
         return new ConfigException("keys=" + file + " " + problem);
     }
@@ -280,11 +280,11 @@ public final class KeyFile
         }
         catch (final FileAlreadyExistsException ex)
         {
-            throw wrong(file, "already exists and is not replaced: choose another file, or move this one");
+            throw invalid(file, "already exists and is not replaced: choose another file, or move this one");
         }
         catch (final IOException ex)
         {
-            throw wrong(file, "cannot be written: " + ex);
+            throw invalid(file, "cannot be written: " + ex);
         }
     }
 
@@ -355,7 +355,7 @@ public final class KeyFile
     {
         if (!read(file).party().isMember())
         {
-            throw wrong(file, "holds a client's credentials: use the cluster's key file");
+            throw invalid(file, "holds a client's credentials: use the cluster's key file");
         }
         try
         {
@@ -374,7 +374,7 @@ public final class KeyFile
         }
         catch (final IOException ex)
         {
-            throw wrong(file, "cannot be changed: " + ex);
+            throw invalid(file, "cannot be changed: " + ex);
         }
     }
 

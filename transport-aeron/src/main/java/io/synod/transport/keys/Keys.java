@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import io.synod.protocol.ConfigException;
 
 /**
- * The key material of a process: either the cluster's secrets, from which each party's keys are derived, or one
+ * The key material of a process: either the cluster's secrets, from which each {@link Party}'s keys are derived, or one
  * client's derived keys. The secrets are never printed.
  */
 public final class Keys
@@ -113,7 +113,7 @@ public final class Keys
      * Identifies the secrets, their order, the limits of clients and whether the cluster is open. It is derived from a
      * secret by a one-way function, so it reveals neither a secret nor a client's name.
      *
-     * @return a positive number of at most 48 bits, which a Prometheus sample holds exactly.
+     * @return a positive number of at most 48 bits, which a Prometheus sample represents exactly.
      */
     public long fingerprint()
     {
@@ -131,7 +131,7 @@ public final class Keys
         return String.format("%012x", fingerprint);
     }
 
-    /** Returns the secret for a handshake attempt. Attempts cycle through all, as the other side may have only one. */
+    /** Returns the secret for a handshake attempt. Attempts try each secret in turn: the other side may lack some. */
     int secretId(final int attempt)
     {
         return secretIds.get(attempt % secretIds.size());

@@ -6,7 +6,7 @@ import java.util.Set;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * The most that the credentials with one name may allow, as the cluster's key file states it.
+ * The most that the credentials with one name may allow, according to the cluster's key file.
  *
  * @param rights empty if the client was withdrawn.
  * @param grants null if the rights may apply to any log.

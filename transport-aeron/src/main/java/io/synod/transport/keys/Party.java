@@ -12,22 +12,22 @@ import java.util.stream.Collectors;
 import io.synod.protocol.ConfigException;
 
 /**
- * Identifies the sender of a datagram: a member, or a client with a name and {@link Grants}. Both enter the derivation
- * of the party's key, so a client cannot claim more than it was given. The methods without a log name describe the
- * default log; {@link #on} returns the party's view of a named log.
+ * Identifies the sender of a datagram: a member, or a client with a name and {@link Grants}. The name and the grants
+ * enter the derivation of the party's key, so a client cannot claim more than it was given. The methods without a log
+ * name describe the default log; {@link #on} returns the party's view of a named log.
  * <p>
  * Each party has one canonical text. If release 0.1.0 can express the party, the text has that release's form, such as
  * {@code billing read,logs=billing/}. Otherwise it has one word for each grant, which older releases reject.
  */
 public final class Party
 {
-    /** In place of a prefix of log names: all named logs, and log 0. */
+    /** In place of a prefix of log names: all named logs, and the default log. */
     public static final String ALL_LOGS = "*";
 
     /** Any process that has the cluster's secret. */
     public static final Party MEMBER = new Party("", EnumSet.allOf(Right.class), "", ALL_LOGS);
 
-    /** With these limits, the form of release 0.1.0 fits the 127 bytes that its datagrams allow. */
+    /** With these limits, a party in the form of release 0.1.0 fits the 127 bytes that those datagrams allow. */
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
@@ -35,13 +35,13 @@ public final class Party
     /** The maximum length of {@link #encode}'s result. */
     static final int MAX_LENGTH = MAX_NAME_LENGTH + 1 + Grants.MAX_LENGTH;
 
-    /** Follows the rights in the same word, where it cannot be mistaken for a prefix of keys. */
+    /** Precedes the prefix of log names, in the same word as the rights, so it cannot be mistaken for a key prefix. */
     private static final String LOGS = ",logs=";
 
     private final String name;
     private final Set<Right> rights;
     private final String prefix;
-    /** Null if the party has the form with grants. */
+    /** The prefix of log names; null if the party {@linkplain #hasGrantForm needs grants}. */
     private final String logs;
     private final Grants grants;
     private final String text;
@@ -72,7 +72,7 @@ public final class Party
         text = name + " " + grants;
     }
 
-    /** A party whose rights apply to log 0 only. */
+    /** A party whose rights apply only to the default log. */
     public Party(final String name, final Set<Right> rights, final String prefix)
     {
         this(name, rights, prefix, "");
@@ -161,7 +161,7 @@ public final class Party
         return name;
     }
 
-    /** The rights on the default log. In the form of release 0.1.0, those of its only grant. */
+    /** The rights on the default log. For a party in the form of release 0.1.0, the rights of its only grant. */
     public Set<Right> rights()
     {
         return rights;
@@ -185,7 +185,7 @@ public final class Party
         return logs == null;
     }
 
-    /** Whether the rights apply only to some named logs, and so neither to log 0 nor to the cluster. */
+    /** Whether the rights apply only to some named logs, and so neither to the default log nor to the cluster. */
     public boolean isLimitedToLogs()
     {
         return hasGrantForm() ? log == null && rights.isEmpty() : !logs.isEmpty() && !ALL_LOGS.equals(logs);
@@ -227,11 +227,12 @@ public final class Party
 
     private Party withRightsOn(final String logName)
     {
-        final Set<Right> there = EnumSet.allOf(Right.class);
-        there.removeIf(right ->
+        final Set<Right> rightsOnLog = EnumSet.allOf(Right.class);
+        rightsOnLog.removeIf(right ->
             !grants.allow(right, logName) && (right == Right.ADMINISTER || !grants.haveGroupIn(logName)));
         return new Party(
-            name, grants, logName, there, grants.allow(Right.READ, logName) ? "" : grants.groupPrefixesIn(logName));
+            name, grants, logName, rightsOnLog, grants.allow(Right.READ, logName) ? "" :
+            grants.groupPrefixesIn(logName));
     }
 
     /**
@@ -272,7 +273,7 @@ public final class Party
         return rights.contains(right);
     }
 
-    /** Whether it may see everything that is stored in log 0. */
+    /** Whether the party may see everything that is stored in the default log. */
     public boolean mayReadLog()
     {
         return may(Right.READ) && prefix.isEmpty() && !isLimitedToLogs();

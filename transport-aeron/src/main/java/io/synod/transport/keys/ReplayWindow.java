@@ -4,8 +4,8 @@ package io.synod.transport.keys;
 import java.util.Arrays;
 
 /**
- * Tracks which datagram numbers have arrived, so that none is accepted twice (RFC 6479). Networks reorder datagrams, so
- * a number less than {@link #LENGTH} below the greatest is still accepted, but an older one never is.
+ * Tracks which datagram numbers have arrived, so that no datagram is accepted twice (RFC 6479). Networks reorder
+ * datagrams, so a number less than {@link #LENGTH} below the greatest is still accepted, but a lower number never is.
  */
 final class ReplayWindow
 {

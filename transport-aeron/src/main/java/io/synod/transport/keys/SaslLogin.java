@@ -11,9 +11,9 @@ import java.util.Optional;
 import io.synod.protocol.ConfigException;
 
 /**
- * A client's credentials as a user name and a password, for protocols that authenticate with SASL. The user name holds
- * the grants, and the password is derived from the client's key. So members store no users, and a login is valid
- * exactly as long as the key file that it came from. The password does not reveal that key.
+ * A client's credentials as a user name and a password, for protocols that authenticate with SASL. The user name
+ * contains the grants, and the password is derived from the client's key. So members store no users, and a login is
+ * valid exactly as long as the key file that it came from. The password does not reveal that key.
  *
  * <pre>
  *   user:     name . base64url( secretId: 4 bytes | the party's text after its name )

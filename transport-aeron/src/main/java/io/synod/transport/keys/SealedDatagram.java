@@ -7,8 +7,9 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * Seals and opens letters: encrypted datagrams that need no session. A letter's key is derived from its party's key and
- * from random bytes in the letter. A recorded letter can be replayed, so its content must have no lasting effect.
+ * Seals (encrypts) and opens (verifies and decrypts) datagrams that need no session, such as handshakes and probes
+ * ("letters" in {@code wire-encryption.md}). Such a datagram's key is derived from its {@link Party}'s key and from
+ * random bytes in the datagram. A recorded datagram can be replayed, so its content must have no lasting effect.
  *
  * <pre>
  *   0        4      5        8          12            13      13+n     29+n
@@ -32,7 +33,7 @@ final class SealedDatagram
     {
     }
 
-    /** The sender and content of an authentic letter. */
+    /** The sender and content of an authentic datagram. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     record Opened(int secretId, Party party, byte[] key, ByteBuffer content)
     {
@@ -68,7 +69,7 @@ final class SealedDatagram
         return Hkdf.derive(partyKey, "letter", salt);
     }
 
-    /** The id of the secret that a datagram names, if it claims to be a letter from a member. Checks nothing else. */
+    /** Returns the unverified id of a datagram's secret, if it claims to be a sessionless datagram from a member. */
     static OptionalInt secretIdOfMember(final ByteBuffer datagram)
     {
         final boolean isFromMember = datagram.remaining() >= FIXED_LENGTH && datagram.getInt(0) == MAGIC &&
@@ -76,7 +77,7 @@ final class SealedDatagram
         return isFromMember ? OptionalInt.of(datagram.getInt(FIXED_LENGTH - 1 - Integer.BYTES)) : OptionalInt.empty();
     }
 
-    /** Decrypts a letter. Returns null if it is not authentic, is empty, or uses a secret that these keys lack. */
+    /** Decrypts a datagram. Returns null if it is not authentic, is empty, or uses a secret that these keys lack. */
     static Opened open(final Keys keys, final ByteBuffer datagram)
     {
         final byte[] in = new byte[datagram.remaining()];

@@ -7,13 +7,14 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 import static java.nio.ByteOrder.BIG_ENDIAN;
 
 /**
- * Finds where an encrypted datagram ends if another one may follow it in the same buffer. It has no length field, but
- * each begins with one of two 8-byte patterns, which ciphertext contains by chance at one place in 2^63.
+ * Finds where an encrypted datagram ends if another datagram may follow it in the same buffer. There is no length
+ * field, but each datagram begins with one of two 8-byte patterns, which ciphertext contains by chance at one place in
+ * 2^63.
  */
 public final class SealedLength
 {
     private static final int TYPE_SHIFT = 24;
-    private static final long LETTER =
+    private static final long SESSIONLESS =
         (long)SealedDatagram.MAGIC << Integer.SIZE | (long)SealedDatagram.TYPE << TYPE_SHIFT;
     private static final long IN_SESSION =
         (long)SealedDatagram.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
@@ -29,13 +30,13 @@ public final class SealedLength
     public static boolean startsAt(final DirectBuffer buffer, final int offset)
     {
         final long head = buffer.getLong(offset, BIG_ENDIAN);
-        return head == IN_SESSION || head == LETTER;
+        return head == IN_SESSION || head == SESSIONLESS;
     }
 
     /** The length of the encrypted datagram at an offset: up to the next one, or to the limit. */
     public static int of(final DirectBuffer buffer, final int offset, final int limit)
     {
-        final boolean isLetter = buffer.getLong(offset, BIG_ENDIAN) == LETTER;
+        final boolean isSessionless = buffer.getLong(offset, BIG_ENDIAN) == SESSIONLESS;
         int length = Session.OVERHEAD;
         while (length <= limit - offset - Long.BYTES)
         {
@@ -43,7 +44,7 @@ public final class SealedLength
             {
                 return length;
             }
-            length += isLetter ? 1 : length < Session.OVERHEAD + CONTROL_LENGTH ? Integer.BYTES : FRAME_ALIGNMENT;
+            length += isSessionless ? 1 : length < Session.OVERHEAD + CONTROL_LENGTH ? Integer.BYTES : FRAME_ALIGNMENT;
         }
         return limit - offset;
     }

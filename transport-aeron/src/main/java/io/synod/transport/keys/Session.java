@@ -7,9 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * Encrypts and decrypts the datagrams between two processes after a handshake. Both contributed random bytes to the
- * keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, the number is the nonce, and
- * the key changes every 2^24 datagrams.
+ * Encrypts and decrypts the datagrams between two processes after a handshake. Both processes contributed random bytes
+ * to the keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, the number is the
+ * nonce, and the key changes every 2^24 datagrams.
  *
  * <pre>
  *   0        4      5        8         16       24
@@ -17,18 +17,18 @@ import java.nio.ByteOrder;
  *   | "SYNK" | 2    | zeros  | session | number | sealed | tag |
  *   +--------+------+--------+---------+--------+--------+-----+
  * </pre>
- * The session id in a datagram is the one that the receiver chose.
+ * Each side chooses an id for the session, and a datagram carries the receiver's id.
  */
 public final class Session
 {
     static final byte TYPE = 2;
     static final int HEAD_LENGTH = 24;
-    /** How many bytes sealing adds to a datagram. */
+    /** How many bytes encryption adds to a datagram. */
     public static final int OVERHEAD = HEAD_LENGTH + Aead.TAG_LENGTH;
 
     private static final int SESSION_OFFSET = 8;
     private static final int NUMBER_OFFSET = 16;
-    private static final int AGE_SHIFT = 24;
+    private static final int KEY_INDEX_SHIFT = 24;
     private static final long PREFIX = (long)SealedDatagram.MAGIC << Integer.SIZE | TYPE << 3 * Byte.SIZE;
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
@@ -38,46 +38,46 @@ public final class Session
     private final long id;
     /** The session id that the other side chose. */
     final long remoteId;
-    private final Line sent;
-    private final Line received;
+    private final Direction sent;
+    private final Direction received;
     private final ReplayWindow window = new ReplayWindow();
     private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
-    private long heardNs;
+    private long lastReceivedNs;
     /** The session that this one will replace; null if there is none, or once it has been replaced. */
     private Session previous;
     /** The session that has replaced this one, or a later successor; null if there is none. */
     private Session next;
 
     /** One direction of the session: its secret, and the key for its current range of 2^24 numbers. */
-    private static final class Line
+    private static final class Direction
     {
         private final byte[] secret;
-        private long age = -1;
+        private long keyIndex = -1;
         private Aead key;
 
-        private Line(final byte[] secret)
+        private Direction(final byte[] secret)
         {
             this.secret = secret;
         }
 
         private Aead key(final long number)
         {
-            if (number >>> AGE_SHIFT != age)
+            if (number >>> KEY_INDEX_SHIFT != keyIndex)
             {
-                age = number >>> AGE_SHIFT;
-                key = new Aead(Hkdf.derive(secret, "age", ByteBuffer.allocate(Long.BYTES).putLong(age).array()));
+                keyIndex = number >>> KEY_INDEX_SHIFT;
+                key = new Aead(Hkdf.derive(secret, "age", ByteBuffer.allocate(Long.BYTES).putLong(keyIndex).array()));
             }
             return key;
         }
     }
 
-    /** Creates one end of a session. {@code hasGreeted} is true on the side that initiated the handshake. */
+    /** Creates one end of a session. {@code isInitiator} is true on the side that initiated the handshake. */
     Session(
         final int secretId,
         final Party party,
         final byte[] secret,
-        final boolean hasGreeted,
+        final boolean isInitiator,
         final long id,
         final long remoteId,
         final long nowNs)
@@ -86,11 +86,11 @@ public final class Session
         this.party = party;
         this.id = id;
         this.remoteId = remoteId;
-        final byte[] ofGreeter = Hkdf.derive(secret, "greeter");
-        final byte[] ofGreeted = Hkdf.derive(secret, "greeted");
-        sent = new Line(hasGreeted ? ofGreeter : ofGreeted);
-        received = new Line(hasGreeted ? ofGreeted : ofGreeter);
-        heardNs = nowNs;
+        final byte[] ofInitiator = Hkdf.derive(secret, "greeter");
+        final byte[] ofResponder = Hkdf.derive(secret, "greeted");
+        sent = new Direction(isInitiator ? ofInitiator : ofResponder);
+        received = new Direction(isInitiator ? ofResponder : ofInitiator);
+        lastReceivedNs = nowNs;
     }
 
     /** The party whose rights apply to the datagrams received in this session. */
@@ -133,9 +133,9 @@ public final class Session
     }
 
     /** When the last authentic datagram arrived. */
-    long heardNs()
+    long lastReceivedNs()
     {
-        return heardNs;
+        return lastReceivedNs;
     }
 
     void startAt(final long number)
@@ -143,7 +143,7 @@ public final class Session
         lastNumber = number;
     }
 
-    /** Seals {@code in}; returns the length of {@code out}. */
+    /** Encrypts {@code in} into {@code out}, and returns the resulting length. */
     int seal(final byte[] in, final int length, final byte[] out)
     {
         lastNumber++;
@@ -185,7 +185,7 @@ public final class Session
         if (opened != Aead.NOT_AUTHENTIC)
         {
             window.add(number);
-            heardNs = nowNs;
+            lastReceivedNs = nowNs;
         }
         return opened;
     }

@@ -19,8 +19,8 @@ public final class SessionPair
     private final Keys keys = Keys.create();
     private final Sessions sender = new Sessions(keys);
     private final Sessions receiver = new Sessions(keys);
-    private final Queue<ByteBuffer> letters = new ArrayDeque<>();
-    private final Sessions.Socket socket = (letter, to) -> letters.add(letter);
+    private final Queue<ByteBuffer> handshakes = new ArrayDeque<>();
+    private final Sessions.Socket socket = (handshake, to) -> handshakes.add(handshake);
     private final ByteBuffer plain;
     private final ByteBuffer sealed;
 
@@ -30,24 +30,24 @@ public final class SessionPair
         plain = ByteBuffer.allocateDirect(maxLength);
         sealed = ByteBuffer.allocateDirect(maxLength + Session.OVERHEAD);
         sender.sessionWith(plain, ADDRESS, socket, 0);
-        deliverLetter(receiver);
-        deliverLetter(sender);
+        deliverHandshake(receiver);
+        deliverHandshake(sender);
     }
 
-    private void deliverLetter(final Sessions to)
+    private void deliverHandshake(final Sessions to)
     {
-        final ByteBuffer letter = letters.remove();
-        to.open(letter, 0, letter.limit(), letter, ADDRESS, socket, null, 0);
+        final ByteBuffer handshake = handshakes.remove();
+        to.open(handshake, 0, handshake.limit(), handshake, ADDRESS, socket, null, 0);
     }
 
-    /** Seals the next datagram, and returns its length on the wire. */
+    /** Encrypts the next datagram, and returns its length on the wire. */
     public int seal(final int length)
     {
         sender.seal(plain.clear().limit(length), ADDRESS, socket, sealed, 0);
         return sealed.limit();
     }
 
-    /** Opens the datagram that was sealed last, which is possible once, and returns the length of its content. */
+    /** Decrypts the last encrypted datagram, which is possible only once, and returns the length of its content. */
     public int open()
     {
         if (receiver.open(sealed, 0, sealed.limit(), plain, ADDRESS, socket, null, 0) == null)

@@ -16,30 +16,35 @@ import java.util.function.UnaryOperator;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * Manages a process's encrypted sessions: it seals outgoing datagrams and opens incoming ones. It starts a handshake (a
- * <em>greeting</em>) before the first datagram to an address. It starts another if the address falls silent, since that
- * process may have restarted, or if a newer secret is available. Each new session replaces the previous one.
- * Thread-safe.
+ * Manages a process's encrypted sessions: it seals (encrypts) outgoing datagrams, and opens (verifies and decrypts)
+ * incoming datagrams. It starts a handshake (a <em>greeting</em>) before the first datagram to an address. It starts
+ * another handshake if the address falls silent, since that process may have restarted, or if a newer secret is
+ * available. Each new session replaces the previous one. Thread-safe.
  */
 public final class Sessions
 {
-    /** Twice the longest silence of a connected Aeron stream. */
+    /** An address counts as silent after this time, which is twice the longest silence of a connected Aeron stream. */
     private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long GREET_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** The other side may lack the newest secret until an operator copies it. The old session continues meanwhile. */
+    /**
+     * The interval between handshakes with a newer secret, which the other side may lack until an operator copies it.
+     * The old session continues meanwhile.
+     */
     private static final long RENEW_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(60);
-    /** Limits the sessions that a greeting, possibly a replayed one, has opened but that no datagram has used yet. */
+    /**
+     * Limits the sessions that a greeting, which may have been replayed, has opened but that no datagram has used yet.
+     */
     private static final int MAX_UNCONFIRMED = 1024;
     private static final int MAX_LENGTH = 1 << 16;
     /**
-     * The longest datagram that is held until the handshake completes, which suffices for the frames that begin a
-     * stream. Aeron retransmits the others.
+     * The longest datagram that is retained until the handshake completes, which suffices for the frames that begin a
+     * stream. Aeron retransmits longer datagrams.
      */
     private static final int MAX_WAITING = 128;
 
     private static final byte GREETING = 1;
-    private static final byte GREETED = 2;
+    private static final byte GREETING_REPLY = 2;
     private static final byte PLAIN = 3;
     private static final int RANDOM_LENGTH = 16;
     /** A greeting is as long as its reply, which rules out amplification attacks. */
@@ -64,8 +69,8 @@ public final class Sessions
     };
     private final Map<InetSocketAddress, Contact> contacts = new HashMap<>();
     /** The session in which each address last sent a datagram, and in which replies to it are sealed. */
-    private final Map<InetSocketAddress, Session> heard = new HashMap<>();
-    /** The JDK encrypts arrays only. With direct buffers it makes its own copies, which are slower and allocate. */
+    private final Map<InetSocketAddress, Session> sessionsBySource = new HashMap<>();
+    /** Work arrays. The JDK would copy direct buffers into arrays itself, which is slower and allocates. */
     private final byte[] in = new byte[MAX_LENGTH];
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
@@ -90,7 +95,7 @@ public final class Sessions
         private long greetedNs;
         /** The current session; null if there is none yet, or its secret was removed. */
         private Session session;
-        /** The latest session even if its secret was removed, so that the next one can replace it. */
+        /** The latest session even if its secret was removed, so that the next session can replace it. */
         private Session last;
         private byte[] waiting;
     }
@@ -110,8 +115,8 @@ public final class Sessions
         final Predicate<Session> isOver = session -> newKeys.keyOf(session.secretId, session.party()) == null;
         sessions.values().removeIf(isOver);
         unconfirmed.values().removeIf(isOver);
-        heard.replaceAll((address, session) -> session.newest());
-        heard.values().removeIf(isOver);
+        sessionsBySource.replaceAll((address, session) -> session.newest());
+        sessionsBySource.values().removeIf(isOver);
         contacts.values().stream().filter(contact -> contact.session != null && isOver.test(contact.session))
             .forEach(contact -> contact.session = null);
     }
@@ -146,7 +151,7 @@ public final class Sessions
     {
         final Contact contact = contacts.computeIfAbsent(to, unknown -> new Contact());
         final Session session = contact.session;
-        final boolean isSilent = session == null || nowNs - session.heardNs() > SILENT_NS;
+        final boolean isSilent = session == null || nowNs - session.lastReceivedNs() > SILENT_NS;
         if ((isSilent || session.secretId != keys.secretId(0)) &&
             (contact.id == 0 || nowNs - contact.greetedNs > (isSilent ? GREET_AGAIN_NS : RENEW_AGAIN_NS)))
         {
@@ -160,11 +165,11 @@ public final class Sessions
         return session;
     }
 
-    /** Seals a reply to an address. Returns false if no authentic datagram has arrived from there. */
+    /** Seals a reply to an address. Returns false if no authentic datagram has arrived from that address. */
     public synchronized boolean sealReply(
         final ByteBuffer datagram, final InetSocketAddress to, final ByteBuffer sealed)
     {
-        final Session session = heard.get(to);
+        final Session session = sessionsBySource.get(to);
         if (session != null)
         {
             seal(session, datagram, sealed);
@@ -245,27 +250,27 @@ public final class Sessions
             opened.clear().put(in, 0, length);
             return NO_KEYS;
         }
-        return openLetter(length, from, socket, plain, nowNs);
+        return openSessionless(length, from, socket, plain, nowNs);
     }
 
-    private Session openLetter(
+    private Session openSessionless(
         final int length,
         final InetSocketAddress from,
         final Socket socket,
         final UnaryOperator<ByteBuffer> plain,
         final long nowNs)
     {
-        final SealedDatagram.Opened letter = SealedDatagram.open(keys, ByteBuffer.wrap(in, 0, length));
-        if (letter == null)
+        final SealedDatagram.Opened message = SealedDatagram.open(keys, ByteBuffer.wrap(in, 0, length));
+        if (message == null)
         {
             unknownSecrets.onRejected(keys, ByteBuffer.wrap(in, 0, length), from.getAddress(), nowNs);
             return refuse(from);
         }
-        switch (letter.content().get())
+        switch (message.content().get())
         {
-            case GREETING -> onGreeting(letter, from, socket, nowNs);
-            case GREETED -> onGreeted(letter, from, socket, nowNs);
-            case PLAIN -> reply(letter, plain.apply(letter.content().slice()), from, socket);
+            case GREETING -> onGreeting(message, from, socket, nowNs);
+            case GREETING_REPLY -> onGreetingReply(message, from, socket, nowNs);
+            case PLAIN -> reply(message, plain.apply(message.content().slice()), from, socket);
             default -> refuse(from);
         }
         return null;
@@ -296,23 +301,23 @@ public final class Sessions
             sessions.put(session.id(), session);
         }
         datagram.clear().put(out, 0, opened);
-        if (heard.get(from) != session)
+        if (sessionsBySource.get(from) != session)
         {
-            heard.put(from, session);
+            sessionsBySource.put(from, session);
         }
         return session;
     }
 
     private void onGreeting(
-        final SealedDatagram.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
+        final SealedDatagram.Opened message, final InetSocketAddress from, final Socket socket, final long nowNs)
     {
-        if (!keys.party().isMember() || letter.content().remaining() != CONTENT_LENGTH - 1)
+        if (!keys.party().isMember() || message.content().remaining() != CONTENT_LENGTH - 1)
         {
             refuse(from);
             return;
         }
         final byte[] theirs = new byte[RANDOM_LENGTH];
-        letter.content().get(theirs);
+        message.content().get(theirs);
         if (contacts.values().stream().anyMatch(contact -> Arrays.equals(contact.greeting, theirs)))
         {
             // This process's own greeting was reflected back.
@@ -322,45 +327,47 @@ public final class Sessions
         final byte[] ours = new byte[RANDOM_LENGTH];
         random.nextBytes(ours);
         final Session session = new Session(
-            letter.secretId(), letter.party(), secret(letter, theirs, ours), false, newId(), letter.content().getLong(),
+            message.secretId(), message.party(), secret(message, theirs, ours), false, newId(),
+            message.content().getLong(),
             nowNs);
-        final Session last = session(letter.content().getLong());
-        if (last != null && last.party().equals(letter.party()))
+        final Session last = session(message.content().getLong());
+        if (last != null && last.party().equals(message.party()))
         {
             session.follow(last);
         }
         unconfirmed.put(session.id(), session);
         final ByteBuffer content = ByteBuffer.allocate(CONTENT_LENGTH)
-            .put(GREETED).put(theirs).put(ours).putLong(session.id()).clear();
-        socket.send(SealedDatagram.seal(keys, letter.secretId(), letter.party(), random, content), from);
+            .put(GREETING_REPLY).put(theirs).put(ours).putLong(session.id()).clear();
+        socket.send(SealedDatagram.seal(keys, message.secretId(), message.party(), random, content), from);
     }
 
-    private static byte[] secret(final SealedDatagram.Opened letter, final byte[] ofGreeter, final byte[] ofGreeted)
+    private static byte[] secret(final SealedDatagram.Opened message, final byte[] ofInitiator,
+        final byte[] ofResponder)
     {
-        return Hkdf.derive(letter.key(), "session", ofGreeter, ofGreeted);
+        return Hkdf.derive(message.key(), "session", ofInitiator, ofResponder);
     }
 
-    private void onGreeted(
-        final SealedDatagram.Opened letter, final InetSocketAddress from, final Socket socket, final long nowNs)
+    private void onGreetingReply(
+        final SealedDatagram.Opened message, final InetSocketAddress from, final Socket socket, final long nowNs)
     {
-        if (letter.content().remaining() != CONTENT_LENGTH - 1)
+        if (message.content().remaining() != CONTENT_LENGTH - 1)
         {
             refuse(from);
             return;
         }
         final Contact contact = contacts.get(from);
         final byte[] ours = new byte[RANDOM_LENGTH];
-        letter.content().get(ours);
-        if (contact == null || contact.id == 0 || !letter.party().equals(keys.party()) ||
+        message.content().get(ours);
+        if (contact == null || contact.id == 0 || !message.party().equals(keys.party()) ||
             !Arrays.equals(ours, contact.greeting))
         {
             // A second reply, because the greeting was repeated.
             return;
         }
         final byte[] theirs = new byte[RANDOM_LENGTH];
-        letter.content().get(theirs);
-        final Session session = new Session(letter.secretId(), letter.party(), secret(letter, ours, theirs), true,
-            contact.id, letter.content().getLong(), nowNs);
+        message.content().get(theirs);
+        final Session session = new Session(message.secretId(), message.party(), secret(message, ours, theirs), true,
+            contact.id, message.content().getLong(), nowNs);
         contact.id = 0;
         contact.attempts = 0;
         if (contact.last != null)
@@ -371,7 +378,7 @@ public final class Sessions
         contact.session = session;
         contact.last = session;
         // Clients receive no greetings, so they expire their replaced sessions here.
-        sessions.values().removeIf(old -> old.newest() != old && nowNs - old.heardNs() > FORGET_NS);
+        sessions.values().removeIf(old -> old.newest() != old && nowNs - old.lastReceivedNs() > FORGET_NS);
         sessions.put(session.id(), session);
         if (contact.waiting != null)
         {
@@ -383,11 +390,11 @@ public final class Sessions
     }
 
     private void reply(
-        final SealedDatagram.Opened letter, final ByteBuffer reply, final InetSocketAddress from, final Socket socket)
+        final SealedDatagram.Opened message, final ByteBuffer reply, final InetSocketAddress from, final Socket socket)
     {
         if (reply != null)
         {
-            socket.send(SealedDatagram.seal(keys, letter.secretId(), letter.party(), random, withKind(reply)), from);
+            socket.send(SealedDatagram.seal(keys, message.secretId(), message.party(), random, withKind(reply)), from);
         }
     }
 
@@ -400,8 +407,8 @@ public final class Sessions
     /** Opens a message from {@link #sealPlain}, or a reply to one. Returns null if it is not authentic. */
     public static ByteBuffer openPlain(final Keys keys, final ByteBuffer datagram)
     {
-        final SealedDatagram.Opened letter = SealedDatagram.open(keys, datagram);
-        return letter == null || letter.content().get() != PLAIN ? null : letter.content().slice();
+        final SealedDatagram.Opened message = SealedDatagram.open(keys, datagram);
+        return message == null || message.content().get() != PLAIN ? null : message.content().slice();
     }
 
     /** Whether a datagram that ends at the buffer's position claims to be a greeting or from {@link #sealPlain}. */
@@ -421,11 +428,11 @@ public final class Sessions
         if (nowNs - checkedNs > FORGET_NS)
         {
             checkedNs = nowNs;
-            sessions.values().removeIf(session -> nowNs - session.heardNs() > FORGET_NS);
-            heard.values().removeIf(session -> nowNs - session.heardNs() > FORGET_NS);
+            sessions.values().removeIf(session -> nowNs - session.lastReceivedNs() > FORGET_NS);
+            sessionsBySource.values().removeIf(session -> nowNs - session.lastReceivedNs() > FORGET_NS);
             // Also drop addresses that never replied, unless greetings are still being sent to them.
             contacts.values().removeIf(contact -> nowNs -
-                (contact.session == null ? contact.greetedNs : contact.session.heardNs()) > FORGET_NS);
+                (contact.session == null ? contact.greetedNs : contact.session.lastReceivedNs()) > FORGET_NS);
         }
     }
 
@@ -441,7 +448,7 @@ public final class Sessions
         return session == NO_KEYS ? !keys.isOpen() : session(session.id()) == null;
     }
 
-    /** The hosts that have claimed to be members with a secret that is not known here. */
+    /** The hosts that have claimed to be members with a secret that this process does not have. */
     public UnknownSecrets unknownSecrets()
     {
         return unknownSecrets;

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Authentication and encryption of datagrams. This package seals each datagram before it leaves the machine and opens
- * each one that arrives, so that unauthenticated data never reaches the media driver. It uses no socket and no clock.
+ * Authentication and encryption of datagrams. This package seals (encrypts) each datagram before it leaves the machine,
+ * and opens (verifies and decrypts) each datagram that arrives, so that unauthenticated data never reaches the media
+ * driver. It uses no socket and no clock.
  *
  * <pre>
  *   KeyFile ---&gt; Keys: the cluster's secrets, or a client's derived keys

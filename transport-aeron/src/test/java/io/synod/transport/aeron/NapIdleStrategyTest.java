@@ -35,7 +35,7 @@ final class NapIdleStrategyTest
         }
 
         @Override
-        void rouse(final Thread sleeping)
+        void unpark(final Thread sleeping)
         {
             roused++;
         }

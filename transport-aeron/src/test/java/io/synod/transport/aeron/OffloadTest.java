@@ -76,7 +76,7 @@ final class OffloadTest
             frames.sort(Arrays::compare);
             receiver.peersInbox.frames.sort(Arrays::compare);
             assertArrayEquals(frames.toArray(), receiver.peersInbox.frames.toArray());
-            assertEquals(0, hasKeys ? receiver.driver.sealed.refused() : 0);
+            assertEquals(0, hasKeys ? receiver.driver.sealed.sessions.refused() : 0);
             assertEquals(List.of(), sender.errors);
             assertEquals(List.of(), receiver.errors);
             final LinkStatus link = sender.peers.links().get(0);

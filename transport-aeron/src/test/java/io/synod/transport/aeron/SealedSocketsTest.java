@@ -102,7 +102,7 @@ final class SealedSocketsTest
                 Await.until("answered", all, () -> Client.offer(answers, frame(3)));
                 Await.until("the answer is there", all, () -> client.repliesInbox.holds(frame(3)));
             }
-            assertEquals(0, left.driver.sealed.refused() + right.driver.sealed.refused());
+            assertEquals(0, left.driver.sealed.sessions.refused() + right.driver.sealed.sessions.refused());
         }
     }
 
@@ -210,20 +210,20 @@ final class SealedSocketsTest
                 };
                 talk.accept(1);
                 final Keys both = KeyFile.renew(file);
-                left.driver.sealed.replace(both);
-                right.driver.sealed.replace(both);
-                client.driver.sealed.replace(both.forClient(BILLING));
+                left.driver.sealed.sessions.replace(both);
+                right.driver.sealed.sessions.replace(both);
+                client.driver.sealed.sessions.replace(both.forClient(BILLING));
                 talk.accept(2);
                 runFor(500, all);
 
                 final Keys last = KeyFile.retire(file);
-                left.driver.sealed.replace(last);
-                right.driver.sealed.replace(last);
+                left.driver.sealed.sessions.replace(last);
+                right.driver.sealed.sessions.replace(last);
                 talk.accept(3);
                 runFor(500, all);
                 talk.accept(4);
-                assertEquals(0, left.driver.sealed.refused() + right.driver.sealed.refused() +
-                    client.driver.sealed.refused());
+                assertEquals(0, left.driver.sealed.sessions.refused() + right.driver.sealed.sessions.refused() +
+                    client.driver.sealed.sessions.refused());
             }
         }
     }
@@ -244,7 +244,7 @@ final class SealedSocketsTest
                 assertFalse(open.send(0, frame(1)));
                 assertFalse(wrong.send(0, frame(2)));
             });
-            assertTrue(member.driver.sealed.refused() > 2);
+            assertTrue(member.driver.sealed.sessions.refused() > 2);
             assertEquals(List.of(), member.errors);
         }
     }
@@ -340,7 +340,7 @@ final class SealedSocketsTest
 
             assertEquals(IntStream.range(0, sent[0]).mapToObj(i -> "frame " + i).toList(), texts(right.peersInbox));
             assertTrue(sent[0] > 100 && relay.attacks > 100, sent[0] + " sent, " + relay.attacks + " attacks");
-            assertTrue(right.driver.sealed.refused() > relay.attacks / 4);
+            assertTrue(right.driver.sealed.sessions.refused() > relay.attacks / 4);
             assertEquals(List.of(), left.errors);
             assertEquals(List.of(), right.errors);
         }
