@@ -52,13 +52,8 @@ record Endpoint(String host, int port, String problem)
     static String problemOfHost(final String host)
     {
         final String problem = host.indexOf(':') < 0 ? problemOfName(host) : problemOfBracketed("[" + host + "]");
-        return problem == null ? problemOfMulticast(host) : problem;
-    }
-
-    private static String problemOfMulticast(final String host)
-    {
-        final InetAddress address = literal(host);
-        return address == null || !address.isMulticastAddress() ? null :
+        final InetAddress address = problem == null ? literal(host) : null;
+        return address == null || !address.isMulticastAddress() ? problem :
             "has host '" + host + "', a multicast address, must be a unicast address";
     }
 

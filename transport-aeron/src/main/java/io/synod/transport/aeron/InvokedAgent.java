@@ -11,11 +11,6 @@ import org.agrona.concurrent.AgentTerminationException;
  */
 record InvokedAgent(AgentInvoker invoker, ErrorHandler errorHandler)
 {
-    boolean isRunning()
-    {
-        return invoker.isRunning();
-    }
-
     int step()
     {
         if (!invoker.isRunning())

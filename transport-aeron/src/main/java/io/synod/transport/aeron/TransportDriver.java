@@ -216,7 +216,8 @@ public final class TransportDriver implements AutoCloseable
             isInterrupted = Thread.currentThread().isInterrupted();
             clientAgent.step();
         }
-        if (isInterrupted || !clientAgent.isRunning() || driverAgent != null && !driverAgent.isRunning())
+        if (isInterrupted || !clientAgent.invoker().isRunning() || driverAgent != null &&
+            !driverAgent.invoker().isRunning())
         {
             throw new AgentTerminationException("the media driver in " + directory() +
                 " stopped or stalled for too long, or this thread was interrupted");
@@ -249,7 +250,7 @@ public final class TransportDriver implements AutoCloseable
             {
                 sleeper.listen();
             }
-            moved = driverAgent.step() + (bursts == null || !driverAgent.isRunning() ? 0 : bursts.doWork());
+            moved = driverAgent.step() + (bursts == null || !driverAgent.invoker().isRunning() ? 0 : bursts.doWork());
             work += moved;
             if (sleeper != null && moved > 0)
             {

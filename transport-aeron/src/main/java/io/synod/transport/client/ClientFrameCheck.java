@@ -72,12 +72,6 @@ final class ClientFrameCheck
             return integrityError;
         }
         header.wrap(buffer, offset);
-        final FrameError addressed = checkAddresses();
-        return addressed == FrameError.NONE ? integrity.layout().check() : addressed;
-    }
-
-    private FrameError checkAddresses()
-    {
         if (header.clusterId() != identity.clusterId())
         {
             return FrameError.FOREIGN_CLUSTER;
@@ -95,6 +89,6 @@ final class ClientFrameCheck
             return FrameError.UNKNOWN_SENDER;
         }
         final boolean isKnown = connectionId == ANY_CONNECTION || header.connectionId() == connectionId;
-        return isKnown && header.connectionId() != 0 ? FrameError.NONE : FrameError.CONNECTION;
+        return isKnown && header.connectionId() != 0 ? layout().check() : FrameError.CONNECTION;
     }
 }

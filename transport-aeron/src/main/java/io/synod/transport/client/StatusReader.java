@@ -20,10 +20,11 @@ final class StatusReader
         {
             return log;
         }
-        final FrameError counters = checkCounters();
-        if (counters != FrameError.NONE)
+        if (decoder.tailPosition() < 0 || decoder.durablePosition() < 0 || decoder.campaigns() < 0 ||
+            decoder.commands() < 0 || decoder.refusedFrames() < 0 || decoder.sessions() < 0 ||
+            decoder.connections() < 0 || decoder.subscriptions() < 0 || decoder.faultySlots() < 0)
         {
-            return counters;
+            return FrameError.RANGE;
         }
         final MemberStatus status = new MemberStatus();
         copyFields(status);
@@ -59,15 +60,6 @@ final class StatusReader
         }
         final boolean areFlags = ClientRules.isFlag(decoder.isJournalFull()) && ClientRules.isFlag(decoder.hasHole());
         return areFlags ? FrameError.NONE : FrameError.FLAGS;
-    }
-
-    private FrameError checkCounters()
-    {
-        final boolean inRange = decoder.tailPosition() >= 0 && decoder.durablePosition() >= 0 &&
-            decoder.campaigns() >= 0 && decoder.commands() >= 0 && decoder.refusedFrames() >= 0 &&
-            decoder.sessions() >= 0 && decoder.connections() >= 0 && decoder.subscriptions() >= 0 &&
-            decoder.faultySlots() >= 0;
-        return inRange ? FrameError.NONE : FrameError.RANGE;
     }
 
     private void copyFields(final MemberStatus status)
