@@ -123,7 +123,11 @@ public final class BackupSource implements AutoCloseable
         }
         else
         {
-            end();
+            final long entries = head.lastSlot() - head.firstSlot() + 1;
+            BackupFormat.encode(
+                new BackupFormat.End(offset + END_LENGTH, entries, nextSequence, digest), checksums, offset, block);
+            beginBlock(END_LENGTH);
+            isEnded = true;
         }
         return 0;
     }
@@ -137,15 +141,6 @@ public final class BackupSource implements AutoCloseable
         nextSequence = entry.nextSequence();
         digest = BackupFormat.addToDigest(digest, BackupFormat.encode(entry, checksums, offset, block));
         beginBlock(ENTRY_HEAD_LENGTH);
-    }
-
-    private void end()
-    {
-        final long entries = head.lastSlot() - head.firstSlot() + 1;
-        BackupFormat.encode(
-            new BackupFormat.End(offset + END_LENGTH, entries, nextSequence, digest), checksums, offset, block);
-        beginBlock(END_LENGTH);
-        isEnded = true;
     }
 
     private void beginBlock(final int length)

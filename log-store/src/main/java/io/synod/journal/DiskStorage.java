@@ -413,7 +413,9 @@ public final class DiskStorage implements Storage
         {
             if (channel.tryLock() == null)
             {
-                throw inUse(directory, readHolder(channel));
+                final ByteBuffer holder = ByteBuffer.allocate(32);
+                channel.read(holder, 0);
+                throw inUse(directory, new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII));
             }
             channel.truncate(0);
             channel.write(
@@ -434,13 +436,6 @@ public final class DiskStorage implements Storage
     {
         return new ConfigException(ConfigException.Prospect.LATER, "journal directory " + directory +
             " is in use by process " + holder + ": stop that process, or give this member a different directory");
-    }
-
-    private static String readHolder(final FileChannel channel) throws IOException
-    {
-        final ByteBuffer bytes = ByteBuffer.allocate(32);
-        channel.read(bytes, 0);
-        return new String(bytes.array(), 0, bytes.position(), StandardCharsets.US_ASCII);
     }
 
     /**

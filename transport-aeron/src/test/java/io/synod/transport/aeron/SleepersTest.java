@@ -208,7 +208,7 @@ final class SleepersTest
     void lookingForDatagramsTakesNobodysCall()
     {
         final Sleeper sleeper = driver.sleeper();
-        sleeper.rouse(Thread.currentThread());
+        sleeper.unpark(Thread.currentThread());
         driver.doWork();
         assertWoken(sleeper);
     }
