@@ -81,7 +81,7 @@
         <set name="LinkFlags" encodingType="uint32">
             <choice name="leaderAlive" description="The sender takes the leader it follows to be alive">0</choice>
             <choice name="quorumConnected" description="Its good links reach the quorums it needs">1</choice>
-            <choice name="lacksRoom" sinceVersion="2" description="Its journal has no room for commands">2</choice>
+            <choice name="lacksSpace" sinceVersion="2" description="Its journal has no room for commands">2</choice>
         </set>
 
         <set name="GapFlags" encodingType="uint32">

@@ -57,7 +57,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
     private static final class Replies implements ReplySink
     {
         @Override
-        public boolean makeRoom()
+        public boolean ensureSpace()
         {
             return true;
         }

@@ -38,7 +38,7 @@ final class BatchAppender
     {
         final int length = commands * ALIGNED_LENGTH;
         int offset = journal.openBody(length);
-        while (offset == Journal.NO_ROOM)
+        while (offset == Journal.NO_SPACE)
         {
             YieldingIdleStrategy.INSTANCE.idle();
             offset = journal.openBody(length);

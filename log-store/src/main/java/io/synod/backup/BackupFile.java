@@ -69,7 +69,7 @@ final class BackupFile implements BackupOutput
     }
 
     @Override
-    public boolean pollRoom()
+    public boolean pollCapacity()
     {
         return true;
     }

@@ -13,9 +13,9 @@ public interface BackupOutput extends AutoCloseable
      *
      * @throws IOException if it will never accept more.
      */
-    boolean pollRoom() throws IOException;
+    boolean pollCapacity() throws IOException;
 
-    /** Writes all the bytes, even if {@link #pollRoom} returned false. */
+    /** Writes all the bytes, even if {@link #pollCapacity} returned false. */
     void write(DirectBuffer buffer, int index, int length) throws IOException;
 
     /**

@@ -73,9 +73,9 @@ public final class BackupWriter implements AutoCloseable
      *
      * @throws IOException if it will never accept more.
      */
-    public boolean pollRoom() throws IOException
+    public boolean pollCapacity() throws IOException
     {
-        return output.pollRoom();
+        return output.pollCapacity();
     }
 
     /**

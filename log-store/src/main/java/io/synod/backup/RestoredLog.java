@@ -54,7 +54,7 @@ final class RestoredLog
     {
         while (acceptor.install(ballot, slot) == Journal.FULL)
         {
-            makeRoom();
+            ensureSpace();
         }
     }
 
@@ -62,7 +62,7 @@ final class RestoredLog
     {
         while (acceptor.takeDecided(entry) == Journal.FULL)
         {
-            makeRoom();
+            ensureSpace();
         }
         if (journal.isStateDue() && acceptor.describe(state))
         {
@@ -83,10 +83,10 @@ final class RestoredLog
         return acceptor.acceptedThrough() + 1;
     }
 
-    private void makeRoom() throws IOException
+    private void ensureSpace() throws IOException
     {
         syncer.doWork(clock.nanoTime());
-        if (syncer.isOutOfRoom())
+        if (syncer.isOutOfSpace())
         {
             throw new IOException("the disk is full: free enough space for the backup, delete the partial restore, " +
                 "and restore again");

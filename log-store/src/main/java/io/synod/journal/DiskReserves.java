@@ -37,7 +37,7 @@ public final class DiskReserves
     }
 
     /** Returns whether a file that a truncation needs will fit, after releasing reserved space if necessary. */
-    public boolean makeRoomToTruncate(final long length)
+    public boolean freeSpaceToTruncate(final long length)
     {
         return truncation.ensureFree(length);
     }

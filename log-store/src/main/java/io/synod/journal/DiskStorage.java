@@ -275,9 +275,9 @@ public final class DiskStorage implements Storage
     }
 
     @Override
-    public boolean makeRoomToTruncate(final long length)
+    public boolean freeSpaceToTruncate(final long length)
     {
-        return reserves == null ? hasSpaceFor(length) : reserves.makeRoomToTruncate(length);
+        return reserves == null ? hasSpaceFor(length) : reserves.freeSpaceToTruncate(length);
     }
 
     private boolean mayGrow(final long length)

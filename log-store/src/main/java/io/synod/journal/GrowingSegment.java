@@ -49,7 +49,7 @@ final class GrowingSegment
      */
     boolean extendFor(final long position, final int length)
     {
-        return storage.makeRoomToTruncate(length) &&
+        return storage.freeSpaceToTruncate(length) &&
             storage.fill(name, (int)(position - basePosition), length, SegmentAllocator.PIECE_LENGTH);
     }
 

@@ -11,7 +11,7 @@ public final class InspectedRecord
     private final Entry entry = new Entry();
     private Segment segment;
     private long position;
-    private boolean hasItsBody;
+    private boolean isBodyIntact;
 
     InspectedRecord()
     {
@@ -21,7 +21,7 @@ public final class InspectedRecord
     {
         segment = newSegment;
         position = newPosition;
-        hasItsBody = isBodyWhole;
+        isBodyIntact = isBodyWhole;
         RecordReader.fill(newSegment, newPosition, entry);
         return this;
     }
@@ -79,9 +79,9 @@ public final class InspectedRecord
     }
 
     /** Whether the body matches its checksum; true for a record without a body. */
-    public boolean hasItsBody()
+    public boolean isBodyIntact()
     {
-        return hasItsBody;
+        return isBodyIntact;
     }
 
     /**

@@ -68,10 +68,10 @@ final class JournalTail
     }
 
     /**
-     * Returns whether {@link #makeRoomForEntry} would find space, without rolling over. If the next segment is missing,
-     * this requests it. The record must fit into an empty segment.
+     * Returns whether {@link #ensureSpaceForEntry} would find space, without rolling over. If the next segment is
+     * missing, this requests it. The record must fit into an empty segment.
      */
-    boolean prepareRoomForEntry(final int recordLength)
+    boolean prepareSpaceForEntry(final int recordLength)
     {
         if (files.isGrownByWriter() || canClose())
         {
@@ -91,14 +91,14 @@ final class JournalTail
     }
 
     /** Returns whether an entry's record fits without using the reserve, after rolling over if necessary. */
-    boolean makeRoomForEntry(final int recordLength)
+    boolean ensureSpaceForEntry(final int recordLength)
     {
-        return makeRoom(recordLength, reserveLength);
+        return ensureSpace(recordLength, reserveLength);
     }
 
-    boolean makeRoomForPromise(final int recordLength)
+    boolean ensureSpaceForPromise(final int recordLength)
     {
-        return makeRoom(recordLength, reserveLength / SNAPSHOT_PART);
+        return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);
     }
 
     /** Returns whether another mark would use the reserve. */
@@ -109,9 +109,9 @@ final class JournalTail
         return isInReserve && segments.at(segment.limit()) == null && !files.isGrownByWriter();
     }
 
-    boolean makeRoomForMark(final int recordLength)
+    boolean ensureSpaceForMark(final int recordLength)
     {
-        return makeRoom(recordLength, 0);
+        return ensureSpace(recordLength, 0);
     }
 
     /** Requests a new segment as soon as one is ready, even though the current one has space. */
@@ -201,7 +201,7 @@ final class JournalTail
         return true;
     }
 
-    private boolean makeRoom(final int recordLength, final int reserve)
+    private boolean ensureSpace(final int recordLength, final int reserve)
     {
         if (isClosing)
         {
@@ -227,7 +227,7 @@ final class JournalTail
         if (canClose())
         {
             // The syncer has just added the next file, which may be a short successor.
-            return tryClose() && makeRoom(recordLength, reserve);
+            return tryClose() && ensureSpace(recordLength, reserve);
         }
         if (recordLength <= left)
         {

@@ -105,9 +105,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     // Appending.
 
     @Override
-    public boolean prepareRoom(final int maxLength)
+    public boolean prepareSpace(final int maxLength)
     {
-        return tail.prepareRoomForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength));
+        return tail.prepareSpaceForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength));
     }
 
     @Override
@@ -129,9 +129,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
         recordBuffer.abandon();
         final int limit = JournalTail.maxBodyLength(tail.segment().length);
         Verify.that(maxLength <= limit, "a segment holds a batch: JournalConfig.checkHolds", maxLength, limit);
-        if (!tail.makeRoomForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength)))
+        if (!tail.ensureSpaceForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength)))
         {
-            return NO_ROOM;
+            return NO_SPACE;
         }
         return recordBuffer.open(maxLength);
     }
@@ -167,7 +167,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
         recordBuffer.abandon();
-        if (!tail.makeRoomForEntry(RecordDescriptor.HEADER_LENGTH))
+        if (!tail.ensureSpaceForEntry(RecordDescriptor.HEADER_LENGTH))
         {
             return FULL;
         }
@@ -190,7 +190,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public long appendPromise(final long ballot)
     {
         recordBuffer.abandon();
-        if (!tail.makeRoomForPromise(RecordDescriptor.HEADER_LENGTH))
+        if (!tail.ensureSpaceForPromise(RecordDescriptor.HEADER_LENGTH))
         {
             return FULL;
         }
@@ -207,7 +207,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public long appendState(final AcceptorState state)
     {
-        if (!makeRoomForMark())
+        if (!ensureSpaceForMark())
         {
             return FULL;
         }
@@ -243,7 +243,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         raiseFormatFor(entry);
         recordBuffer.abandon();
         final int length = RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + entry.length());
-        if (!tail.makeRoomForEntry(length))
+        if (!tail.ensureSpaceForEntry(length))
         {
             return FULL;
         }
@@ -267,7 +267,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Appends a record that has only a ballot or a slot. */
     private long appendMark(final byte kind, final long ballot, final long slot)
     {
-        if (!makeRoomForMark())
+        if (!ensureSpaceForMark())
         {
             return FULL;
         }
@@ -275,10 +275,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return commit(kind, RecordDescriptor.HEADER_LENGTH);
     }
 
-    private boolean makeRoomForMark()
+    private boolean ensureSpaceForMark()
     {
         recordBuffer.abandon();
-        return tail.makeRoomForMark(RecordDescriptor.HEADER_LENGTH);
+        return tail.ensureSpaceForMark(RecordDescriptor.HEADER_LENGTH);
     }
 
     private long commitEntry(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
@@ -356,9 +356,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /** Tries to free disk space for a file that a truncation needs. May block. Any thread may call this. */
-    public void makeRoomToTruncate(final long length)
+    public void freeSpaceToTruncate(final long length)
     {
-        directory.storage().makeRoomToTruncate(length);
+        directory.storage().freeSpaceToTruncate(length);
     }
 
     /**

@@ -52,7 +52,7 @@ final class SegmentAllocator implements AutoCloseable
     private boolean isPaused;
     private boolean isAwaitingRename;
     private long retryNs = Long.MIN_VALUE;
-    private volatile boolean isOutOfRoom;
+    private volatile boolean isOutOfSpace;
     private volatile long bytesToLeaveFree;
     private long attempts;
     private int retryFactor = 1;
@@ -152,12 +152,13 @@ final class SegmentAllocator implements AutoCloseable
             return false;
         }
         discardUnfinished();
-        if (!storage.makeRoomToTruncate(GrowingSegment.firstLength(segmentLength)) || !first.makeSuccessor(incarnation))
+        if (!storage.freeSpaceToTruncate(GrowingSegment.firstLength(segmentLength)) ||
+            !first.makeSuccessor(incarnation))
         {
             successorRetryNs = nowNs + RETRY_NS * RETRY_SPREAD;
             return false;
         }
-        isOutOfRoom = false;
+        isOutOfSpace = false;
         isLate = false;
         ahead = leastAhead();
         return true;
@@ -168,15 +169,15 @@ final class SegmentAllocator implements AutoCloseable
         final long bytesLeft = segments.nextBasePosition() - tailPosition;
         final boolean isWanted = isWanted(bytesLeft);
         isLate |= bytesLeft < segmentLength / LATE_PART;
-        isOutOfRoom &= isWanted;
-        if (!isWanted || isOutOfRoom && nowNs < retryNs || skipStep(bytesLeft))
+        isOutOfSpace &= isWanted;
+        if (!isWanted || isOutOfSpace && nowNs < retryNs || skipStep(bytesLeft))
         {
             return 0;
         }
-        isOutOfRoom = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
-        wasDiskFull |= isOutOfRoom;
+        isOutOfSpace = !(first.isFilled() ? step() : backOffUnless(first.fill(tailPosition)));
+        wasDiskFull |= isOutOfSpace;
         // On a full disk, do not take space for files that are not needed yet.
-        if (isOutOfRoom)
+        if (isOutOfSpace)
         {
             ahead = leastAhead();
         }
@@ -218,9 +219,9 @@ final class SegmentAllocator implements AutoCloseable
         bytesToLeaveFree = bytes;
     }
 
-    boolean isOutOfRoom()
+    boolean isOutOfSpace()
     {
-        return isOutOfRoom;
+        return isOutOfSpace;
     }
 
     String refusal()

@@ -58,7 +58,7 @@ public interface Storage extends ReadableStorage, AutoCloseable
     /**
      * Like {@link #hasSpaceFor}, for a file that a truncation needs. It may release space reserved for that purpose.
      */
-    default boolean makeRoomToTruncate(final long length)
+    default boolean freeSpaceToTruncate(final long length)
     {
         return hasSpaceFor(length);
     }

@@ -95,7 +95,7 @@ public final class Syncer
             return false;
         }
         refuseAfterFailure();
-        shared.file.makeRoom();
+        shared.file.ensureSpace();
         final long position = tail.getAcquire();
         final long from = durable.getPlain();
         if (position <= from || position - from > shared.file.maxPieceLength() ||
@@ -255,15 +255,15 @@ public final class Syncer
     }
 
     /** Sets how many bytes of the disk new segments must leave free; initially 0. Any thread may call this. */
-    public void leave(final long bytes)
+    public void leaveFree(final long bytes)
     {
         allocator.leave(bytes);
     }
 
     /** Returns whether the disk is too full for the next segment, which is retried. Any thread may call this. */
-    public boolean isOutOfRoom()
+    public boolean isOutOfSpace()
     {
-        return allocator.isOutOfRoom();
+        return allocator.isOutOfSpace();
     }
 
     /** Describes why the disk has no space, with the system's error message if there is one. Syncer thread only. */

@@ -131,7 +131,7 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /** Ensures that the longest piece fits into the next frame. This may sync any journal. */
-    void makeRoom()
+    void ensureSpace()
     {
         if (frameLength + WriteAheadFile.PIECE_HEADER_LENGTH + maxPieceLength() > frame.capacity())
         {

@@ -22,7 +22,7 @@ public final class SnapshotWriter implements AutoCloseable
     public static final long MIN_BYTES_PER_SECOND = SnapshotFormat.MAX_PIECE_LENGTH;
 
     /** The rate for a background snapshot, low enough that clients do not notice it. */
-    public static final long UNFELT_BYTES_PER_SECOND = 16L << 20;
+    public static final long BACKGROUND_BYTES_PER_SECOND = 16L << 20;
 
     private final SnapshotStore store;
     private final GrowingFile file;

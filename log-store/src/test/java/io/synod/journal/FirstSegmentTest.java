@@ -103,18 +103,18 @@ final class FirstSegmentTest
         }
 
         assertTrue(slot > 0);
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
         assertTrue(journal.appendPromise(2 * BALLOT) != MappedJournal.FULL);
-        storage.room(Long.MAX_VALUE);
+        storage.capacity(Long.MAX_VALUE);
         journal.syncer().doWork(2 * SECOND_NS);
-        assertFalse(journal.syncer().isOutOfRoom());
+        assertFalse(journal.syncer().isOutOfSpace());
         assertTrue(Journals.append(journal, Journals.entry(slot + 1, BALLOT, BODY_LENGTH)) > 0);
     }
 
     @Test
     void aDiskWithoutRoomForTheFirstCommandsIsRefused()
     {
-        storage.room(Journals.SEGMENT_LENGTH / 4);
+        storage.capacity(Journals.SEGMENT_LENGTH / 4);
 
         final StorageFault refused = assertThrows(StorageFault.class, () -> Journals.open(storage));
 

@@ -45,12 +45,12 @@ final class FullDiskTest
 
         final long last = appendUntilFull(journal, 1);
 
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
         final long tail = journal.tailPosition();
         final Entry next = Journals.entry(last + 1, BALLOT, BODY_LENGTH);
         assertEquals(MappedJournal.FULL, journal.appendAccept(1, 0, next));
         assertEquals(MappedJournal.FULL, journal.appendDecidedEntry(next));
-        assertEquals(MappedJournal.NO_ROOM, journal.openBody(BODY_LENGTH));
+        assertEquals(MappedJournal.NO_SPACE, journal.openBody(BODY_LENGTH));
         assertEquals(tail, journal.tailPosition());
         assertTrue(tail < 2L * Journals.SEGMENT_LENGTH);
     }
@@ -131,18 +131,18 @@ final class FullDiskTest
         for (int i = 0; i < 5; i++)
         {
             journal.syncer().doWork(nowNs);
-            assertTrue(journal.syncer().isOutOfRoom());
+            assertTrue(journal.syncer().isOutOfSpace());
             nowNs += SECOND_NS;
         }
         checkReads(journal, last);
 
-        storage.room(4L * Journals.SEGMENT_LENGTH + 2000);
+        storage.capacity(4L * Journals.SEGMENT_LENGTH + 2000);
         while (journal.syncer().doWork(nowNs) > 0)
         {
             nowNs += SECOND_NS;
         }
 
-        assertFalse(journal.syncer().isOutOfRoom());
+        assertFalse(journal.syncer().isOutOfSpace());
         final long lastNow = appendUntilFull(journal, last + 1);
         assertTrue(lastNow > last + 10);
         checkReads(journal, lastNow);
@@ -162,7 +162,7 @@ final class FullDiskTest
 
         final long last = appendUntilFull(journal, 1);
 
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
         assertTrue(journal.appendPromise(2 * BALLOT) != MappedJournal.FULL);
         checkReads(journal, last);
         storage.nameLimit(Integer.MAX_VALUE);
@@ -180,7 +180,7 @@ final class FullDiskTest
 
         final long last = appendUntilFull(journal, 1);
 
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
         assertTrue(storage.list().contains(SegmentDescriptor.NEW_NAME));
         assertEquals(0, journal.syncer().makeSegment(1));
         storage.nameLimit(Integer.MAX_VALUE);
@@ -207,14 +207,14 @@ final class FullDiskTest
         final BlockStorage storage = new BlockStorage();
         final MappedJournal journal = openOnFullDisk(storage);
         storage.reportSpace();
-        storage.room(3L * Journals.SEGMENT_LENGTH + 4000);
-        journal.syncer().leave(5000);
+        storage.capacity(3L * Journals.SEGMENT_LENGTH + 4000);
+        journal.syncer().leaveFree(5000);
 
         appendUntilFull(journal, 1);
 
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
         assertEquals(2, storage.namesEnding(".segment").size());
-        journal.syncer().leave(1000);
+        journal.syncer().leaveFree(1000);
         for (int i = 1; i < 20; i++)
         {
             journal.syncer().makeSegment(i * SECOND_NS);
@@ -237,7 +237,7 @@ final class FullDiskTest
         }
         journal.appendState(new AcceptorState().chain(BALLOT, BALLOT, 1, inFirstFile).decided(inFirstFile, 0));
         final long last = appendUntilFull(journal, inFirstFile + 1);
-        storage.room(2L * Journals.SEGMENT_LENGTH - 2000);
+        storage.capacity(2L * Journals.SEGMENT_LENGTH - 2000);
 
         journal.syncer().force();
         assertTrue(journal.truncate(last - 1, Long.MAX_VALUE));
@@ -246,7 +246,7 @@ final class FullDiskTest
             journal.syncer().doWork(i * SECOND_NS);
         }
 
-        assertFalse(journal.syncer().isOutOfRoom());
+        assertFalse(journal.syncer().isOutOfSpace());
         assertTrue(appendUntilFull(journal, last + 1) > last + 10);
     }
 
@@ -261,7 +261,7 @@ final class FullDiskTest
         journal.syncer().doWork(SECOND_NS);
 
         assertEquals(0, journal.syncer().doWork(SECOND_NS + 1));
-        assertTrue(journal.syncer().isOutOfRoom());
+        assertTrue(journal.syncer().isOutOfSpace());
     }
 
     @Test
@@ -303,7 +303,7 @@ final class FullDiskTest
             final MappedJournal journal = Journals.open(DiskStorage.open(mount.resolve("journal")));
             final List<Path> ballast = fillWithFiles(mount);
             final long last = appendUntilFull(journal, 1);
-            assertTrue(journal.syncer().isOutOfRoom());
+            assertTrue(journal.syncer().isOutOfSpace());
             assertTrue(journal.appendPromise(2 * BALLOT) != MappedJournal.FULL);
             checkReads(journal, last);
 
@@ -383,7 +383,7 @@ final class FullDiskTest
         final MappedJournal journal = Journals.open(DiskStorage.open(home));
         long nowNs = SECOND_NS;
         long last = 0;
-        while (!journal.syncer().isOutOfRoom())
+        while (!journal.syncer().isOutOfSpace())
         {
             last = appendUntilFull(journal, last + 1);
             journal.syncer().doWork(nowNs);
@@ -394,7 +394,7 @@ final class FullDiskTest
         checkReads(journal, last);
 
         Files.delete(ballast);
-        while (journal.syncer().isOutOfRoom() || journal.syncer().doWork(nowNs) > 0)
+        while (journal.syncer().isOutOfSpace() || journal.syncer().doWork(nowNs) > 0)
         {
             nowNs += SECOND_NS;
             journal.syncer().doWork(nowNs);
@@ -415,7 +415,7 @@ final class FullDiskTest
         final MappedJournal journal = Journals.open(storage);
         Journals.settle(journal);
         assertEquals(2, storage.namesEnding(".segment").size());
-        storage.room(2L * Journals.SEGMENT_LENGTH + 2000);
+        storage.capacity(2L * Journals.SEGMENT_LENGTH + 2000);
         return journal;
     }
 
@@ -426,7 +426,7 @@ final class FullDiskTest
         {
             nowNs += SECOND_NS;
         }
-        assertFalse(journal.syncer().isOutOfRoom());
+        assertFalse(journal.syncer().isOutOfSpace());
         for (long slot = last + 1; slot <= last + 10; slot++)
         {
             assertTrue(Journals.append(journal, Journals.entry(slot, BALLOT, BODY_LENGTH)) != MappedJournal.FULL);

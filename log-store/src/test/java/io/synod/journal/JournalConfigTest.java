@@ -39,7 +39,7 @@ final class JournalConfigTest
         for (int slot = 1; slot <= 50; slot++)
         {
             Journals.settle(journal);
-            assertTrue(journal.openBody(LONGEST) != MappedJournal.NO_ROOM);
+            assertTrue(journal.openBody(LONGEST) != MappedJournal.NO_SPACE);
             assertTrue(Journals.append(journal, Journals.entry(slot, 1L << 8, 60 * slot)) != MappedJournal.FULL);
         }
     }

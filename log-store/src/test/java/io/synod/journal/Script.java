@@ -62,7 +62,7 @@ final class Script
     {
         final Entry entry = entry(nextSlot);
         final int offset = journal.openBody(maxBodyLength);
-        if (offset == Journal.NO_ROOM)
+        if (offset == Journal.NO_SPACE)
         {
             return false;
         }

@@ -123,7 +123,7 @@ final class SlotIndexTest
         }
         if (random.nextInt(100) == 0)
         {
-            storage.room(random.nextBoolean() ? 0 : Long.MAX_VALUE);
+            storage.capacity(random.nextBoolean() ? 0 : Long.MAX_VALUE);
         }
     }
 

@@ -65,7 +65,7 @@ final class SlotMemoryTest
         assertFound(1, SLOTS);
         assertEquals(SLOTS / PAGE_SLOTS + 1, disk.allocations());
 
-        disk.room(Long.MAX_VALUE);
+        disk.capacity(Long.MAX_VALUE);
         setAll(SLOTS + 1, SLOTS + 2 * PAGE_SLOTS);
         int copied = 0;
         while (index.memory.work() > 0)

@@ -47,7 +47,7 @@ class SmallJournalTest
     {
         try (MappedJournal journal = open(directory))
         {
-            assertTrue(journal.prepareRoom(1 << 20));
+            assertTrue(journal.prepareSpace(1 << 20));
             append(journal, 1, 100);
             Journals.settle(journal);
         }
@@ -124,14 +124,14 @@ class SmallJournalTest
 
         assertEquals(MappedJournal.FULL, Journals.append(journal, Journals.entry(2, 3, 20_000)));
         Journals.settle(journal);
-        assertTrue(journal.syncer().isOutOfRoom());
-        assertFalse(journal.prepareRoom(1 << 20));
+        assertTrue(journal.syncer().isOutOfSpace());
+        assertFalse(journal.prepareSpace(1 << 20));
         assertTrue(journal.appendPromise(5) > 0);
 
-        storage.room(Long.MAX_VALUE);
+        storage.capacity(Long.MAX_VALUE);
         journal.syncer().doWork(Long.MAX_VALUE / 2);
-        assertFalse(journal.syncer().isOutOfRoom());
-        assertTrue(journal.prepareRoom(1 << 20));
+        assertFalse(journal.syncer().isOutOfSpace());
+        assertTrue(journal.prepareSpace(1 << 20));
         append(journal, 2, 20_000);
         assertEquals(32 << 10, storage.filledLength(FIRST));
     }

@@ -42,7 +42,7 @@ final class FullSnapshotDiskTest
         assertEquals(older.digest(), kept.digest());
         for (long room = 0; room < sample.length(); room += room < 300 ? 1 : 4999)
         {
-            disk.room(used + room);
+            disk.capacity(used + room);
 
             final SnapshotDiskFull full = assertThrows(SnapshotDiskFull.class, () -> Snapshots.write(again, 3));
 
@@ -51,7 +51,7 @@ final class FullSnapshotDiskTest
             assertEquals(List.of(Snapshots.nameOf(1)), disk.list());
             assertEquals(List.of(kept), again.list());
         }
-        disk.room(used + sample.length());
+        disk.capacity(used + sample.length());
         Snapshots.check(again, Snapshots.write(again, 3));
     }
 
@@ -59,12 +59,12 @@ final class FullSnapshotDiskTest
     void doesNotFinishASnapshotWhoseWriterIgnoredTheFault() throws IOException
     {
         final SnapshotStore store = SnapshotStore.open(disk, true);
-        disk.room(100_000);
+        disk.capacity(100_000);
         try (SnapshotWriter writer = store.create(Snapshots.head(1)))
         {
             final OutputStream section = writer.section(0);
             assertThrows(SnapshotDiskFull.class, () -> section.write(new byte[200_000]));
-            disk.room(Long.MAX_VALUE);
+            disk.capacity(Long.MAX_VALUE);
             assertThrows(IOException.class, () -> section.write(1));
             final IOException refused = assertThrows(IOException.class, writer::finish);
             assertTrue(refused.getMessage().contains("the disk is full"), refused.getMessage());
@@ -96,18 +96,18 @@ final class FullSnapshotDiskTest
         final SnapshotStore peer = SnapshotStore.open(new SnapshotDisk(new Random(2), () -> {}), true);
         final SnapshotInfo info = Snapshots.write(peer, 3);
         final SnapshotStore store = SnapshotStore.open(disk, true);
-        disk.room(info.length() - 1);
+        disk.capacity(info.length() - 1);
 
         final SnapshotDiskFull full = assertThrows(SnapshotDiskFull.class, () -> store.receive(info));
 
         assertTrue(full.getMessage().contains(" needs at least " + info.length() + " bytes more"), full.getMessage());
         assertTrue(full.getMessage().contains(", and " + (info.length() - 1) + " are free"), full.getMessage());
         assertEquals(List.of(), disk.list());
-        disk.room(info.length());
+        disk.capacity(info.length());
         try (SnapshotReader reader = peer.open(info); IncomingSnapshot incoming = store.receive(info))
         {
             Snapshots.send(reader, incoming, 100_000);
-            disk.room(110_000);
+            disk.capacity(110_000);
             assertThrows(SnapshotDiskFull.class, () -> Snapshots.send(reader, incoming, info.length()));
         }
         assertEquals(List.of(), disk.list());

@@ -30,20 +30,20 @@ final class SnapshotReserveTest
     @Test
     void isThereForASnapshotWhenOthersHaveTakenTheRest() throws IOException
     {
-        disk.room(2 * RESERVE);
+        disk.capacity(2 * RESERVE);
         assertEquals(RESERVE, store.lackingReserve());
         store.makeReserve();
         assertEquals(0, store.lackingReserve());
-        disk.room(disk.used());
+        disk.capacity(disk.used());
 
         final SnapshotInfo info = Snapshots.write(store, 1);
 
         Snapshots.check(store, info);
         assertEquals(RESERVE, store.lackingReserve(), "others must leave it free now");
-        disk.room(disk.used() + RESERVE - 1);
+        disk.capacity(disk.used() + RESERVE - 1);
         store.makeReserve();
         assertEquals(List.of(Snapshots.nameOf(1)), disk.list());
-        disk.room(disk.used() + RESERVE);
+        disk.capacity(disk.used() + RESERVE);
         store.makeReserve();
         assertEquals(0, store.lackingReserve());
     }
@@ -51,7 +51,7 @@ final class SnapshotReserveTest
     @Test
     void staysWhileThereIsRoomBesideIt() throws IOException
     {
-        disk.room(20 * RESERVE);
+        disk.capacity(20 * RESERVE);
         store.makeReserve();
 
         Snapshots.write(store, 1);
@@ -66,7 +66,7 @@ final class SnapshotReserveTest
         final SnapshotStore peer = SnapshotStore.open(new SnapshotDisk(new Random(2), () -> {}), true);
         final SnapshotInfo info = Snapshots.write(peer, 3);
         store.makeReserve();
-        disk.room(disk.used());
+        disk.capacity(disk.used());
 
         try (SnapshotReader reader = peer.open(info); IncomingSnapshot incoming = store.receive(info))
         {

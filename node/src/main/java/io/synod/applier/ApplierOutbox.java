@@ -81,7 +81,7 @@ final class ApplierOutbox implements ReplySink
     // Called by the thread that is applying commands.
 
     @Override
-    public boolean makeRoom()
+    public boolean ensureSpace()
     {
         return waitingLength == 0 || isOnReplica && trySendDirectly() || tryEnqueue();
     }
@@ -117,7 +117,7 @@ final class ApplierOutbox implements ReplySink
         return waitingLength == 0;
     }
 
-    /** Passes an answer on, or retains it if the ring is full. Call this only after {@link #makeRoom} succeeded. */
+    /** Passes an answer on, or retains it if the ring is full. Call this only after {@link #ensureSpace} succeeded. */
     private void put(
         final int type,
         final long first,
@@ -148,7 +148,7 @@ final class ApplierOutbox implements ReplySink
             waitingType = type + LONG;
             waitingLength = HEADER_LENGTH;
         }
-        // On the replica thread the next makeRoom sends it, so that no transport code runs inside the machine.
+        // On the replica thread the next ensureSpace sends it, so that no transport code runs inside the machine.
         if (!isOnReplica)
         {
             tryEnqueue();
@@ -196,7 +196,7 @@ final class ApplierOutbox implements ReplySink
         }
     }
 
-    /** Passes on the answer to a query. Call this only after {@link #makeRoom} succeeded. */
+    /** Passes on the answer to a query. Call this only after {@link #ensureSpace} succeeded. */
     void putReply(
         final long connectionId,
         final long nonce,

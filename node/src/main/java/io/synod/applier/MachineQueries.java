@@ -74,7 +74,7 @@ final class MachineQueries
     private ControlledMessageHandler.Action onQuery(
         final int type, final MutableDirectBuffer buffer, final int index, final int length)
     {
-        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.outbox().makeRoom())
+        if (buffer.getLong(index) > applier.appliedThrough() || !mailbox.outbox().ensureSpace())
         {
             return ControlledMessageHandler.Action.ABORT;
         }
@@ -116,7 +116,7 @@ final class MachineQueries
         {
             return false;
         }
-        if (!mailbox.outbox().makeRoom())
+        if (!mailbox.outbox().ensureSpace())
         {
             // This query has not seen the change, so another round is needed.
             askedThrough = Long.MIN_VALUE;

@@ -16,11 +16,11 @@ import io.synod.transport.client.LogNote;
  * it has a current catalog, and votes in every log that depends on it.
  * <p>
  * A log that has lost its majority is ignored after a while: waiting cannot help it, and it must not block the restarts
- * of a cluster whose other logs are healthy. One thread calls {@link #look}.
+ * of a cluster whose other logs are healthy. One thread calls {@link #check}.
  */
 public final class ReplicaCheck
 {
-    static final long PATIENCE_NS = 30_000_000_000L;
+    static final long TIMEOUT_NS = 30_000_000_000L;
 
     /**
      * The result of one check.
@@ -57,7 +57,7 @@ public final class ReplicaCheck
      * @param isCurrent whether log 0 and this copy of the catalog have caught up with their leaders since they opened.
      * @param hasLeader whether this node's replica of the catalog knows a leader.
      */
-    public Result look(final Catalog catalog, final boolean isCurrent, final boolean hasLeader, final long nowNs)
+    public Result check(final Catalog catalog, final boolean isCurrent, final boolean hasLeader, final long nowNs)
     {
         final Replicas.Local nodes = replicas.nodes();
         final List<LogNote> notes = new ArrayList<>();
@@ -131,7 +131,7 @@ public final class ReplicaCheck
     private boolean hasLasted(final int id, final Map<Integer, Long> hopeless, final long nowNs)
     {
         hopeless.put(id, stuckSinceNs.getOrDefault(id, nowNs));
-        return nowNs - hopeless.get(id) >= PATIENCE_NS;
+        return nowNs - hopeless.get(id) >= TIMEOUT_NS;
     }
 
     /** Whether a log relies on this node. A log that is only moving here does not: all its voters are elsewhere. */

@@ -37,7 +37,7 @@ public final class StatusFormat
     {
         if (answers.stream().allMatch(answer -> answer.status() == null && !answer.isThere()))
         {
-            out.println("keys: " + perhaps(keys));
+            out.println("keys: " + keyHint(keys));
         }
         compareKeyFile(keys, answers, out);
         final boolean isReached = answers.stream().anyMatch(answer ->
@@ -76,7 +76,7 @@ public final class StatusFormat
     }
 
     /** A hint that wrong credentials may be why no member answers. Members never report that to unknown clients. */
-    public static String perhaps(final String keys)
+    public static String keyHint(final String keys)
     {
         return keys.isEmpty() ?
             "a cluster with a key file answers only clients with credentials: add --keys FILE" :
@@ -203,7 +203,7 @@ public final class StatusFormat
             .max(Comparator.comparingLong(answer -> answer.status().leaderBallot)).orElse(null);
     }
 
-    public static String why(final MemberAnswer answer)
+    public static String describeSilence(final MemberAnswer answer)
     {
         if (answer.status() != null)
         {

@@ -52,7 +52,7 @@ final class ClusterState
 
     ClusterState add(final ClusterView view)
     {
-        final ClusterSample sample = view.look();
+        final ClusterSample sample = view.sample();
         if (sample != null)
         {
             final MemberAnswer leader = StatusFormat.leader(sample.now());

@@ -9,11 +9,11 @@ import io.synod.diagnosis.ClusterSample;
 /**
  * What a member last learned about the whole cluster.
  *
- * @param look          null until the members have been polled twice.
+ * @param sample          null until the members have been polled twice.
  * @param subscriptions the named subscriptions; null if no leader has listed them.
  * @param problem       why the members cannot be polled; null if they can.
  */
-public record ClusterView(ClusterSample look, List<Lag> subscriptions, String problem)
+public record ClusterView(ClusterSample sample, List<Lag> subscriptions, String problem)
 {
     public static final ClusterView EMPTY = new ClusterView(null, null, null);
 

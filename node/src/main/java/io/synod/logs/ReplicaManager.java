@@ -231,7 +231,7 @@ public final class ReplicaManager
             try
             {
                 log.alter(newOptions, options);
-                threads.reserves.makeRoomToTruncate(PLAN_LENGTH);
+                threads.reserves.freeSpaceToTruncate(PLAN_LENGTH);
                 directories.write(log.plan());
             }
             catch (final IOException | StorageFault ex)

@@ -90,7 +90,7 @@ public final class Applier
         }
         final long lastSlot = Math.min(decidedThrough, stopSlot);
         int applied = 0;
-        while (applied < entryLimit && results.makeRoom() && nextSlot <= lastSlot &&
+        while (applied < entryLimit && results.ensureSpace() && nextSlot <= lastSlot &&
             reader.read(nextSlot, entry) && apply())
         {
             nextSlot++;
@@ -137,7 +137,7 @@ public final class Applier
         }
         batch.wrap(entry.buffer(), entry.offset(), entry.length(), entry.firstSequence())
             .skipTo(digests.lastSequence() + 1);
-        while (results.makeRoom())
+        while (results.ensureSpace())
         {
             if (!batch.next())
             {

@@ -181,7 +181,7 @@ public final class ReplyCache
             {
                 repeated.answers.forEach(repeater, Integer.MAX_VALUE);
             }
-            if (isInterrupted || !results.makeRoom())
+            if (isInterrupted || !results.ensureSpace())
             {
                 return false;
             }
@@ -198,7 +198,7 @@ public final class ReplyCache
         {
             return true;
         }
-        if (!sink.makeRoom())
+        if (!sink.ensureSpace())
         {
             isInterrupted = true;
             return false;

@@ -13,12 +13,12 @@ public interface ReplySink
      * Flushes a reply that is waiting for space, and returns false if it is still blocked. Called before each command,
      * which is applied only if this returns true.
      */
-    default boolean makeRoom()
+    default boolean ensureSpace()
     {
         return true;
     }
 
-    /** Receives and copies a reply, which may be empty. Called only after {@link #makeRoom} succeeded. */
+    /** Receives and copies a reply, which may be empty. Called only after {@link #ensureSpace} succeeded. */
     void onResult(long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**

@@ -175,11 +175,11 @@ final class DiskReport
                 "Set --retention-max-bytes or --retention-age with 'synod topic alter' or 'synod log alter'; the " +
                 "member's retention options do not apply to them";
         }
-        return outlook(TruncationBlocker.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
+        return truncationAdvice(TruncationBlocker.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }
 
     /** Explains why the log is not being truncated, or when it will be. */
-    static String outlook(final TruncationBlocker blocker, final boolean isTruncating)
+    static String truncationAdvice(final TruncationBlocker blocker, final boolean isTruncating)
     {
         if (blocker != TruncationBlocker.NOTHING)
         {

@@ -101,8 +101,8 @@ public final class Member implements AutoCloseable
         life = journal.life();
         snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
         // The syncer thread may create a file before the replica thread has set this reserve.
-        journal.syncer().leave(snapshots.store.lackingReserve());
-        snapshots.store.beforeEachFile(length -> journal.makeRoomToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
+        journal.syncer().leaveFree(snapshots.store.lackingReserve());
+        snapshots.store.beforeEachFile(length -> journal.freeSpaceToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
 
     /** Returns the initial members of the replica in a directory; empty if its log has not formed. */

@@ -209,7 +209,7 @@ public final class MemberDuty
         }
         else
         {
-            final int senderId = runningCluster.speakerOf(buffer, offset, length);
+            final int senderId = runningCluster.senderOf(buffer, offset, length);
             if (senderId != MemberSet.NOBODY)
             {
                 startup.onNeighbour(senderId);

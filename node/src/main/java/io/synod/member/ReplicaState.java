@@ -111,7 +111,7 @@ final class ReplicaState
         peerAdapter = new PeerAdapter(identity, replica.inbox());
         final Services services = new Services();
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
-            services::hasOlderMember, peerAdapter::speakersOfFirstVersion, snapshots.reports);
+            services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
         caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
         service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
@@ -391,7 +391,7 @@ final class ReplicaState
         @Override
         public boolean hasOlderMember()
         {
-            return (peerAdapter.speakersOfFirstVersion() & heard()) != 0;
+            return (peerAdapter.versionZeroMembers() & heard()) != 0;
         }
 
         @Override

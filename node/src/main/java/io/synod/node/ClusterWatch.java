@@ -67,7 +67,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
             catch (final RuntimeException ex)
             {
                 // For example, this process was suspended and its driver dropped the client. Connect again.
-                view = new ClusterView(view.look(), view.subscriptions(), String.valueOf(ex.getMessage()));
+                view = new ClusterView(view.sample(), view.subscriptions(), String.valueOf(ex.getMessage()));
                 LockSupport.parkNanos(INTERVAL_NS);
             }
         }

@@ -188,7 +188,7 @@ public final class SynodNode extends MainLog
         }
         if (machine != null && machine.limit() != null)
         {
-            node.process.onLook(
+            node.process.onTick(
                 new StateMaintenance(machine.limit(), node.futures(), node.process.member().metrics().alarms()));
         }
         return node;

@@ -68,7 +68,7 @@ final class NodeObserver implements AutoCloseable
     }
 
     /** Runs an action on this thread fifty times a second, until the node stops. The action must not block. */
-    void onLook(final Runnable check)
+    void onTick(final Runnable check)
     {
         checks.add(check);
     }

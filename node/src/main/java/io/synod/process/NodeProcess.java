@@ -145,7 +145,7 @@ public final class NodeProcess implements AutoCloseable
             final KeyFileReport keyFile =
                 new KeyFileReport(driver::keyFile, member.metrics(), event -> log.write(Level.INFO, event));
             keyFile.run();
-            observer.onLook(keyFile);
+            observer.onTick(keyFile);
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
@@ -316,7 +316,7 @@ public final class NodeProcess implements AutoCloseable
         if (manager != null)
         {
             manager.threads().appliers().start(this::idleUntilWoken, () -> faults.fault() != null);
-            observer.onLook(manager.threads()::check);
+            observer.onTick(manager.threads()::check);
         }
         observer.start();
     }
@@ -379,7 +379,7 @@ public final class NodeProcess implements AutoCloseable
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
         survey = new LogSurvey(manager, catalog, log::write);
-        observer.onLook(survey);
+        observer.onTick(survey);
     }
 
     /** Null without named logs, and before {@link #startSurvey}. */
@@ -389,9 +389,9 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /** Runs an action on a daemon thread fifty times a second. The action must not block. */
-    public void onLook(final Runnable check)
+    public void onTick(final Runnable check)
     {
-        observer.onLook(check);
+        observer.onTick(check);
     }
 
     /** Waits until the member participates. Returns false after the timeout, or if a fault has stopped the node. */

@@ -35,7 +35,7 @@ final class FullDisk extends RetentionPart
 
     int work(final long nowNs)
     {
-        if (!log.isOutOfRoom() || isChecking || nowNs - checkedNs < INTERVAL_NS)
+        if (!log.isOutOfSpace() || isChecking || nowNs - checkedNs < INTERVAL_NS)
         {
             return 0;
         }

@@ -111,7 +111,7 @@ final class ReleasedCommands
 
     private boolean isReleased(final long slot)
     {
-        final long next = log.sequenceBehind(slot);
+        final long next = log.sequenceAfter(slot);
         return next != TruncatableLog.UNKNOWN && next - 1 <= releasedByAll;
     }
 }

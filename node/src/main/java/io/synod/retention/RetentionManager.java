@@ -120,7 +120,7 @@ public final class RetentionManager extends RetentionPart
         // Once a second: check a full disk, repeat the released sequence, and update the blocker.
         final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
-            log.isOutOfRoom() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
+            log.isOutOfSpace() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
         return Math.min(restNs, cleaner.restNs());
     }
 
@@ -131,7 +131,7 @@ public final class RetentionManager extends RetentionPart
     private void reserveSpace()
     {
         final long needed = store.lackingReserve() +
-            (log.isOutOfRoom() && taker.isAtWork() ? store.expectedLength() : 0);
+            (log.isOutOfSpace() && taker.isAtWork() ? store.expectedLength() : 0);
         if (needed != leftBytes)
         {
             leftBytes = needed;

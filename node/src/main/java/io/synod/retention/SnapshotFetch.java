@@ -197,7 +197,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** Whether the peer may send log entries instead of a snapshot. */
     private boolean isLogOfUse(final long needed)
     {
-        return !isCopying() && needed >= log.firstSlotKept() && !(isLogReplaceable && log.isOutOfRoom());
+        return !isCopying() && needed >= log.firstSlotKept() && !(isLogReplaceable && log.isOutOfSpace());
     }
 
     /**

@@ -63,7 +63,7 @@ final class SnapshotJob implements SnapshotWork
         {
             if (closedAtEnd == null || closedAtEnd.isFrozen())
             {
-                writer.bytesPerSecond(SnapshotWriter.UNFELT_BYTES_PER_SECOND);
+                writer.bytesPerSecond(SnapshotWriter.BACKGROUND_BYTES_PER_SECOND);
             }
             SnapshotSections.write(writer, log, closedAtEnd);
             writer.finish();

@@ -62,7 +62,7 @@ public final class Survivor implements AutoCloseable
         this.files = files;
         this.snapshots = snapshots;
         journal = files.recall();
-        acceptor = Acceptor.recall(journal);
+        acceptor = Acceptor.readOnly(journal);
         findSlots();
     }
 

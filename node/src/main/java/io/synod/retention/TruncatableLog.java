@@ -8,7 +8,7 @@ import io.synod.protocol.Entry;
 @Internal
 public interface TruncatableLog
 {
-    /** Result of {@link #sequenceBehind} if the entry cannot be read. */
+    /** Result of {@link #sequenceAfter} if the entry cannot be read. */
     long UNKNOWN = 0;
 
     /** End of the journal, as a position in bytes. */
@@ -44,7 +44,7 @@ public interface TruncatableLog
     long positionFrom(long timeNs);
 
     /** The sequence of the first command after a slot: at least 1, or {@link #UNKNOWN}. */
-    long sequenceBehind(long slot);
+    long sequenceAfter(long slot);
 
     /** Removes old slots, as far as whole files can be removed. Keeps the records from {@code neededPosition} on. */
     boolean truncate(long throughSlot, long neededPosition);
@@ -68,7 +68,7 @@ public interface TruncatableLog
     }
 
     /** Whether the disk has no space for the log's next file. Commands may still fit into the last one. */
-    default boolean isOutOfRoom()
+    default boolean isOutOfSpace()
     {
         return false;
     }

@@ -39,7 +39,7 @@ final class ApplierOutboxTest
         for (int i = 0; i < 4; i++)
         {
             readAll();
-            outbox.makeRoom();
+            outbox.ensureSpace();
         }
         assertEquals(sequence, read.get(read.size() - 1));
     }
@@ -61,11 +61,11 @@ final class ApplierOutboxTest
         for (long sequence = 1; sequence <= ANSWERS; sequence++)
         {
             answer(sequence);
-            if (!outbox.makeRoom())
+            if (!outbox.ensureSpace())
             {
                 waits++;
                 readUntil(sequence);
-                assertTrue(outbox.makeRoom());
+                assertTrue(outbox.ensureSpace());
             }
         }
         readUntil(ANSWERS);
@@ -84,11 +84,11 @@ final class ApplierOutboxTest
             final UnsafeBuffer answer = new UnsafeBuffer(new byte[MachineReplies.MAX_LENGTH / (1 + sequence % 2 * 99)]);
             answer.putLong(0, sequence);
             outbox.onResult(1, sequence, sequence, answer, 0, answer.capacity());
-            if (!outbox.makeRoom())
+            if (!outbox.ensureSpace())
             {
                 waits++;
                 readLongOnes();
-                assertTrue(outbox.makeRoom());
+                assertTrue(outbox.ensureSpace());
             }
         }
         readLongOnes();

@@ -60,7 +60,7 @@ final class ReplicaCheckTest implements Replicas
 
     private void expect(final boolean isReady, final LogNote.Kind... kinds)
     {
-        final ReplicaCheck.Result result = check.look(catalog, true, true, nowNs);
+        final ReplicaCheck.Result result = check.check(catalog, true, true, nowNs);
         assertEquals(isReady, result.unreadiness().isEmpty(), result.toString());
         assertEquals(List.of(kinds), result.notes().stream().map(LogNote::kind).toList());
         assertFalse(result.unreadiness().contains("orders"));
@@ -68,10 +68,10 @@ final class ReplicaCheckTest implements Replicas
 
     private boolean isReadyWithoutCatalog()
     {
-        final boolean isReadyAtOnce = check.look(catalog, false, false, nowNs).unreadiness().isEmpty();
-        nowNs += ReplicaCheck.PATIENCE_NS;
+        final boolean isReadyAtOnce = check.check(catalog, false, false, nowNs).unreadiness().isEmpty();
+        nowNs += ReplicaCheck.TIMEOUT_NS;
         assertFalse(isReadyAtOnce);
-        return check.look(catalog, false, false, nowNs).unreadiness().isEmpty();
+        return check.check(catalog, false, false, nowNs).unreadiness().isEmpty();
     }
 
     @Test
@@ -81,7 +81,7 @@ final class ReplicaCheckTest implements Replicas
         expect(false, MISSING);
         locals.put(LOG, WAITING);
         update(new Update.Apply(LOG, 2, true, true));
-        nowNs += 10 * ReplicaCheck.PATIENCE_NS;
+        nowNs += 10 * ReplicaCheck.TIMEOUT_NS;
         expect(false, MISSING);
         locals.put(LOG, admitted(0b011, 0b100));
         update(new Update.Report(LOG, new LogMembership(2, 0b011, 0b100)));
@@ -115,7 +115,7 @@ final class ReplicaCheckTest implements Replicas
         update(new Update.Apply(LOG, 2, true, false));
         heard = 0b110;
         expect(false, NO_MAJORITY);
-        nowNs += ReplicaCheck.PATIENCE_NS;
+        nowNs += ReplicaCheck.TIMEOUT_NS;
         expect(true, NO_MAJORITY);
         heard = ALL;
         expect(false, MISSING);
@@ -166,7 +166,7 @@ final class ReplicaCheckTest implements Replicas
         locals.put(LOG, FAILED);
         check = new ReplicaCheck(2, this);
         expect(false, MISSING);
-        nowNs += ReplicaCheck.PATIENCE_NS;
+        nowNs += ReplicaCheck.TIMEOUT_NS;
         expect(true, MISSING);
         update(new Update.Apply(LOG, 2, true, false));
         expect(false, MISSING);

@@ -21,7 +21,7 @@ final class LimitedReplies implements ReplySink
     }
 
     @Override
-    public boolean makeRoom()
+    public boolean ensureSpace()
     {
         return room > 0;
     }

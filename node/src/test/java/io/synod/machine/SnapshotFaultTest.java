@@ -86,7 +86,7 @@ final class SnapshotFaultTest
     private static final class Replies implements ReplySink
     {
         @Override
-        public boolean makeRoom()
+        public boolean ensureSpace()
         {
             return true;
         }

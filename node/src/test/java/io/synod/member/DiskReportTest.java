@@ -30,9 +30,10 @@ final class DiskReportTest
     @Test
     void saysWhyNothingOfTheLogIsRemovedOrWhenItWillBe()
     {
-        assertEquals("; " + TruncationBlocker.OPTIONS.reason(), DiskReport.outlook(TruncationBlocker.OPTIONS, true));
+        assertEquals(
+            "; " + TruncationBlocker.OPTIONS.reason(), DiskReport.truncationAdvice(TruncationBlocker.OPTIONS, true));
         assertEquals("; old log segments are deleted when there is no space for the next one",
-            DiskReport.outlook(TruncationBlocker.NOTHING, true));
-        assertEquals("", DiskReport.outlook(TruncationBlocker.NOTHING, false), "nobody knows yet");
+            DiskReport.truncationAdvice(TruncationBlocker.NOTHING, true));
+        assertEquals("", DiskReport.truncationAdvice(TruncationBlocker.NOTHING, false), "nobody knows yet");
     }
 }

@@ -97,12 +97,12 @@ final class CatchUpTest
     private static long awaitFilled(final ProcessCluster cluster, final int away, final long decided)
     {
         final long[] runningNs = { 0 };
-        final long[] lookedNs = { System.nanoTime() };
+        final long[] sampledNs = { System.nanoTime() };
         ProcessCluster.await(() -> "its hole is filled to " + decided, DEADLINE_NS, () ->
         {
             final long nowNs = System.nanoTime();
-            runningNs[0] += Math.min(nowNs - lookedNs[0], LONGEST_STEP_NS);
-            lookedNs[0] = nowNs;
+            runningNs[0] += Math.min(nowNs - sampledNs[0], LONGEST_STEP_NS);
+            sampledNs[0] = nowNs;
             return cluster.counter(away, "decidedSequence") >= decided;
         });
         return runningNs[0];

@@ -42,7 +42,7 @@ final class HeldUpCommandsTest
             namedTaken++;
             return true;
         }
-        final boolean isTaken = !RequestOrder.isKept(buffer, offset);
+        final boolean isTaken = !RequestOrder.isOrdered(buffer, offset);
         taken += isTaken ? 1 : 0;
         return isTaken;
     };

@@ -31,13 +31,13 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.failure.Reason;
 import io.synod.member.metrics.Metric;
-import io.synod.node.HostedLogs.Numbers;
+import io.synod.node.ManualPlacement.Numbers;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.role.Limits;
 
-import static io.synod.node.HostedLogs.command;
-import static io.synod.node.HostedLogs.resultOf;
+import static io.synod.node.ManualPlacement.command;
+import static io.synod.node.ManualPlacement.resultOf;
 import static io.synod.node.TestCluster.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -56,14 +56,14 @@ final class NamedLogClientTest
 
     @TempDir
     private static Path directory;
-    private static HostedLogs nodes;
+    private static ManualPlacement nodes;
 
     private final SynodClient client = SynodClient.builder(nodes.members).connect();
 
     @BeforeAll
     static void start()
     {
-        nodes = new HostedLogs(directory, 3, config -> NodeSetup.of(
+        nodes = new ManualPlacement(directory, 3, config -> NodeSetup.of(
             config.withLimits(new Limits(2, 128 << 10, 64 << 10, 32 << 10, 64, 64, 256, 1024))));
     }
 

@@ -25,12 +25,12 @@ import io.synod.client.aeron.LogRoute;
 import io.synod.client.logs.ClusterLogs;
 import io.synod.failure.Reason;
 import io.synod.member.metrics.Metric;
-import io.synod.node.HostedLogs.Numbers;
+import io.synod.node.ManualPlacement.Numbers;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.keys.Party;
 
-import static io.synod.node.HostedLogs.command;
-import static io.synod.node.HostedLogs.resultOf;
+import static io.synod.node.ManualPlacement.command;
+import static io.synod.node.ManualPlacement.resultOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -47,7 +47,7 @@ final class NamedLogCredentialsTest
     @TempDir
     private static Path directory;
     private static Credentials credentials;
-    private static HostedLogs nodes;
+    private static ManualPlacement nodes;
     private static LogRoute billing;
     private static LogRoute orders;
 
@@ -55,7 +55,7 @@ final class NamedLogCredentialsTest
     static void start()
     {
         credentials = new Credentials(directory);
-        nodes = new HostedLogs(
+        nodes = new ManualPlacement(
             directory, 1, config -> credentials.setup(config).with(NodeOptions.COMMAND_RATES, Map.of("slow", 1L)));
         billing = nodes.create(2, "billing/eu", 1, LogOptions.defaults());
         orders = nodes.create(3, "orders", 1, LogOptions.defaults());

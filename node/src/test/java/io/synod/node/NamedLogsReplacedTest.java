@@ -14,7 +14,7 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-import static io.synod.node.HostedLogs.resultOf;
+import static io.synod.node.ManualPlacement.resultOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

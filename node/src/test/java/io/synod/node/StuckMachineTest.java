@@ -32,7 +32,7 @@ import io.synod.http.MetricsPage;
 import io.synod.support.Daemon;
 import io.synod.transport.client.LogNote;
 
-import static io.synod.node.HostedLogs.resultOf;
+import static io.synod.node.ManualPlacement.resultOf;
 import static io.synod.node.TestCluster.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -120,7 +120,7 @@ final class SnapshotFetchTest
         }
 
         @Override
-        public long sequenceBehind(final long slot)
+        public long sequenceAfter(final long slot)
         {
             return UNKNOWN;
         }
@@ -144,7 +144,7 @@ final class SnapshotFetchTest
         }
 
         @Override
-        public boolean isOutOfRoom()
+        public boolean isOutOfSpace()
         {
             return false;
         }

@@ -114,7 +114,7 @@ final class KnownPartitions
     }
 
     /** Refreshes the list if it lacks this partition, which the caller may have learned of elsewhere. */
-    void lookFor(final int partition)
+    void lookUp(final int partition)
     {
         if (partition >= logs().size() && partition < TopicLogs.MAX_PARTITIONS)
         {

@@ -338,7 +338,7 @@ public final class Topic implements DeadLetter.Target
 
     int checked(final int partition)
     {
-        known.lookFor(partition);
+        known.lookUp(partition);
         final int partitions = known.logs().size();
         if (partition < 0 || partition >= partitions)
         {

@@ -24,22 +24,22 @@ final class StoreSurvey
 {
     private final CompletableFuture<StoreSurvey> result = new CompletableFuture<>();
     private final StoreClient client;
-    private final boolean looksForGaps;
+    private final boolean checksGaps;
     /** The responses by partition; empty for a partition that has not responded. */
     private final Map<Integer, Optional<Description>> found = new TreeMap<>();
     private final Map<Integer, GapException> gaps = new TreeMap<>();
 
-    private StoreSurvey(final StoreClient client, final boolean looksForGaps)
+    private StoreSurvey(final StoreClient client, final boolean checksGaps)
     {
         this.client = client;
-        this.looksForGaps = looksForGaps;
+        this.checksGaps = checksGaps;
     }
 
     /** Starts a survey. {@code logs} are the store's logs, sorted by name. */
     static CompletableFuture<StoreSurvey> take(
-        final StoreClient client, final List<LogInfo> logs, final long timeoutNs, final boolean looksForGaps)
+        final StoreClient client, final List<LogInfo> logs, final long timeoutNs, final boolean checksGaps)
     {
-        final StoreSurvey survey = new StoreSurvey(client, looksForGaps);
+        final StoreSurvey survey = new StoreSurvey(client, checksGaps);
         final List<PartitionLink> links =
             logs.stream().map(log -> client.link(Wire.partitionOf(client.prefix, log.name()))).toList();
         links.forEach(link -> survey.record(link, Optional.empty()));
@@ -56,7 +56,7 @@ final class StoreSurvey
         {
             record(link, Optional.of(description));
             final GapCheck check = new GapCheck(client);
-            return !looksForGaps ? CompletableFuture.completedFuture(null) : CompletableFuture.allOf(
+            return !checksGaps ? CompletableFuture.completedFuture(null) : CompletableFuture.allOf(
                 tolerate(link, check.checkNext(link, description, result::isDone)),
                 tolerate(link, check.checkTarget(link, description, result::isDone)));
         }));

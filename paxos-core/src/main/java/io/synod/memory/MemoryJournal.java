@@ -72,7 +72,7 @@ public final class MemoryJournal implements Journal
     }
 
     @Override
-    public boolean prepareRoom(final int maxLength)
+    public boolean prepareSpace(final int maxLength)
     {
         return !isFull(maxLength);
     }
@@ -82,7 +82,7 @@ public final class MemoryJournal implements Journal
     {
         if (isFull(maxLength))
         {
-            return NO_ROOM;
+            return NO_SPACE;
         }
         open.checkLimit(maxLength);
         return 0;

@@ -200,7 +200,7 @@ final class MessageRing
                 .log(heartbeat.chainBallot(), heartbeat.acceptedThrough(), heartbeat.decidedThrough())
                 .reads(heartbeat.readRound(), heartbeat.answeredRound())
                 .decisionDelay(heartbeat.decisionDelayNs())
-                .lacksRoom(heartbeat.lacksRoom());
+                .lacksSpace(heartbeat.lacksSpace());
             return post(Type.HEARTBEAT, to, 0, 0);
         }
 

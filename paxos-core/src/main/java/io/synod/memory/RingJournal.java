@@ -69,7 +69,7 @@ public final class RingJournal implements Journal
     {
         if (maxLength > bodyCapacity)
         {
-            return NO_ROOM;
+            return NO_SPACE;
         }
         final int offset = (int)(nextBody & bodyCapacity - 1);
         if (offset + maxLength > bodyCapacity)
@@ -252,7 +252,7 @@ public final class RingJournal implements Journal
     private long copy(final Entry entry)
     {
         final int offset = openBody(entry.length());
-        if (offset == NO_ROOM)
+        if (offset == NO_SPACE)
         {
             return FULL;
         }

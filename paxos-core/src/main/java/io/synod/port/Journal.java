@@ -19,17 +19,17 @@ public interface Journal extends JournalRecords
     long FULL = -1;
 
     /** Returned by {@link #openBody} if there is no space. */
-    int NO_ROOM = -1;
+    int NO_SPACE = -1;
 
     /** Requests space for a body of this length, for a later {@link #openBody}. Returns whether it is available now. */
-    default boolean prepareRoom(final int maxLength)
+    default boolean prepareSpace(final int maxLength)
     {
         return true;
     }
 
     /**
      * Reserves space at the tail so that an entry's body can be written in place, without a copy. Returns the body's
-     * offset in {@link #bodyBuffer()}, or {@link #NO_ROOM}.
+     * offset in {@link #bodyBuffer()}, or {@link #NO_SPACE}.
      */
     int openBody(int maxLength);
 

@@ -21,7 +21,7 @@ public final class Heartbeat extends LogExtent
     private long readRound;
     private long answeredRound;
     private long decisionDelayNs;
-    private boolean lacksRoom;
+    private boolean lacksSpace;
     private long sentNs;
     private long echoNs;
     private int sendingLength;
@@ -84,9 +84,9 @@ public final class Heartbeat extends LogExtent
     }
 
     /** Sets whether the sender's journal has no space for commands; false for members that do not report this. */
-    public Heartbeat lacksRoom(final boolean newLacksRoom)
+    public Heartbeat lacksSpace(final boolean newLacksSpace)
     {
-        lacksRoom = newLacksRoom;
+        lacksSpace = newLacksSpace;
         return this;
     }
 
@@ -141,7 +141,7 @@ public final class Heartbeat extends LogExtent
             .log(other.chainBallot, other.acceptedThrough, other.decidedThrough)
             .reads(other.readRound, other.answeredRound)
             .decisionDelay(other.decisionDelayNs)
-            .lacksRoom(other.lacksRoom)
+            .lacksSpace(other.lacksSpace)
             .priority(other.priority);
     }
 
@@ -153,7 +153,7 @@ public final class Heartbeat extends LogExtent
         final boolean hasSameLog = chainBallot == other.chainBallot && acceptedThrough == other.acceptedThrough &&
             decidedThrough == other.decidedThrough && sendingLength == other.sendingLength;
         return hasSameLinks && hasSameLog && readRound == other.readRound && answeredRound == other.answeredRound &&
-            decisionDelayNs == other.decisionDelayNs && lacksRoom == other.lacksRoom && priority == other.priority;
+            decisionDelayNs == other.decisionDelayNs && lacksSpace == other.lacksSpace && priority == other.priority;
     }
 
     public long serial()
@@ -191,9 +191,9 @@ public final class Heartbeat extends LogExtent
         return priority;
     }
 
-    public boolean lacksRoom()
+    public boolean lacksSpace()
     {
-        return lacksRoom;
+        return lacksSpace;
     }
 
     public long decisionDelayNs()

@@ -275,6 +275,6 @@ final class Heartbeats extends ReplicaPart
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
             .decisionDelay(lease.durationNs())
             .priority(priority())
-            .lacksRoom(space.isLacking());
+            .lacksSpace(space.isLacking());
     }
 }

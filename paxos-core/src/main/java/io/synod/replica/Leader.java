@@ -133,7 +133,7 @@ final class Leader extends ReplicaPart
             closeBatch();
         }
         final int bytes = proposer.openLength() + BatchDescriptor.alignedLength(length);
-        if (!pipeline.hasRoom(bytes) || log.gate.isFull() || isMembershipUndecided() || isRestoredDue())
+        if (!pipeline.hasCapacity(bytes) || log.gate.isFull() || isMembershipUndecided() || isRestoredDue())
         {
             // A duplicate of a request in the chain needs no capacity, so it still gets its sequence.
             final long known = proposer.lookUp(sessionId, requestId);
@@ -162,7 +162,7 @@ final class Leader extends ReplicaPart
         {
             return Proposal.TOO_LONG;
         }
-        if (!proposer.hasRoom((int)bytes))
+        if (!proposer.hasCapacity((int)bytes))
         {
             closeBatch();
         }
@@ -455,7 +455,7 @@ final class Leader extends ReplicaPart
         {
             return Proposal.HANDING_OVER;
         }
-        return pipeline.hasRoom(bytes) && !log.gate.isFull() && !isMembershipUndecided() ? 0 : Proposal.WINDOW_FULL;
+        return pipeline.hasCapacity(bytes) && !log.gate.isFull() && !isMembershipUndecided() ? 0 : Proposal.WINDOW_FULL;
     }
 
     private long propose(final Entry entry)

@@ -129,7 +129,7 @@ public final class ReplicaView extends ReplicaPart
     }
 
     /** Whether this member was removed and the others no longer need it, so that it may stop permanently. */
-    public boolean checkDismissed()
+    public boolean checkMayShutDown()
     {
         return removal.checkMayShutDown();
     }

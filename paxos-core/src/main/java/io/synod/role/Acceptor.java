@@ -79,7 +79,7 @@ public final class Acceptor implements RecordHandler
     }
 
     /** Rebuilds an acceptor's state from a read-only journal. The result cannot accept or promise. */
-    public static Acceptor recall(final JournalRecords journal)
+    public static Acceptor readOnly(final JournalRecords journal)
     {
         return new Acceptor(journal, null);
     }

@@ -38,7 +38,7 @@ public final class JournalSpace
 
     public void watch(final long nowNs)
     {
-        if (journal.prepareRoom(maxBatchLength))
+        if (journal.prepareSpace(maxBatchLength))
         {
             lackingSinceNs = HAS_SPACE;
             hasDiscountedPause = false;

@@ -68,7 +68,7 @@ public final class Links
             MemberSet.with(leaderAlive, from) : MemberSet.without(leaderAlive, from);
         quorumConnected = heartbeat.quorumConnected() ?
             MemberSet.with(quorumConnected, from) : MemberSet.without(quorumConnected, from);
-        withoutSpace = heartbeat.lacksRoom() ? MemberSet.with(withoutSpace, from) :
+        withoutSpace = heartbeat.lacksSpace() ? MemberSet.with(withoutSpace, from) :
             MemberSet.without(withoutSpace, from);
     }
 

@@ -47,7 +47,7 @@ public final class Pipeline
     }
 
     /** Whether one more undecided slot with a body of this length fits the window's slot and byte limits. */
-    public boolean hasRoom(final int bytes)
+    public boolean hasCapacity(final int bytes)
     {
         return proposedThrough - decidedThrough < limits.windowSlots() &&
             undecidedBytes + bytes <= limits.windowBytes();

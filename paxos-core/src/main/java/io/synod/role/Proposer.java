@@ -189,11 +189,11 @@ public final class Proposer
     /** Whether a command still fits the open batch; true if none is open. */
     public boolean fits(final int length)
     {
-        return hasRoom(BatchDescriptor.alignedLength(length));
+        return hasCapacity(BatchDescriptor.alignedLength(length));
     }
 
     /** Whether the open batch has this many bytes left; true if none is open. */
-    public boolean hasRoom(final int bytes)
+    public boolean hasCapacity(final int bytes)
     {
         return !isOpen || bodyLength + bytes <= bodyLimit;
     }
@@ -224,7 +224,7 @@ public final class Proposer
      */
     public Entry makeEmpty(final long slot, final byte kind, final long timeNs)
     {
-        if (journal.openBody(0) == Journal.NO_ROOM)
+        if (journal.openBody(0) == Journal.NO_SPACE)
         {
             return null;
         }
@@ -247,7 +247,7 @@ public final class Proposer
     {
         final int length = BatchDescriptor.OPEN_LENGTH + producer.capacity();
         final int offset = journal.openBody(length);
-        if (offset == Journal.NO_ROOM)
+        if (offset == Journal.NO_SPACE)
         {
             return null;
         }
@@ -261,7 +261,7 @@ public final class Proposer
     public Entry makeClose(final long slot, final long sessionId, final int reason, final long timeNs)
     {
         final int offset = journal.openBody(BatchDescriptor.CLOSE_LENGTH);
-        if (offset == Journal.NO_ROOM)
+        if (offset == Journal.NO_SPACE)
         {
             return null;
         }
@@ -282,7 +282,7 @@ public final class Proposer
     {
         final int length = SubscriptionDescriptor.alignedLength(nameLength);
         final int offset = journal.openBody(length);
-        if (offset == Journal.NO_ROOM)
+        if (offset == Journal.NO_SPACE)
         {
             return null;
         }
@@ -295,7 +295,7 @@ public final class Proposer
         final long slot, final DirectBuffer buffer, final int offset, final int length, final long timeNs)
     {
         final int at = journal.openBody(length);
-        if (at == Journal.NO_ROOM)
+        if (at == Journal.NO_SPACE)
         {
             return null;
         }
@@ -323,7 +323,7 @@ public final class Proposer
     {
         bodyLimit = journal.batchLength(firstBytes, limits.maxBatchLength());
         final int offset = journal.openBody(bodyLimit);
-        if (offset == Journal.NO_ROOM)
+        if (offset == Journal.NO_SPACE)
         {
             return false;
         }

@@ -89,10 +89,10 @@ final class ChangeMembershipTest
         assertFalse(cluster.replica(removed).view().isRemoved());
         cluster.run(SECOND_NS / 10);
         assertTrue(cluster.replica(removed).view().isRemoved());
-        assertFalse(cluster.replica(removed).view().checkDismissed(),
+        assertFalse(cluster.replica(removed).view().checkMayShutDown(),
             "a moment later the others may have forgotten it");
         cluster.run(SECOND_NS);
-        assertTrue(cluster.replica(removed).view().checkDismissed());
+        assertTrue(cluster.replica(removed).view().checkMayShutDown());
         assertFalse(cluster.replica(removed).campaign(), "it has no vote");
         assertFalse(leader.view().isRemoved());
     }
@@ -107,16 +107,16 @@ final class ChangeMembershipTest
         for (int i = 0; i < 100; i++)
         {
             cluster.run(SECOND_NS / 50);
-            assertFalse(cluster.replica(removed).view().checkDismissed(), "a crash would undo the removal there");
+            assertFalse(cluster.replica(removed).view().checkMayShutDown(), "a crash would undo the removal there");
         }
         assertTrue(cluster.replica(removed).view().isRemoved());
         assertEquals(2, cluster.replica(slow).view().membership().epoch());
 
         cluster.goOnWithDisk(slow);
         cluster.run(SECOND_NS / 5);
-        assertFalse(cluster.replica(removed).view().checkDismissed());
+        assertFalse(cluster.replica(removed).view().checkMayShutDown());
         cluster.run(SECOND_NS);
-        assertTrue(cluster.replica(removed).view().checkDismissed());
+        assertTrue(cluster.replica(removed).view().checkMayShutDown());
     }
 
     @Test

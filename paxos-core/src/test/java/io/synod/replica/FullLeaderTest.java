@@ -46,7 +46,7 @@ final class FullLeaderTest
         cluster.journal(memberId).lengthLimit(cluster.journal(memberId).tailPosition() + RESERVE);
     }
 
-    private void makeRoom(final int memberId)
+    private void ensureSpace(final int memberId)
     {
         cluster.journal(memberId).lengthLimit(Long.MAX_VALUE);
     }
@@ -78,7 +78,7 @@ final class FullLeaderTest
             fill(leader);
             cluster.run(390 * MS);
             assertFalse(cluster.replica(leader).isJournalFull());
-            makeRoom(leader);
+            ensureSpace(leader);
             cluster.run(10 * MS);
         }
         assertEquals(ballot, cluster.replica(leader).leaderBallot());
@@ -92,7 +92,7 @@ final class FullLeaderTest
         cluster.run(10 * MS);
         cluster.stalled(2000 * MS);
         cluster.run(10 * MS);
-        makeRoom(leader);
+        ensureSpace(leader);
         cluster.run(1000 * MS);
         assertEquals(leader, cluster.leader());
     }
@@ -110,7 +110,7 @@ final class FullLeaderTest
         assertEquals(ballot, cluster.replica(leader).leaderBallot());
         assertTrue(cluster.replica(leader).isJournalFull());
         assertFalse(cluster.replica((leader + 1) % 3).isJournalFull(), "that is for leaders");
-        makeRoom((leader + 1) % 3);
+        ensureSpace((leader + 1) % 3);
         cluster.run(NOTICED_NS);
         assertNotEquals(leader, cluster.leader());
     }

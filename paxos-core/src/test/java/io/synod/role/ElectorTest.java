@@ -424,7 +424,7 @@ final class ElectorTest
             links.onHeartbeat(
                 from,
                 new Heartbeat().links(ballot, ballot, heard, alive, connected).log(LEADERS, bestOfOthers, 0)
-                    .lacksRoom(othersLackRoom),
+                    .lacksSpace(othersLackRoom),
                 nowNs);
         }
 

@@ -37,24 +37,24 @@ final class PipelineTest
         pipeline.start(BALLOT, 1, 0, 0);
         for (int i = 0; i < 4; i++)
         {
-            assertTrue(pipeline.hasRoom(1));
+            assertTrue(pipeline.hasCapacity(1));
             pipeline.onProposed(1);
         }
-        assertFalse(pipeline.hasRoom(1));
+        assertFalse(pipeline.hasCapacity(1));
         pipeline.onDecided(1, 1);
-        assertTrue(pipeline.hasRoom(1));
+        assertTrue(pipeline.hasCapacity(1));
     }
 
     @Test
     void theWindowIsBoundedInBytesRecoveredOnesIncluded()
     {
         pipeline.start(BALLOT, 1, 1, 3000);
-        assertTrue(pipeline.hasRoom(1096));
-        assertFalse(pipeline.hasRoom(1097));
+        assertTrue(pipeline.hasCapacity(1096));
+        assertFalse(pipeline.hasCapacity(1097));
         pipeline.onProposed(1096);
-        assertFalse(pipeline.hasRoom(1));
+        assertFalse(pipeline.hasCapacity(1));
         pipeline.onDecided(1, 3000);
-        assertTrue(pipeline.hasRoom(3000));
+        assertTrue(pipeline.hasCapacity(3000));
     }
 
     @Test

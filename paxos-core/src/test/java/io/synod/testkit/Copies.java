@@ -43,7 +43,7 @@ public final class Copies
             .log(heartbeat.chainBallot(), heartbeat.acceptedThrough(), heartbeat.decidedThrough())
             .reads(heartbeat.readRound(), heartbeat.answeredRound())
             .decisionDelay(heartbeat.decisionDelayNs())
-            .lacksRoom(heartbeat.lacksRoom());
+            .lacksSpace(heartbeat.lacksSpace());
     }
 
     public static PromisePart of(final PromisePart part)

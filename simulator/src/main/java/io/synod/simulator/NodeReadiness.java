@@ -44,7 +44,7 @@ final class NodeReadiness
             MemberSet.contains(node.nodes().membership().voters(), node.id) && hasCaughtUp(WholeNodes.MAIN_LOG);
         final boolean isCurrent =
             hasMainLog && hasCaughtUp(Catalog.ID) && catalog.entry(Catalog.ID).actual().epoch() > 0;
-        final String pending = check.look(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();
+        final String pending = check.check(catalog, isCurrent, hasLeader(Catalog.ID), nowNs).unreadiness();
         return hasMainLog ? pending : "the main log has not caught up";
     }
 

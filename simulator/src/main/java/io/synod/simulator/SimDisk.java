@@ -296,7 +296,7 @@ final class SimDisk extends SimPart
         capacity = options.disks().size() - othersLength;
         if (!isFull)
         {
-            storage.room(capacity);
+            storage.capacity(capacity);
         }
     }
 
@@ -334,7 +334,7 @@ final class SimDisk extends SimPart
 
     void freeSpace()
     {
-        storage.room(capacity);
+        storage.capacity(capacity);
         isFull = false;
     }
 

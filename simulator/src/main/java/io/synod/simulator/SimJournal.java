@@ -55,9 +55,9 @@ final class SimJournal implements Journal
     }
 
     @Override
-    public boolean prepareRoom(final int maxLength)
+    public boolean prepareSpace(final int maxLength)
     {
-        return mapped.prepareRoom(maxLength);
+        return mapped.prepareSpace(maxLength);
     }
 
     @Override

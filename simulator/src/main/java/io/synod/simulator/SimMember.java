@@ -415,7 +415,7 @@ final class SimMember extends SimPart
         {
             afterStep.accept(this);
         }
-        if (replica.view().checkDismissed())
+        if (replica.view().checkMayShutDown())
         {
             checker.onDismissed();
             dieForGood();

@@ -221,7 +221,7 @@ final class SimSnapshots extends SimPart
     /** Reduces the snapshots' capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
-        disk.room(options.disks().size() - othersLength);
+        disk.capacity(options.disks().size() - othersLength);
     }
 
     int work(final long nowNs)
@@ -390,7 +390,7 @@ final class SimSnapshots extends SimPart
         }
 
         @Override
-        public long sequenceBehind(final long slot)
+        public long sequenceAfter(final long slot)
         {
             return journal.readHeader(slot, probe) ? probe.nextSequence() : UNKNOWN;
         }
@@ -402,15 +402,15 @@ final class SimSnapshots extends SimPart
         }
 
         @Override
-        public boolean isOutOfRoom()
+        public boolean isOutOfSpace()
         {
-            return journal.mapped.syncer().isOutOfRoom();
+            return journal.mapped.syncer().isOutOfSpace();
         }
 
         @Override
         public void leave(final long bytes)
         {
-            journal.mapped.syncer().leave(bytes);
+            journal.mapped.syncer().leaveFree(bytes);
         }
 
         @Override
@@ -425,7 +425,7 @@ final class SimSnapshots extends SimPart
                 isAltered() ? RetentionSteps.firstSlotNeeded(altered, replica, journal) : Long.MAX_VALUE;
             final long before = journal.firstSlotKept();
             final long sequenceBefore = firstSequence();
-            final boolean wasFull = isOutOfRoom();
+            final boolean wasFull = isOutOfSpace();
             final long positionBefore = firstPosition();
             truncation.run();
             final boolean isCutToCap = isAltered() && firstPosition() > positionBefore &&

@@ -136,7 +136,7 @@ public final class DiskTorture
     private void live()
     {
         // A machine that lost power with a journal half open may have lost its memory with it.
-        final boolean mayFail = storage.isForceFailing() || !storage.hasRoom() || storage.isSmall() && isFilledUp;
+        final boolean mayFail = storage.isForceFailing() || !storage.hasSpace() || storage.isSmall() && isFilledUp;
         isOpen = false;
         isInUse = true;
         isRecovered = false;
@@ -262,7 +262,7 @@ public final class DiskTorture
         }
         else
         {
-            storage.room(Long.MAX_VALUE);
+            storage.capacity(Long.MAX_VALUE);
         }
     }
 
@@ -383,7 +383,7 @@ public final class DiskTorture
     /** What lost its memory is refused, in this life and in each after it. */
     private void checkRefused()
     {
-        storage.room(Long.MAX_VALUE);
+        storage.capacity(Long.MAX_VALUE);
         try
         {
             MappedJournal.open(storage, config, new Incarnation(1, 2));

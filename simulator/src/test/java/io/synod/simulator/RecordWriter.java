@@ -68,7 +68,7 @@ final class RecordWriter
     {
         final Entry entry = entry();
         final int offset = journal.openBody(MAX_LENGTH);
-        if (offset != Journal.NO_ROOM)
+        if (offset != Journal.NO_SPACE)
         {
             journal.bodyBuffer().putBytes(offset, entry.buffer(), 0, entry.length());
             place(journal.closeBody(1, 0, entry));
@@ -128,7 +128,7 @@ final class RecordWriter
     {
         final Entry entry = entry();
         final int offset = journal.openBody(MAX_LENGTH);
-        if (offset != Journal.NO_ROOM)
+        if (offset != Journal.NO_SPACE)
         {
             journal.bodyBuffer().putBytes(offset, entry.buffer(), 0, entry.length());
         }

@@ -375,7 +375,7 @@ public final class StoreMachine implements ReplicatedStateMachine
     @Override
     public void onRestored(final long timeNs)
     {
-        keyspace.leap(timeNs);
+        keyspace.advanceAfterRestore(timeNs);
     }
 
     @Override

@@ -186,7 +186,7 @@ class SnapshotContentsFuzzTest extends FuzzTarget
     private static final class NoReplies implements ReplySink
     {
         @Override
-        public boolean makeRoom()
+        public boolean ensureSpace()
         {
             return true;
         }

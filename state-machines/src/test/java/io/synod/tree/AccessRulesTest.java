@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Lifetime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,7 +22,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 class AccessRulesTest
 {
-    private final TreeHost host = new TreeHost();
+    private final TreeDriver host = new TreeDriver();
     private final Client client = host.open();
 
     private static TreeOp node(final List<Acl> acl)
@@ -89,7 +89,7 @@ class AccessRulesTest
         final List<Acl> once = IntStream.range(0, 200_000).mapToObj(i -> new Acl(-i, Identity.ANYONE)).toList();
         final List<Acl> twice = new ArrayList<>(once);
         twice.addAll(once);
-        assertTrue(once.equals(AccessRules.resolve(twice, TreeHost.NOBODY, Long.MAX_VALUE, true)));
+        assertTrue(once.equals(AccessRules.resolve(twice, TreeDriver.NOBODY, Long.MAX_VALUE, true)));
     }
 
     @Test

@@ -10,7 +10,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Lifetime;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -25,7 +25,7 @@ class CopiedTreeTest implements TreeFollower
     private static final int MANY = 1 << 20;
     private static final int LITTLE = 150;
 
-    private final TreeHost member = new TreeHost(new TreeMachine(MANY, LITTLE));
+    private final TreeDriver member = new TreeDriver(new TreeMachine(MANY, LITTLE));
     private final List<Applied> seen = new ArrayList<>();
     private int replaced;
     private int replyLength;
@@ -49,7 +49,7 @@ class CopiedTreeTest implements TreeFollower
         replaced++;
     }
 
-    private int ask(final TreeHost host)
+    private int ask(final TreeDriver host)
     {
         final byte[] answer = host.ask(copy.query());
         replyLength = answer.length;
@@ -57,7 +57,7 @@ class CopiedTreeTest implements TreeFollower
     }
 
     /** Asks until there is nothing new. */
-    private void catchUp(final TreeHost host)
+    private void catchUp(final TreeDriver host)
     {
         while (ask(host) != CopyQuery.UNCHANGED)
         {
@@ -110,7 +110,7 @@ class CopiedTreeTest implements TreeFollower
     {
         for (int seed = 0; seed < 20; seed++)
         {
-            final TreeHost host = new TreeHost(new TreeMachine(MANY, LITTLE));
+            final TreeDriver host = new TreeDriver(new TreeMachine(MANY, LITTLE));
             host.apply(TreeRequest.follow());
             copy.forget();
             seen.clear();
@@ -125,7 +125,7 @@ class CopiedTreeTest implements TreeFollower
         }
     }
 
-    private void doAnything(final TreeHost host, final Random random)
+    private void doAnything(final TreeDriver host, final Random random)
     {
         Client client = host.open();
         for (int i = 0; i < 600; i++)
@@ -139,8 +139,8 @@ class CopiedTreeTest implements TreeFollower
                     host.pass(random.nextInt(9_000));
                     host.apply(TreeRequest.follow());
                 }
-                case 3, 4, 5 -> host.change(client, TreeHost.NOBODY, anyChange(random), anyChange(random));
-                case 6, 7, 8, 9, 10, 11 -> host.change(client, TreeHost.NOBODY, anyChange(random));
+                case 3, 4, 5 -> host.change(client, TreeDriver.NOBODY, anyChange(random), anyChange(random));
+                case 6, 7, 8, 9, 10, 11 -> host.change(client, TreeDriver.NOBODY, anyChange(random));
                 default -> ask(host);
             }
         }
@@ -163,7 +163,7 @@ class CopiedTreeTest implements TreeFollower
     @Test
     void aCopyThatWasAwayForTooLongBeginsAgain()
     {
-        final TreeHost forgetful = new TreeHost(new TreeMachine(5_000, LITTLE));
+        final TreeDriver forgetful = new TreeDriver(new TreeMachine(5_000, LITTLE));
         final Client client = forgetful.open();
         forgetful.apply(TreeRequest.follow());
         forgetful.create(client, "/a", Lifetime.PERSISTENT);
@@ -197,7 +197,7 @@ class CopiedTreeTest implements TreeFollower
     void aCopyGoesOnAtAnotherMemberAndNotInAnotherCluster() throws IOException
     {
         final Client client = member.open();
-        final TreeHost other = new TreeHost(new TreeMachine(MANY, LITTLE));
+        final TreeDriver other = new TreeDriver(new TreeMachine(MANY, LITTLE));
         other.restore(member, member.snapshot());
         follow();
         other.apply(TreeRequest.follow());
@@ -241,7 +241,7 @@ class CopiedTreeTest implements TreeFollower
     @Test
     void aParentsDataDoesNotComeWithEachChild()
     {
-        final TreeHost host = new TreeHost(new TreeMachine(MANY, MANY));
+        final TreeDriver host = new TreeDriver(new TreeMachine(MANY, MANY));
         final Client client = host.open();
         host.change(client, new TreeOp.Create("/long", new byte[10_000], Acl.OPEN, Lifetime.PERSISTENT, false, 0));
         host.apply(TreeRequest.follow());

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 
 import io.synod.Consistency;
 import io.synod.simulation.PartialLog;
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Lifetime;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,7 +31,7 @@ class TreeCopyTest implements TreeFollower
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final TreeCopy copy = new TreeCopy(new OneMember(), loop, System::nanoTime, MAX_AGE_MS);
     /** Used by the loop alone, as all below. */
-    private TreeHost member = new TreeHost();
+    private TreeDriver member = new TreeDriver();
     private Client client = member.open();
     private boolean isReached = true;
     private boolean isAllowed = true;
@@ -121,7 +121,7 @@ class TreeCopyTest implements TreeFollower
         await(copy::isCurrent);
         onLoop(() ->
         {
-            member = new TreeHost();
+            member = new TreeDriver();
             client = member.open();
             member.create(client, "/new", Lifetime.PERSISTENT);
         });

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.tree.NodeChange.Kind;
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Create;
 import io.synod.tree.TreeOp.Lifetime;
 import io.synod.tree.TreeRequest.ForeignNode;
@@ -27,7 +27,7 @@ class TreeImportTest
     private static final long ZXID = 7L << 32;
     private static final List<Identity> ADMINISTRATOR = List.of(new Identity(Identity.SUPER, ""));
 
-    private final TreeHost host = new TreeHost();
+    private final TreeDriver host = new TreeDriver();
     private final Client client = host.open();
 
     private static ForeignNode node(final String path, final int version, final int creations, final long owner)
@@ -77,7 +77,7 @@ class TreeImportTest
     {
         host.create(client, "/x", Lifetime.PERSISTENT);
         host.create(client, "/y", Lifetime.PERSISTENT);
-        host.change(client, TreeHost.NOBODY, new TreeOp.Delete("/x", -1), new TreeOp.Delete("/y", -1));
+        host.change(client, TreeDriver.NOBODY, new TreeOp.Delete("/x", -1), new TreeOp.Delete("/y", -1));
         add("a", 0, true, node("/", 0, 1, 0));
         assertEquals(2, find("/").creations());
     }
@@ -91,14 +91,14 @@ class TreeImportTest
         assertAnswer(TreeError.BAD_VERSION, 2, add("a", 0, false, node("/"), node("/a")));
         assertAnswer(TreeError.BAD_VERSION, 2, add("a", 3, false, node("/c")));
 
-        final TreeHost other = new TreeHost();
+        final TreeDriver other = new TreeDriver();
         other.restore(host, host.snapshot());
         assertEquals(host.machine.digest(), other.machine.digest());
 
         assertAnswer(TreeError.OK, 3, add("a", 2, false, node("/a/b")));
         assertAnswer(TreeError.OK, 4, add("a", 3, true, node("/c")));
         assertNull(find(TreeImport.MARK));
-        assertEquals(3, host.machine.view().nodeCount() - new TreeHost().machine.view().nodeCount());
+        assertEquals(3, host.machine.view().nodeCount() - new TreeDriver().machine.view().nodeCount());
         assertAnswer(TreeError.NOT_EMPTY, 3, add("a", 0, false, node("/")));
     }
 
@@ -134,7 +134,7 @@ class TreeImportTest
     @Test
     void withoutHeapItIsRefused()
     {
-        final TreeHost full = new TreeHost(TreeMachine.withLimit(100));
+        final TreeDriver full = new TreeDriver(TreeMachine.withLimit(100));
         full.pass(0);
         full.apply(TreeRequest.limit(0, 100));
         full.create(full.open(), "/a", Lifetime.PERSISTENT);

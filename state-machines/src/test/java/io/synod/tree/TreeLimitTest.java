@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.StateLimit;
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Create;
 import io.synod.tree.TreeOp.Lifetime;
 import io.synod.tree.TreeRequest.Change;
@@ -24,17 +24,17 @@ class TreeLimitTest
     private static final long LIMIT = 100_000;
     private static final int LENGTH = 1_000;
 
-    private final TreeHost host = new TreeHost(TreeMachine.withLimit(LIMIT));
+    private final TreeDriver host = new TreeDriver(TreeMachine.withLimit(LIMIT));
     private final Client client = host.open();
 
-    private static byte[] command(final TreeHost to, final Client by, final TreeOp... ops)
+    private static byte[] command(final TreeDriver to, final Client by, final TreeOp... ops)
     {
         return TreeRequest.change(to.origin(),
-            new Change(by.session(), by.attachment(), TreeHost.NOBODY, ops.length > 1, List.of(ops)));
+            new Change(by.session(), by.attachment(), TreeDriver.NOBODY, ops.length > 1, List.of(ops)));
     }
 
     /** As the leader does it: a refusal takes the place of the command. */
-    private static int change(final TreeHost to, final Client by, final TreeOp... ops)
+    private static int change(final TreeDriver to, final Client by, final TreeOp... ops)
     {
         final byte[] command = command(to, by, ops);
         final DirectBuffer refusal = to.machine.limit().refusalOf(new UnsafeBuffer(command), 0, command.length);
@@ -56,7 +56,7 @@ class TreeLimitTest
         return new Create("/n" + number, new byte[LENGTH], Acl.OPEN, Lifetime.PERSISTENT, false, 0);
     }
 
-    private static int fill(final TreeHost full, final Client by)
+    private static int fill(final TreeDriver full, final Client by)
     {
         int nodes = 0;
         while (change(full, by, node(nodes)) == TreeError.OK)
@@ -113,7 +113,7 @@ class TreeLimitTest
     @Test
     void theLeastLimitOfAllMembersCounts()
     {
-        final TreeHost leader = new TreeHost(TreeMachine.withLimit(10 * LIMIT));
+        final TreeDriver leader = new TreeDriver(TreeMachine.withLimit(10 * LIMIT));
         final Client there = leader.open();
         final StateLimit small = host.machine.limit();
         assertNull(small.ownCommand());
@@ -131,7 +131,7 @@ class TreeLimitTest
     void aMemberThatComesBackKnowsHowMuchThereIs() throws Exception
     {
         fill(host, client);
-        final TreeHost other = new TreeHost(TreeMachine.withLimit(LIMIT));
+        final TreeDriver other = new TreeDriver(TreeMachine.withLimit(LIMIT));
         other.restore(host, host.snapshot());
         assertNotNull(other.machine.limit().alarm());
     }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 import io.synod.tree.NodeChange.Kind;
-import io.synod.tree.TreeHost.Client;
+import io.synod.tree.TreeDriver.Client;
 import io.synod.tree.TreeOp.Create;
 import io.synod.tree.TreeOp.Lifetime;
 
@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** ZooKeeper's rules, one by one. */
 class TreeMachineTest
 {
-    private final TreeHost host = new TreeHost();
+    private final TreeDriver host = new TreeDriver();
     private final Client client = host.open();
 
     private static Create node(final String path)
@@ -129,7 +129,7 @@ class TreeMachineTest
     {
         host.change(client, node("/a"));
         final long digest = host.machine.view().nodeCount();
-        final List<OpResult> results = host.change(client, TreeHost.NOBODY,
+        final List<OpResult> results = host.change(client, TreeDriver.NOBODY,
             node("/a/b"), new TreeOp.SetData("/a", new byte[5], 0), new TreeOp.Check("/a", 0), node("/c"));
         assertEquals(List.of(TreeError.OK, TreeError.OK, TreeError.BAD_VERSION, TreeError.RUNTIME_INCONSISTENCY),
             results.stream().map(OpResult::error).toList());
@@ -139,7 +139,7 @@ class TreeMachineTest
         assertEquals(0, find("/a").stat().dataLength());
         assertEquals(digest, host.machine.view().nodeCount());
 
-        host.change(client, TreeHost.NOBODY, node("/a/b"), node("/a/b/c"), new TreeOp.Delete("/a/b/c", 0));
+        host.change(client, TreeDriver.NOBODY, node("/a/b"), node("/a/b/c"), new TreeOp.Delete("/a/b/c", 0));
         assertEquals(List.of(Kind.CREATED, Kind.CREATED, Kind.DELETED),
             host.last().changes().stream().map(NodeChange::kind).toList());
         assertEquals(1, host.last().changes().stream().mapToLong(NodeChange::zxid).distinct().count());
@@ -279,7 +279,7 @@ class TreeMachineTest
     {
         final Random random = new Random(1);
         final List<Client> clients = new ArrayList<>(IntStream.range(0, 5).mapToObj(i -> host.open()).toList());
-        final TreeHost other = new TreeHost();
+        final TreeDriver other = new TreeDriver();
         for (int i = 0; i < 3_000; i++)
         {
             step(random, clients, i);
@@ -307,7 +307,7 @@ class TreeMachineTest
         {
             case 0 -> host.change(one, new TreeOp.Delete(path, -1));
             case 1 -> host.change(one, new TreeOp.SetData(path, new byte[random.nextInt(9)], random.nextInt(3) - 1));
-            case 2 -> host.change(one, TreeHost.NOBODY, node(path), numbered("/n1/"), new TreeOp.Delete(path, 0));
+            case 2 -> host.change(one, TreeDriver.NOBODY, node(path), numbered("/n1/"), new TreeOp.Delete(path, 0));
             case 3 -> host.pass(random.nextInt(1_000));
             case 4 -> host.change(one, new TreeOp.SetAcl(path, List.of(new Acl(i % 32, Identity.ANYONE)), -1));
             default -> host.create(one, path, Lifetime.values()[random.nextInt(3)]);

@@ -24,7 +24,7 @@ class TreeRightsTest
     private static final Caller CONFINED = new Caller("c", "/app", true, true, true);
     private static final Origin ORIGIN = new Origin(5, 6);
 
-    private final TreeHost host = new TreeHost();
+    private final TreeDriver host = new TreeDriver();
     private final List<String> audit = new ArrayList<>();
 
     private DirectBuffer authorize(final Caller caller, final DirectBuffer request)
@@ -77,12 +77,12 @@ class TreeRightsTest
     @Test
     void withoutReadAnAnswerDoesNotRevealWhetherANodeExists()
     {
-        final TreeHost.Client client = host.open();
+        final TreeDriver.Client client = host.open();
         host.create(client, "/there", TreeOp.Lifetime.PERSISTENT);
         for (final String path : List.of("/there", "/missing"))
         {
             final byte[] check = TreeRequest.change(ORIGIN, new TreeRequest.Change(client.session(),
-                client.attachment(), TreeHost.NOBODY, false, List.of(new TreeOp.Check(path, 0))));
+                client.attachment(), TreeDriver.NOBODY, false, List.of(new TreeOp.Check(path, 0))));
             assertEquals(TreeError.UNIMPLEMENTED, errorOf(APPENDER, check));
             assertEquals(path.equals("/there") ? TreeError.OK : TreeError.NO_NODE, errorOf(GATEWAY, check));
         }

@@ -31,7 +31,7 @@ final class JournalVerifyCommand extends JournalTool
         if (Files.isDirectory(logs))
         {
             out.flush();
-            complain("only the main log was verified: for the named logs, run this on each directory in " + logs);
+            printError("only the main log was verified: for the named logs, run this on each directory in " + logs);
         }
         return exitCode;
     }

@@ -20,7 +20,7 @@ record JournaledCommand(long sequence, long sessionId, long requestId, int lengt
     /** Whether the record contains an undamaged, well-formed batch, so that its commands can be read. */
     static boolean areIn(final InspectedRecord record)
     {
-        return record.hasItsBody() && RecordDescriptor.hasBody(record.kind()) &&
+        return record.isBodyIntact() && RecordDescriptor.hasBody(record.kind()) &&
             record.entry().kind() == EntryKind.BATCH && BatchDescriptor.isWellFormed(record.entry());
     }
 

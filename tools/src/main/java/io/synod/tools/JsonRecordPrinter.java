@@ -87,7 +87,7 @@ final class JsonRecordPrinter implements RecordPrinter
         json.writeNumberField("epoch", entry.epoch());
         json.writeNumberField("checksum", Integer.toUnsignedLong(entry.checksum()));
         json.writeNumberField("bodyPosition", record.bodyPosition());
-        json.writeBooleanField("hasItsBody", record.hasItsBody());
+        json.writeBooleanField("hasItsBody", record.isBodyIntact());
         if (JournaledCommand.areIn(record))
         {
             JsonLines.writeArray(json, "commands", JournaledCommand.allOf(entry), (item, command) ->

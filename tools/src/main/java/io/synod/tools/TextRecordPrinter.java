@@ -31,7 +31,7 @@ record TextRecordPrinter(PrintWriter out) implements RecordPrinter
             line.append(" slot ").append(entry.slot());
         }
         out.println(line.append(" length ").append(record.length()).append(" life ").append(record.life()));
-        if (!record.hasItsBody())
+        if (!record.isBodyIntact())
         {
             out.println("    the body is damaged: checksum mismatch");
         }

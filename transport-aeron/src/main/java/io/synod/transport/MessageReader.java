@@ -264,7 +264,7 @@ final class MessageReader
             .log(chainBallot, acceptedThrough, decidedThrough)
             .reads(readRound, answeredRound)
             .decisionDelay(decisionDelayNs)
-            .lacksRoom(heartbeat.flags().lacksRoom());
+            .lacksSpace(heartbeat.flags().lacksSpace());
         readLink(layout.version());
         inbox.onHeartbeat(from, heartbeatRecord);
         return FrameError.NONE;

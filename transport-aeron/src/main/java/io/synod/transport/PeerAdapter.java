@@ -78,7 +78,7 @@ public final class PeerAdapter extends CountedFrames
      * Returns the {@link MemberSet} whose last frame had schema version 0. Those members do not support the entry that
      * saves a subscription's position.
      */
-    public long speakersOfFirstVersion()
+    public long versionZeroMembers()
     {
         return versionZeroMembers;
     }

@@ -187,7 +187,7 @@ public final class PeerEncoder implements Outbox
             .flags().clear()
             .leaderAlive(heartbeat.leaderAlive())
             .quorumConnected(heartbeat.quorumConnected())
-            .lacksRoom(heartbeat.lacksRoom());
+            .lacksSpace(heartbeat.lacksSpace());
     }
 
     @Override

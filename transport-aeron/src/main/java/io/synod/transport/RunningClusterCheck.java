@@ -19,7 +19,7 @@ public final class RunningClusterCheck
      * Returns the sender's id if this is a protocol frame addressed to this member, and otherwise
      * {@link MemberSet#NOBODY}.
      */
-    public int speakerOf(final DirectBuffer buffer, final int offset, final int length)
+    public int senderOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final boolean isForThis = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length) == FrameError.NONE;
         return isForThis ? addresses.senderId() : MemberSet.NOBODY;

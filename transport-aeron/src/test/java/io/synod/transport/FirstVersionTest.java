@@ -121,10 +121,10 @@ class FirstVersionTest
     @Test
     void theAdapterKnowsWhoSpeaksIt() throws IOException
     {
-        assertEquals(0, adapter.speakersOfFirstVersion());
+        assertEquals(0, adapter.versionZeroMembers());
         Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, FOLDER));
-        assertEquals(1L << Frames.SENDER, adapter.speakersOfFirstVersion());
+        assertEquals(1L << Frames.SENDER, adapter.versionZeroMembers());
         Frames.deliver(adapter, Message.HEARTBEAT.frame());
-        assertEquals(0, adapter.speakersOfFirstVersion());
+        assertEquals(0, adapter.versionZeroMembers());
     }
 }

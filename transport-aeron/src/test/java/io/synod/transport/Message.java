@@ -54,7 +54,7 @@ enum Message
             case NACK -> outbox.sendNack(Frames.RECEIVER, ours(6), theirs(9));
             case HEARTBEAT -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat());
             case HEARTBEAT_ANSWERING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().reads(0, 12));
-            case HEARTBEAT_LACKING_ROOM -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().lacksRoom(true));
+            case HEARTBEAT_LACKING_ROOM -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().lacksSpace(true));
             case HEARTBEAT_MEASURING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().link(7, -5, 900).priority(2));
             case HEARTBEAT_STANDING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().standing(41, 17, true));
             case FETCH -> outbox.sendFetch(Frames.RECEIVER, 3, 9);

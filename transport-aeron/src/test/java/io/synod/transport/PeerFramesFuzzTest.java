@@ -64,7 +64,7 @@ class PeerFramesFuzzTest extends FuzzTarget
         final boolean isForNode = node.onFrame(buffer, 0, frame.length);
         final boolean isSnapshot = snapshots.onFrame(buffer, 0, frame.length);
         final boolean isAdmission = admissions.onFrame(buffer, 0, frame.length);
-        final int speaker = neighbours.speakerOf(buffer, 0, frame.length);
+        final int speaker = neighbours.senderOf(buffer, 0, frame.length);
 
         assertEquals(isForCore ? 1 : 0, inbox.calls() - callsBefore);
         assertEquals(isForNode ? 1 : 0, node.calls().size());

@@ -134,7 +134,7 @@ final class KeysCommand extends Scenario
     {
         try (view; SnapshotWriter writer = snapshots.create(new SnapshotHead(1, 1, 1, 0, 1)))
         {
-            writer.bytesPerSecond(SnapshotWriter.UNFELT_BYTES_PER_SECOND);
+            writer.bytesPerSecond(SnapshotWriter.BACKGROUND_BYTES_PER_SECOND);
             view.writeTo(writer.section(SECTION));
             return writer.finish();
         }

@@ -186,7 +186,7 @@ public final class BlockStorage implements Storage
     @Override
     public boolean hasSpaceFor(final long length)
     {
-        return !isSpaceReported || hasRoom(length);
+        return !isSpaceReported || hasSpace(length);
     }
 
     @Override
@@ -232,7 +232,7 @@ public final class BlockStorage implements Storage
         return (place, page) ->
         {
             beforeOperation.run();
-            if (!hasRoom())
+            if (!hasSpace())
             {
                 return null;
             }
@@ -275,7 +275,7 @@ public final class BlockStorage implements Storage
     }
 
     /** Limits the bytes that all files may take together. */
-    public void room(final long newCapacity)
+    public void capacity(final long newCapacity)
     {
         capacity = newCapacity;
     }
@@ -385,7 +385,7 @@ public final class BlockStorage implements Storage
     }
 
     /** Whether the disk is not full. */
-    public boolean hasRoom()
+    public boolean hasSpace()
     {
         return used() < capacity;
     }
@@ -396,7 +396,7 @@ public final class BlockStorage implements Storage
         isForceFailing = false;
     }
 
-    boolean hasRoom(final long more)
+    boolean hasSpace(final long more)
     {
         return used() + more <= capacity;
     }

@@ -112,7 +112,7 @@ final class Blocks implements Storage.NewFile
             return true;
         }
         final int more = Math.min(fillLength, length - filled);
-        if (!storage.hasRoom(more))
+        if (!storage.hasSpace(more))
         {
             storage.remove(name);
             return false;
@@ -125,7 +125,7 @@ final class Blocks implements Storage.NewFile
     boolean fill(final int offset, final int fillLength)
     {
         final int more = Math.max(0, offset + fillLength - filled);
-        if (!storage.hasRoom(more))
+        if (!storage.hasSpace(more))
         {
             return false;
         }

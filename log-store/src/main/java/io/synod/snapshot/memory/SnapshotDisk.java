@@ -177,7 +177,7 @@ public final class SnapshotDisk implements SnapshotStorage
     }
 
     /** Limits the bytes that all files may take together. */
-    public void room(final long newCapacity)
+    public void capacity(final long newCapacity)
     {
         capacity = newCapacity;
     }

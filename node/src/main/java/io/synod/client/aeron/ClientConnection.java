@@ -357,7 +357,7 @@ public final class ClientConnection implements AutoCloseable
     /** Ends the wait. This thread returns to the application, so another thread must watch the sockets. */
     void endWait()
     {
-        sleeper.rise();
+        sleeper.cancel();
         shared.connections().onWaiting(-1);
         shared.pollers().handOver();
     }

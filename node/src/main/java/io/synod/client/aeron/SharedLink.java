@@ -52,7 +52,7 @@ final class SharedLink implements LinkSink
             {
                 return false;
             }
-            final boolean isOrdered = RequestOrder.isKept(head, 0);
+            final boolean isOrdered = RequestOrder.isOrdered(head, 0);
             if (!isOrdered && RequestOrder.isFirst(head, 0))
             {
                 // The member allocates a stream's memory on its first request. Trigger that before the member opens the

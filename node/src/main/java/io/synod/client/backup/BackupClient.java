@@ -133,7 +133,7 @@ public final class BackupClient implements AutoCloseable
     {
         try
         {
-            if (writer.pollRoom())
+            if (writer.pollCapacity())
             {
                 return connection.pollCommands();
             }

@@ -82,7 +82,7 @@ public final class NodeCatalog implements AutoCloseable
         final Catalog catalog = catalog();
         final boolean isCurrent = hasCaughtUp && catalog.entry(Catalog.ID).actual().epoch() > 0;
         final ReplicaCheck.Result result =
-            check.look(catalog, isCurrent, isOpen && own.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE, nowNs);
+            check.check(catalog, isCurrent, isOpen && own.metrics().get(Metric.LEADER_BALLOT) != Ballot.NONE, nowNs);
         final List<CatalogEntry> entries = catalog.entries();
         final LogMembership nodes = replicas.nodes().membership();
         return new LogSurvey.CatalogView(entries.stream().skip(1).map(this::listed).toList(), result.notes(),

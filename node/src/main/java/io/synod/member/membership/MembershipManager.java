@@ -297,7 +297,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             isAlone &= !view.isHeard(id);
         }
         final long waitNs = isReportedGone() ? CONFIRMED_REMOVAL_NS : UNCONFIRMED_REMOVAL_NS;
-        if (isAlone && nowNs - removedNs >= waitNs && !view.checkDismissed())
+        if (isAlone && nowNs - removedNs >= waitNs && !view.checkMayShutDown())
         {
             throw new ConfigException(
                 isReportedGone() ? Prospect.REMOVED : Prospect.LATER, "members: member " + memberId +
@@ -305,7 +305,7 @@ public final class MembershipManager implements Admissions, HelloInbox
                 "working, this data directory is obsolete. If not, restart this member: the others may need its vote " +
                 "to complete the change.");
         }
-        if (view.checkDismissed())
+        if (view.checkMayShutDown())
         {
             throw new ConfigException(Prospect.REMOVED, "members: member " + memberId + " was removed from the " +
                 "cluster, or replaced. Its data directory is obsolete. To rejoin as a new member, start with an " +

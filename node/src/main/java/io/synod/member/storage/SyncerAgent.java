@@ -38,7 +38,7 @@ public final class SyncerAgent implements Agent
         {
             onForced.run();
         }
-        if (syncer.isOutOfRoom() ?
+        if (syncer.isOutOfSpace() ?
             reportedAlarm == null || !Objects.equals(syncer.refusal(), reportedRefusal) : reportedAlarm != null)
         {
             reportSpace();
@@ -50,7 +50,7 @@ public final class SyncerAgent implements Agent
     private void reportSpace()
     {
         final String refusal = syncer.refusal();
-        final AlarmKind missing = !syncer.isOutOfRoom() ? null :
+        final AlarmKind missing = !syncer.isOutOfSpace() ? null :
             SystemErrors.isOutOfDescriptors(refusal) ? AlarmKind.FEW_DESCRIPTORS : AlarmKind.DISK_FULL;
         if (reportedAlarm == AlarmKind.DISK_FULL && missing != reportedAlarm)
         {

@@ -93,7 +93,7 @@ record TruncatableJournal(MappedJournal journal, Entry probe) implements Truncat
     }
 
     @Override
-    public long sequenceBehind(final long slot)
+    public long sequenceAfter(final long slot)
     {
         return journal.readHeader(slot, probe) ? probe.nextSequence() : UNKNOWN;
     }
@@ -111,14 +111,14 @@ record TruncatableJournal(MappedJournal journal, Entry probe) implements Truncat
     }
 
     @Override
-    public boolean isOutOfRoom()
+    public boolean isOutOfSpace()
     {
-        return journal.syncer().isOutOfRoom();
+        return journal.syncer().isOutOfSpace();
     }
 
     @Override
     public void leave(final long bytes)
     {
-        journal.syncer().leave(bytes);
+        journal.syncer().leaveFree(bytes);
     }
 }

@@ -13,7 +13,7 @@ final class FullDiskMutants
             "if (!newest.equals(checked))",
             "if (newest == null)"),
         Mutant.of("A log with free space is truncated up to the newest snapshot", "I10", "retention/FullDisk.java",
-            "if (!log.isOutOfRoom() || isChecking",
+            "if (!log.isOutOfSpace() || isChecking",
             "if (isChecking"),
         Mutant.of("A full log waits until a snapshot is due", "11 V2", "retention/FullDisk.java",
             "return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;",
@@ -28,8 +28,8 @@ final class FullDiskMutants
     /** Shows only after many elections. */
     static final Mutant GREEDY_PROMISES =
         Mutant.of("Promises use up the space for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
-            "return makeRoom(recordLength, reserveLength / SNAPSHOT_PART);",
-            "return makeRoom(recordLength, 0);")
+            "return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);",
+            "return ensureSpace(recordLength, 0);")
             .and("replica/DecidedMarks.java",
                 "isWanted && !journal.isNearlyFull()",
                 "isWanted");

@@ -408,7 +408,7 @@ public final class Keyspace
      * that any cluster of this log can have issued since the backup, even a cluster restored from a later backup. A
      * request for an old revision is then refused as compacted.
      */
-    public void leap(final long timeNs)
+    public void advanceAfterRestore(final long timeNs)
     {
         final long now = timeNs / NS_FOR_A_CHANGE;
         skipTo(now > revision ? now : revision + RESTORED_GAP);

@@ -99,7 +99,7 @@ class KeyspaceTest
         {
             keyspace = new Keyspace();
             KeyspaceView.read(keyspace, new ByteArrayInputStream(write(backup)));
-            keyspace.leap(restoredNs);
+            keyspace.advanceAfterRestore(restoredNs);
             assertTrue(keyspace.revision() > given);
             given = keyspace.revision() + 999_999;
         }
@@ -118,7 +118,7 @@ class KeyspaceTest
         long given = 0;
         for (int i = 1; i < 5; i++)
         {
-            keyspace.leap(backupNs + i * hourNs);
+            keyspace.advanceAfterRestore(backupNs + i * hourNs);
             keyspace.put(bytes("a"), bytes("2"), 0);
             keyspace.commit();
             assertTrue(keyspace.revision() > given);
@@ -127,7 +127,7 @@ class KeyspaceTest
         }
 
         restoreFrom(old);
-        keyspace.leap(backupNs + 5 * hourNs);
+        keyspace.advanceAfterRestore(backupNs + 5 * hourNs);
 
         assertTrue(keyspace.revision() > given);
     }
@@ -154,7 +154,7 @@ class KeyspaceTest
         keyspace.delete(bytes("a"));
         keyspace.put(bytes("b"), bytes("2"), 0);
         keyspace.commit();
-        keyspace.leap(0);
+        keyspace.advanceAfterRestore(0);
         final long first = keyspace.revision();
         for (int i = 0; i < 20; i++)
         {
@@ -179,7 +179,7 @@ class KeyspaceTest
         assertEquals(0, keyspace.leaseBase());
         assertTrue(lease.isRenewable());
 
-        keyspace.leap(900);
+        keyspace.advanceAfterRestore(900);
         restore();
 
         final Lease ending = keyspace.leases().get(7);

@@ -174,7 +174,7 @@ public final class BackupCommand extends ClientCommand
         }
         catch (final IOException notWritten)
         {
-            return complain(nameOf(target) + " was not written: " + Mistakes.describe(notWritten));
+            return printError(nameOf(target) + " was not written: " + Mistakes.describe(notWritten));
         }
     }
 
@@ -204,7 +204,7 @@ public final class BackupCommand extends ClientCommand
         final boolean isSet = !names.isEmpty() ||
             (!isMainOnly && answers.stream().anyMatch(answer -> answer.status().namedLogs != null));
         try (ClusterBackup backup = new ClusterBackup(current,
-            new ClusterBackup.Settings(isSet, names, memberId, rate, timeoutNs), this::complain, stop::isAsked))
+            new ClusterBackup.Settings(isSet, names, memberId, rate, timeoutNs), this::printError, stop::isRequested))
         {
             if (isSet)
             {
@@ -242,18 +242,18 @@ public final class BackupCommand extends ClientCommand
         final Path written)
     {
         (isPiped() ? commandLine().getErr() : out()).println(nameOf(written) + ": " + contents);
-        BackupMessages.gapsIn(set).forEach(gap -> complain("warning: in this backup, " + gap.problem()));
+        BackupMessages.gapsIn(set).forEach(gap -> printError("warning: in this backup, " + gap.problem()));
         if (set.isComplete())
         {
             backup.confirm();
             return folder == null ? Exit.OK : removeOld(folder, written);
         }
-        set.problems().stream().filter(line -> !set.warnings().contains(line)).forEach(this::complain);
+        set.problems().stream().filter(line -> !set.warnings().contains(line)).forEach(this::printError);
         if (folder != null)
         {
             removeOld(folder, written);
         }
-        return complain(nameOf(written) + " is incomplete: run 'synod doctor' to find the cause, and take another " +
+        return printError(nameOf(written) + " is incomplete: run 'synod doctor' to find the cause, and take another " +
             "backup", Exit.INCOMPLETE);
     }
 
@@ -298,7 +298,7 @@ public final class BackupCommand extends ClientCommand
     {
         final long deadlineNs = System.nanoTime() + timeoutNs;
         List<ClusterAdmin.Answer> answering = List.of();
-        while (!isEnough(answering, admin.config()) && System.nanoTime() - deadlineNs < 0 && !stop.isAsked())
+        while (!isEnough(answering, admin.config()) && System.nanoTime() - deadlineNs < 0 && !stop.isRequested())
         {
             answering = admin.status(SECOND).stream().filter(answer -> answer.status() != null).toList();
         }
@@ -320,7 +320,7 @@ public final class BackupCommand extends ClientCommand
         }
         catch (final IOException notRemoved)
         {
-            return complain("older backups were not deleted: " + Mistakes.describe(notRemoved));
+            return printError("older backups were not deleted: " + Mistakes.describe(notRemoved));
         }
     }
 }

@@ -59,7 +59,7 @@ final class PipedBackup implements BackupOutput
     }
 
     @Override
-    public boolean pollRoom() throws IOException
+    public boolean pollCapacity() throws IOException
     {
         if (written.isCompletedExceptionally())
         {

@@ -62,9 +62,9 @@ final class StreamedSet implements SetOutput
         }
 
         @Override
-        public boolean pollRoom() throws IOException
+        public boolean pollCapacity() throws IOException
         {
-            return output.pollRoom();
+            return output.pollCapacity();
         }
 
         @Override

@@ -26,6 +26,6 @@ public abstract class ClientCommand extends ToolCommand
     /** Prints why the members do not respond, or the hint if probes do not show it. Returns the exit code. */
     protected final int unreachable(final String hint)
     {
-        return complain(TimeoutDiagnosis.probe(config()).causeOr(hint), Exit.UNREACHABLE);
+        return printError(TimeoutDiagnosis.probe(config()).causeOr(hint), Exit.UNREACHABLE);
     }
 }

@@ -42,15 +42,15 @@ public abstract class LogsTool extends ClientCommand
         }
         catch (final IllegalArgumentException ex)
         {
-            return complain(ex.getMessage(), Exit.USAGE);
+            return printError(ex.getMessage(), Exit.USAGE);
         }
         catch (final SynodException ex)
         {
             return switch (ex.reason())
             {
                 case TIMED_OUT, UNREACHABLE, NO_LEADER -> unreachable(ex.getMessage());
-                case NOT_PERMITTED -> complain(ex.getMessage(), Exit.USAGE);
-                default -> complain(ex.getMessage());
+                case NOT_PERMITTED -> printError(ex.getMessage(), Exit.USAGE);
+                default -> printError(ex.getMessage());
             };
         }
     }

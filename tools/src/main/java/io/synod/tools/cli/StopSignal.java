@@ -11,7 +11,7 @@ public final class StopSignal implements AutoCloseable
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Thread hook = new Thread(this::onExit, "synod-stop");
-    private volatile boolean isAsked;
+    private volatile boolean isRequested;
 
     public StopSignal()
     {
@@ -20,7 +20,7 @@ public final class StopSignal implements AutoCloseable
 
     private void onExit()
     {
-        isAsked = true;
+        isRequested = true;
         try
         {
             ended.await(GRACE_MS, TimeUnit.MILLISECONDS);
@@ -31,9 +31,9 @@ public final class StopSignal implements AutoCloseable
         }
     }
 
-    public boolean isAsked()
+    public boolean isRequested()
     {
-        return isAsked;
+        return isRequested;
     }
 
     /** Signals that the command has finished. */
@@ -41,7 +41,7 @@ public final class StopSignal implements AutoCloseable
     public void close()
     {
         ended.countDown();
-        if (!isAsked)
+        if (!isRequested)
         {
             try
             {
@@ -50,7 +50,7 @@ public final class StopSignal implements AutoCloseable
             catch (final IllegalStateException ex)
             {
                 // The process is ending already, and no longer needs to wait.
-                isAsked = true;
+                isRequested = true;
             }
         }
     }

@@ -31,13 +31,13 @@ public abstract class ToolCommand implements Callable<Integer>
     }
 
     /** Prints an error, and returns {@link Exit#FINDING}. */
-    public final int complain(final String line)
+    public final int printError(final String line)
     {
-        return complain(line, Exit.FINDING);
+        return printError(line, Exit.FINDING);
     }
 
     /** Prints a line to standard error, prefixed with the command's name, and returns the exit code. */
-    public final int complain(final String line, final int exitCode)
+    public final int printError(final String line, final int exitCode)
     {
         final PrintWriter err = commandLine().getErr();
         err.println(spec.qualifiedName() + ": " + line);
@@ -54,7 +54,7 @@ public abstract class ToolCommand implements Callable<Integer>
         {
             if (commandLine().getParseResult().hasMatchedOption(option))
             {
-                complain("warning: " + option + " is ignored " + reason);
+                printError("warning: " + option + " is ignored " + reason);
             }
         }
     }

@@ -152,7 +152,7 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
             {
                 if (other != kind && cluster.isSetOnCommandLine(other.listen.name()))
                 {
-                    complain("warning: --set " + other.listen.name() + " is ignored without --id");
+                    printError("warning: --set " + other.listen.name() + " is ignored without --id");
                 }
             }
             return ServerOptions.ofClient(cluster.toConfig(), kind, ofGateways, GatewayCommand.this::applyAllFlags);

@@ -76,14 +76,14 @@ public final class AppendCommand extends ClientCommand
         final LineFeed lines = LineFeed.of(open());
         final PrintWriter err = commandLine().getErr();
         try (StopSignal stop = new StopSignal();
-            LinePrinter printer = new LinePrinter(StandardOutput.buffered(out()), stop::isAsked);
+            LinePrinter printer = new LinePrinter(StandardOutput.buffered(out()), stop::isRequested);
             SynodClient client = SynodClient.connect(config))
         {
             final Appender appender = log.of(client, config, timeoutNs).newAppender();
             final AppendRun run = new AppendRun(appender, lines, pacer, isQuiet ? null : printer, err,
-                timeoutNs, stop::isAsked, () -> TimeoutDiagnosis.probe(config));
+                timeoutNs, stop::isRequested, () -> TimeoutDiagnosis.probe(config));
             final int exitCode = run.run();
-            return lines.problem() == null ? exitCode : complain(lines.problem().getMessage());
+            return lines.problem() == null ? exitCode : printError(lines.problem().getMessage());
         }
     }
 

@@ -107,7 +107,7 @@ public final class SubscriptionsCommand extends ClientCommand
             }
             catch (final IllegalStateException cannotList)
             {
-                return arguments.isEmpty() ? complain(cannotList.getMessage()) : remove(admin, arguments.get(1));
+                return arguments.isEmpty() ? printError(cannotList.getMessage()) : remove(admin, arguments.get(1));
             }
             if (all == null)
             {
@@ -184,11 +184,11 @@ public final class SubscriptionsCommand extends ClientCommand
 
     private int giveUp(final ClusterAdmin admin, final String hint)
     {
-        return complain(TimeoutDiagnosis.probe(admin.config()).causeOr(hint), Exit.UNREACHABLE);
+        return printError(TimeoutDiagnosis.probe(admin.config()).causeOr(hint), Exit.UNREACHABLE);
     }
 
     private int unknown(final String name)
     {
-        return complain("there is no subscription '" + name + "'; 'synod subscriptions' lists them");
+        return printError("there is no subscription '" + name + "'; 'synod subscriptions' lists them");
     }
 }

@@ -113,12 +113,12 @@ public final class TailCommand extends ClientCommand
             if (endSequence < 0)
             {
                 return unreachable("no member of " + config.members() + " responds; run 'synod doctor' to find the " +
-                    "cause. Keys: " + StatusFormat.perhaps(config.transport().keys()));
+                    "cause. Keys: " + StatusFormat.keyHint(config.transport().keys()));
             }
             final int exitCode = print(config, fromSequence, endSequence, stop);
             if (exitCode != Exit.OK)
             {
-                TimeoutDiagnosis.probe(config).cause().ifPresent(this::complain);
+                TimeoutDiagnosis.probe(config).cause().ifPresent(this::printError);
             }
             return exitCode;
         }
@@ -153,7 +153,7 @@ public final class TailCommand extends ClientCommand
             List<ClusterAdmin.Answer> answers = admin.status(SECOND);
             final long deadlineNs = System.nanoTime() + timeoutNs;
             while (answers.stream().allMatch(answer -> answer.status() == null) &&
-                System.nanoTime() - deadlineNs < 0 && !stop.isAsked())
+                System.nanoTime() - deadlineNs < 0 && !stop.isRequested())
             {
                 answers = admin.status(SECOND);
             }
@@ -172,7 +172,8 @@ public final class TailCommand extends ClientCommand
         {
             final TailRun run =
                 new TailRun(
-                log.of(client, config, timeoutNs), printer, out, this::complain, stop::isAsked, timeoutNs, isFollowing);
+                log.of(client, config, timeoutNs), printer, out, this::printError, stop::isRequested, timeoutNs,
+                isFollowing);
             if (name != null)
             {
                 return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);

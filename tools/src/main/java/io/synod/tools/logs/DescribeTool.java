@@ -73,12 +73,12 @@ public abstract class DescribeTool extends LogsTool
         final List<String> problems = new ArrayList<>();
         if (!logs.stream().allMatch(LogDescription::isInfoCurrent))
         {
-            complain("warning: the catalog did not confirm the options and members, which may be outdated");
+            printError("warning: the catalog did not confirm the options and members, which may be outdated");
         }
         addIfAny("no leader: ", logs.stream().filter(log -> log.leader().isEmpty()), problems);
         addIfAny("a replica is missing or does not respond: ",
             logs.stream().filter(log -> !log.replicas().stream().allMatch(ReplicaInfo::hasResponded)), problems);
-        return problems.isEmpty() ? Exit.OK : complain(String.join("; ", problems) + "; run 'synod doctor'");
+        return problems.isEmpty() ? Exit.OK : printError(String.join("; ", problems) + "; run 'synod doctor'");
     }
 
     private static void addIfAny(final String problem, final Stream<LogDescription> logs, final List<String> problems)

@@ -76,7 +76,8 @@ final class LogAlterCommand extends LogsTool
         if (!settings.isEmpty())
         {
             selected.stream().flatMap(log -> TopicLogs.owning(log).stream()).map(TopicLogs::topic).distinct()
-                .forEach(topic -> complain("warning: the logs of the topic '" + topic + "' share their options, and " +
+                .forEach(topic ->
+                printError("warning: the logs of the topic '" + topic + "' share their options, and " +
                 "the next 'synod topic alter " + topic + "' makes them equal again"));
         }
         return Exit.OK;

@@ -109,10 +109,10 @@ public final class LogCommand extends CommandGroup
             final List<String> unmet = settings.unmetBy(options, log.options());
             if (!unmet.isEmpty())
             {
-                complain("the log exists with other options, which stay: " + String.join("; ", unmet) +
+                printError("the log exists with other options, which stay: " + String.join("; ", unmet) +
                     ". 'synod log alter' changes them, except the machine");
             }
-            settings.missingReplicas(log).ifPresent(this::complain);
+            settings.missingReplicas(log).ifPresent(this::printError);
             out().println("log " + name + " has id " + log.id() + ", and replicas on members " + membersOf(log));
             return Exit.OK;
         }
@@ -137,7 +137,7 @@ public final class LogCommand extends CommandGroup
             final Listing found = request(logs ->
                 logs.list(prefix).thenCombine(MissingParts.find(logs, prefix), Listing::new));
             print(found.logs());
-            found.gaps().forEach(this::complain);
+            found.gaps().forEach(this::printError);
             return Exit.OK;
         }
 
@@ -187,7 +187,7 @@ public final class LogCommand extends CommandGroup
         {
             request(logs -> logs.find(name).thenCompose(found -> logs.drop(name).thenApply(dropped -> found)))
                 .filter(log -> !TopicLogs.isUnused(log)).flatMap(MissingParts::afterDropOf)
-                .ifPresent(consequence -> complain("warning: " + consequence));
+                .ifPresent(consequence -> printError("warning: " + consequence));
             out().println("dropped " + name);
             return Exit.OK;
         }

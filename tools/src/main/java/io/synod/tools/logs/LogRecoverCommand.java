@@ -86,7 +86,7 @@ final class LogRecoverCommand extends ClientCommand
             final List<LogInfo> logs = select(client.logs());
             if (logs.isEmpty() && !isForAll)
             {
-                return complain("there is no log, topic or store '" + name + "': see 'synod log list'");
+                return printError("there is no log, topic or store '" + name + "': see 'synod log list'");
             }
             final List<LogSurvivors> lost = forEach(logs, log -> client.logs().findSurvivors(log.name())).stream()
                 .filter(found -> !found.hasMajority()).toList();
@@ -109,7 +109,7 @@ final class LogRecoverCommand extends ClientCommand
             out().println("no log " + (isForAll ? "" : "of " + name + " ") + "has lost its majority");
             return Exit.OK;
         }
-        return complain(name + " still has a majority, so nothing was changed. A replica that has stopped but is " +
+        return printError(name + " still has a majority, so nothing was changed. A replica that has stopped but is " +
             "not damaged counts: if the log does not work, run 'synod doctor'");
     }
 
@@ -148,7 +148,7 @@ final class LogRecoverCommand extends ClientCommand
     private void fail(final String message)
     {
         hasFailed = true;
-        complain(message);
+        printError(message);
     }
 
     /** Returns the results of the requests that succeed. One log's failure does not stop the others. */

@@ -65,7 +65,7 @@ public final class PartitionCommand extends CommandGroup
                     StatusFormat.duration(txn.age().toSeconds()) + ", and waits for " +
                     String.join(", ", txn.awaitedLogs())));
             }
-            status.gaps().values().forEach(this::complain);
+            status.gaps().values().forEach(this::printError);
             return status;
         }
 
@@ -96,7 +96,7 @@ public final class PartitionCommand extends CommandGroup
             if (status.partitions().stream()
                 .anyMatch(each -> !each.isResponding() && !status.gaps().containsKey(each.log())))
             {
-                return complain("a partition does not respond, and may have no quorum: run 'synod doctor'");
+                return printError("a partition does not respond, and may have no quorum: run 'synod doctor'");
             }
             return status.gaps().isEmpty() ? Exit.OK : Exit.FINDING;
         }

@@ -40,7 +40,7 @@ final class MemberListCommand extends ClientCommand
             final MemberStatus leader = admin.leader(STATUS_TIMEOUT).orElse(null);
             if (leader == null)
             {
-                return complain(
+                return printError(
                     TimeoutDiagnosis.probe(admin.config()).causeOr(MemberMessages.NO_LEADER), Exit.UNREACHABLE);
             }
             MemberAddresses.parse(leader.members).forEach(address ->

@@ -70,19 +70,20 @@ abstract class ImportCommand extends LogsTool
             }
             final List<LogCopy> copies = select(backup).stream()
                 .map(copy -> isAllRetained ? copy.with(LogCopy.retainingAll(copy.options())) : copy).toList();
-            backup.set().problems().forEach(problem -> complain("warning: in this backup, " + problem));
+            backup.set().problems().forEach(problem -> printError("warning: in this backup, " + problem));
             checkDisks(copies);
             restore(new LogImport(this, logs, rate), copies);
             if (copies.stream().map(LogCopy::options).anyMatch(LogCopy::expires))
             {
-                complain("warning: records keep their times, so retention deletes those that are older than its age " +
+                printError(
+                    "warning: records keep their times, so retention deletes those that are older than its age " +
                     "limit. To keep them, restore with --retain-all");
             }
             return Exit.OK;
         }
         catch (final IOException ex)
         {
-            return complain("not restored: " + Mistakes.describe(ex));
+            return printError("not restored: " + Mistakes.describe(ex));
         }
     }
 

@@ -72,7 +72,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         {
             return found;
         }
-        tool.complain("waiting for the log '" + copy.name() + "', which is being created");
+        tool.printError("waiting for the log '" + copy.name() + "', which is being created");
         awaitMembers(logs.logAsync(copy.name()).handle((log, ex) -> copy), copy);
         return tool.await(logs.find(copy.name()));
     }
@@ -140,7 +140,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
     void dropLeftover(final LogInfo log) throws InterruptedException
     {
         drop(log);
-        tool.complain("dropped the log '" + log.name() + "' of an interrupted restore");
+        tool.printError("dropped the log '" + log.name() + "' of an interrupted restore");
     }
 
     /** Drops a temporary log. If that fails, prints how to drop it. */
@@ -152,7 +152,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         }
         catch (final SynodException ex)
         {
-            tool.complain("warning: the temporary log '" + log.name() + "' remains (" + ex.getMessage() +
+            tool.printError("warning: the temporary log '" + log.name() + "' remains (" + ex.getMessage() +
                 "): run 'synod log drop " + log.name() + "'");
         }
     }

@@ -114,15 +114,15 @@ public final class RecoverCommand extends ToolCommand
         }
         catch (final BackupDamage damage)
         {
-            return complain("nothing was written, because a log is damaged: " + damage.getMessage());
+            return printError("nothing was written, because a log is damaged: " + damage.getMessage());
         }
         catch (final StorageFault | StateMachineFault | UncheckedIOException fault)
         {
-            return complain("nothing was written: " + fault.getMessage());
+            return printError("nothing was written: " + fault.getMessage());
         }
         catch (final IOException failed)
         {
-            return complain("nothing was written: " + Mistakes.describe(failed));
+            return printError("nothing was written: " + Mistakes.describe(failed));
         }
     }
 
@@ -142,7 +142,7 @@ public final class RecoverCommand extends ToolCommand
         }
         if (isMainOnly && !new LogDirectories(survivors.get(0)).ids().isEmpty())
         {
-            complain("warning: --main-only leaves out all named logs, topics and partitioned stores");
+            printError("warning: --main-only leaves out all named logs, topics and partitioned stores");
         }
         return newest == null ? Exit.FINDING : recoverMainLog(newest);
     }
@@ -151,7 +151,7 @@ public final class RecoverCommand extends ToolCommand
     {
         if (isOnlyChecked && file != null)
         {
-            complain(file + " was not written, because of --check");
+            printError(file + " was not written, because of --check");
         }
         else if (file != null && Files.exists(file) && !isReplacing)
         {
@@ -185,7 +185,7 @@ public final class RecoverCommand extends ToolCommand
             }
             catch (final StorageFault fault)
             {
-                complain(directory + " cannot be read: " + fault.getMessage());
+                printError(directory + " cannot be read: " + fault.getMessage());
             }
         }
         if (clusters.size() > 1)
@@ -254,7 +254,8 @@ public final class RecoverCommand extends ToolCommand
             writeSet(logs, report);
         }
         final long doubts = logs.warnings.size() + findings.stream().filter(each -> each.kind().needsReview()).count();
-        return logs.missing.isEmpty() && doubts == 0 ? Exit.OK : complain("the recovery is incomplete. Missing logs: " +
+        return logs.missing.isEmpty() && doubts == 0 ? Exit.OK :
+            printError("the recovery is incomplete. Missing logs: " +
             logs.missing.size() + "; other lines of the report to review: " + doubts, Exit.INCOMPLETE);
     }
 

@@ -92,11 +92,11 @@ public final class RestoreCommand extends ToolCommand
         }
         catch (final BackupDamage damage)
         {
-            return complain(damage.getMessage());
+            return printError(damage.getMessage());
         }
         catch (final IOException failed)
         {
-            return complain("not restored: " + Mistakes.describe(failed));
+            return printError("not restored: " + Mistakes.describe(failed));
         }
     }
 
@@ -106,7 +106,7 @@ public final class RestoreCommand extends ToolCommand
             .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).distinct().toList();
         if (isOnlyChecked && !unused.isEmpty())
         {
-            complain("--check only reads the backup, and does not use " + String.join(", ", unused));
+            printError("--check only reads the backup, and does not use " + String.join(", ", unused));
         }
     }
 
@@ -137,10 +137,10 @@ public final class RestoreCommand extends ToolCommand
     private int restore(final StoredBackup backup) throws IOException
     {
         final BackupSet set = backup.set();
-        set.problems().forEach(problem -> complain("warning: " + problem));
+        set.problems().forEach(problem -> printError("warning: " + problem));
         if (!set.isComplete() && !isIncompleteAllowed)
         {
-            return complain("not restored: " + file + " is incomplete. Use another backup, or add " +
+            return printError("not restored: " + file + " is incomplete. Use another backup, or add " +
                 "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
         }
         final NodeConfig config = config();
@@ -155,8 +155,8 @@ public final class RestoreCommand extends ToolCommand
                 StatusFormat.number(new SetRestore(backup, shortened, isAllRetained, config).run()) +
                 " of the named logs");
             warnOfExpiry(set);
-            shortened.forEach(log -> complain("warning: " + RestorePoints.consequenceOf(log)));
-            BackupMessages.gapsIn(set).forEach(gap -> complain("warning: " + gap));
+            shortened.forEach(log -> printError("warning: " + RestorePoints.consequenceOf(log)));
+            BackupMessages.gapsIn(set).forEach(gap -> printError("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
         }
         out().println(READERS);
@@ -169,7 +169,7 @@ public final class RestoreCommand extends ToolCommand
             .map(BackupSet.Log::name).sorted().toList();
         if (!expiring.isEmpty() && !isAllRetained)
         {
-            complain("warning: records keep their times, so the members delete those that have expired in " +
+            printError("warning: records keep their times, so the members delete those that have expired in " +
                 BackupMessages.some(expiring, LISTED) +
                 ". To keep them, restore with --retain-all into an empty directory");
         }

@@ -137,9 +137,9 @@ final class TopicImport
         }
         catch (final SynodException ex)
         {
-            tool.complain("warning: the restored logs cannot be dropped: " + ex.getMessage());
+            tool.printError("warning: the restored logs cannot be dropped: " + ex.getMessage());
         }
-        tool.complain("warning: logs of the topic '" + names.topic() + "' may remain: run 'synod topic drop " +
+        tool.printError("warning: logs of the topic '" + names.topic() + "' may remain: run 'synod topic drop " +
             names.topic() + "' before you repeat the command");
     }
 

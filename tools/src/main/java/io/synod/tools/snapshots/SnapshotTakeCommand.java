@@ -88,7 +88,7 @@ final class SnapshotTakeCommand extends ClientCommand
         }
         if (silent == members.size())
         {
-            TimeoutDiagnosis.probe(config).cause().ifPresent(this::complain);
+            TimeoutDiagnosis.probe(config).cause().ifPresent(this::printError);
             return Exit.UNREACHABLE;
         }
         return written == members.size() ? Exit.OK : Exit.FINDING;

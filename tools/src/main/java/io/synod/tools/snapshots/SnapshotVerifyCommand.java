@@ -39,7 +39,7 @@ final class SnapshotVerifyCommand extends SnapshotFilesTool
         }
         if (omitsNamedLogs())
         {
-            complain("only the main log was verified: for a named log, add --log NAME");
+            printError("only the main log was verified: for a named log, add --log NAME");
         }
         return exitCode;
     }

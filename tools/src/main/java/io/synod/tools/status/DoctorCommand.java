@@ -175,7 +175,7 @@ public final class DoctorCommand extends ClientCommand
         }
         catch (final ExecutionException | ConfigException | SynodException ex)
         {
-            complain("topics and stores were not checked for missing logs: " +
+            printError("topics and stores were not checked for missing logs: " +
                 (ex instanceof ExecutionException ? ex.getCause() : ex).getMessage());
             return List.of();
         }

@@ -108,7 +108,7 @@ public final class StatusCommand extends ClientCommand
         }
         if (answered == 0)
         {
-            cause.ifPresent(this::complain);
+            cause.ifPresent(this::printError);
             return Exit.UNREACHABLE;
         }
         return answered == answers.size() ? Exit.OK : Exit.FINDING;

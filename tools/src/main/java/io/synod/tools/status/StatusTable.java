@@ -36,7 +36,7 @@ final class StatusTable
             final MemberStatus status = answer.status();
             final int memberId = answer.address().memberId();
             out.println(status == null ?
-                silentRow(answer, StatusFormat.why(answer)) :
+                silentRow(answer, StatusFormat.describeSilence(answer)) :
                 String.format(ROW, memberId, answer.address().endpoint(), StatusFormat.role(answer),
                     StatusFormat.ballot(status.leaderBallot), StatusFormat.number(status.decidedSequence),
                     StatusFormat.number(decided - status.decidedSequence), StatusFormat.durability(status),
@@ -64,7 +64,8 @@ final class StatusTable
     {
         printHeader(out);
         answers.forEach(answer -> out.println(
-            silentRow(answer, answer.isThere() ? "reachable, but sends no status" : StatusFormat.why(answer))));
+            silentRow(
+            answer, answer.isThere() ? "reachable, but sends no status" : StatusFormat.describeSilence(answer))));
     }
 
     private static void printHeader(final PrintWriter out)

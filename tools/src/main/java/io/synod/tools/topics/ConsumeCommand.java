@@ -93,7 +93,7 @@ final class ConsumeCommand extends TopicsTool
         final Topic topic = await(topics.open(name));
         if (since != null && group != null && await(topics.group(name, group, partitionTimeout())).isPresent())
         {
-            complain("--since has no effect, because the group exists: use 'synod group reset --to-time' to move it");
+            printError("--since has no effect, because the group exists: use 'synod group reset --to-time' to move it");
         }
         final PrintWriter out = StandardOutput.buffered(out());
         final JsonLines lines = new JsonLines(out);
@@ -103,13 +103,13 @@ final class ConsumeCommand extends TopicsTool
         {
             long left = limit;
             long activeNs = System.nanoTime();
-            while (left > 0 && !stop.isAsked() && System.nanoTime() - activeNs < idleNs)
+            while (left > 0 && !stop.isRequested() && System.nanoTime() - activeNs < idleNs)
             {
                 final int printed = consumer.poll((int)Math.min(left, BATCH), WAIT);
                 left -= printed;
                 activeNs = printed > 0 ? System.nanoTime() : activeNs;
             }
-            return left > 0 && !stop.isAsked() ? reportUnavailable(consumer) : Exit.OK;
+            return left > 0 && !stop.isRequested() ? reportUnavailable(consumer) : Exit.OK;
         }
         catch (final OutputClosed ex)
         {
@@ -145,7 +145,7 @@ final class ConsumeCommand extends TopicsTool
                 silent.add(end.getKey());
             }
         }
-        return silent.isEmpty() ? Exit.OK : complain("records may be missing, because no leader responds for " +
+        return silent.isEmpty() ? Exit.OK : printError("records may be missing, because no leader responds for " +
             String.join(", ", silent) + ": run 'synod doctor'", Exit.UNREACHABLE);
     }
 

@@ -94,7 +94,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                     }
                 }
             }
-            causes.forEach(this::complain);
+            causes.forEach(this::printError);
             return Collections.max(causes.values());
         }
     }
@@ -133,7 +133,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                     {
                         throw ex;
                     }
-                    exitCode = Math.max(exitCode, complain("the groups of '" + names.get(index) + "' are unknown: " +
+                    exitCode = Math.max(exitCode, printError("the groups of '" + names.get(index) + "' are unknown: " +
                         ex.getMessage(), ex.reason().isTransient() ? Exit.UNREACHABLE : Exit.FINDING));
                 }
             }

@@ -93,7 +93,7 @@ final class ProduceCommand extends TopicsTool
             final Topic topic = await(topics.open(name));
             final LineFeed lines = LineFeed.of(opened == null ? System.in : opened);
             sendAll(topic, lines);
-            return lines.problem() == null ? exitCode : complain(lines.problem().getMessage());
+            return lines.problem() == null ? exitCode : printError(lines.problem().getMessage());
         }
         catch (final IOException ex)
         {
@@ -166,7 +166,7 @@ final class ProduceCommand extends TopicsTool
     {
         if (encoded.isEmpty())
         {
-            exitCode = complain("line " + (reported + inFlight.size() + 1) + " lacks the separator, so it and the " +
+            exitCode = printError("line " + (reported + inFlight.size() + 1) + " lacks the separator, so it and the " +
                 "lines after it were not sent");
             return;
         }
@@ -202,7 +202,7 @@ final class ProduceCommand extends TopicsTool
         reported++;
         if (failure != null && exitCode == Exit.OK)
         {
-            exitCode = complain("line " + reported + ": " +
+            exitCode = printError("line " + reported + ": " +
                 (failure.getCause() == null ? failure : failure.getCause()).getMessage() + "; no line after line " +
                 (reported + inFlight.size()) + " was sent");
         }

@@ -55,7 +55,7 @@ final class TopicAlterCommand extends TopicsTool
         final TopicParts before = parts();
         if (partitions != null && partitions < before.partitions())
         {
-            return complain("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
+            return printError("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
                 "fewer, so nothing was changed");
         }
         // The options come first, because they need only the catalog.

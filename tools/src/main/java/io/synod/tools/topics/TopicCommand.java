@@ -60,11 +60,11 @@ public final class TopicCommand extends CommandGroup
                 .map(log -> settings.unmetBy(options, log.options())).orElse(List.of());
             if (!unmet.isEmpty())
             {
-                return complain("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
+                return printError("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
                     ". Use 'synod topic alter' to change them");
             }
             printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
-            await(logs().find(first)).flatMap(settings::missingReplicas).ifPresent(this::complain);
+            await(logs().find(first)).flatMap(settings::missingReplicas).ifPresent(this::printError);
             return Exit.OK;
         }
     }
@@ -106,7 +106,7 @@ public final class TopicCommand extends CommandGroup
             {
                 printTable(Stream.concat(Stream.of(HEADER), all.stream().map(ListAll::rowOf)).toList());
             }
-            gaps.forEach(gap -> complain(gap.toString()));
+            gaps.forEach(gap -> printError(gap.toString()));
             return Exit.OK;
         }
 

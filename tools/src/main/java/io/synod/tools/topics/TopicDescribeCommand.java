@@ -36,7 +36,7 @@ public final class TopicDescribeCommand extends DescribeTool
         final TopicParts parts = new TopicParts(names, listed.stream().map(LogDescription::info).toList());
         if (parts.isAbsent())
         {
-            return complain("there is no topic '" + name + "': check the name with 'synod topic list'");
+            return printError("there is no topic '" + name + "': check the name with 'synod topic list'");
         }
         final List<LogDescription> own = partsOf(names, listed);
         final long bytes = own.stream().mapToLong(log ->
@@ -46,7 +46,7 @@ public final class TopicDescribeCommand extends DescribeTool
             "options  " + parts.template().map(log -> log.options().toString()).orElse("unknown"),
             "leaders  " + leadersOf(own),
             "files    " + StatusFormat.bytes(bytes) + " for one replica of each log"), own, true);
-        return parts.missing().isEmpty() ? exitCode : complain(new TopicGap(name, parts.missing()).toString());
+        return parts.missing().isEmpty() ? exitCode : printError(new TopicGap(name, parts.missing()).toString());
     }
 
     /** Returns the topic's partitions in the order of their numbers, and then the log of its groups. */

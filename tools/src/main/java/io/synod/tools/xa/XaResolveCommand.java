@@ -70,17 +70,17 @@ final class XaResolveCommand extends XaStoreCommand
             .min(Comparator.comparing(each -> each.record(id).isForeign())).orElse(null);
         if (table == null || table.record(id).state() == State.FINISHED)
         {
-            return complain("no branch '" + id + "' is in doubt; 'synod xa list' shows those that are");
+            return printError("no branch '" + id + "' is in doubt; 'synod xa list' shows those that are");
         }
         final BranchRecord record = table.record(id);
         if (!record.isReadable())
         {
-            return complain("this release cannot read the record of " + id + ": use a newer synod command");
+            return printError("this release cannot read the record of " + id + ": use a newer synod command");
         }
         final boolean isDismissal = "dismiss".equals(action);
         if (!isDismissal && record.verdict() != Verdict.UNKNOWN)
         {
-            return complain(id + " has the verdict " + CommandText.wordOf(record.verdict()) +
+            return printError(id + " has the verdict " + CommandText.wordOf(record.verdict()) +
                 ", which cannot change, because " +
                 "other branches may have followed it; use 'dismiss' if its database is gone for good");
         }
@@ -88,7 +88,8 @@ final class XaResolveCommand extends XaStoreCommand
             otherApplicationOf(store, record, table.keys().application());
         if (owner.isPresent())
         {
-            return complain(id + " belongs to the application '" + owner.get() + "', which knows its verdict: start " +
+            return printError(
+                id + " belongs to the application '" + owner.get() + "', which knows its verdict: start " +
                 "a process with that name and the database '" + record.resource() + "'");
         }
         final BranchRecord resolved = !isDismissal ? record.with(Verdict.valueOf(action.toUpperCase(Locale.ROOT))) :
@@ -96,7 +97,7 @@ final class XaResolveCommand extends XaStoreCommand
                 record.with(State.DISMISSED, record.detail());
         if (!await(store.commit(table.replace(resolved))).succeeded())
         {
-            return complain(id + " has just changed; check 'synod xa list', and run this again");
+            return printError(id + " has just changed; check 'synod xa list', and run this again");
         }
         out().println(isDismissal ? "dismissed " + id :
             id + " has the verdict " + action + "; a running process of " + table.keys().application() +

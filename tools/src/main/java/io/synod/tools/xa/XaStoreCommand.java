@@ -81,7 +81,7 @@ abstract class XaStoreCommand extends ClientCommand
                 tables.add(await(BranchTable.read(store, new BranchKeys(name))));
             }
             return application != null && tables.isEmpty() ?
-                complain("the store has no application '" + application + "'") : run(store, tables);
+                printError("the store has no application '" + application + "'") : run(store, tables);
         }
         catch (final TimeoutException ex)
         {
@@ -93,11 +93,11 @@ abstract class XaStoreCommand extends ClientCommand
             final Reason reason = Causes.reasonOf(ex);
             if (reason == Reason.NO_STATE_MACHINE)
             {
-                return complain("this log has no store, so it holds no XA transactions. Select the application's " +
+                return printError("this log has no store, so it holds no XA transactions. Select the application's " +
                     "store with --log or --machine; 'synod log list' shows the logs (" + ex.getCause().getMessage() +
                     ")");
             }
-            return complain(ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
+            return printError(ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
         }
     }
 

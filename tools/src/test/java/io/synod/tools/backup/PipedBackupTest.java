@@ -42,7 +42,7 @@ final class PipedBackupTest
         {
             write(backup, "begin ");
             write(backup, "end");
-            assertTrue(backup.pollRoom());
+            assertTrue(backup.pollCapacity());
             backup.finish();
         }
         assertEquals("[begin ][begin end]", synced.toString());
@@ -87,13 +87,13 @@ final class PipedBackupTest
         {
             write(backup, "x".repeat(1 << 20));
             write(backup, "end");
-            assertFalse(backup.pollRoom());
+            assertFalse(backup.pollCapacity());
             assertEquals("the reader has read nothing for 50 ms", assertThrows(IOException.class, () ->
             {
                 boolean hasRoom;
                 do
                 {
-                    hasRoom = backup.pollRoom();
+                    hasRoom = backup.pollCapacity();
                 }
                 while (!hasRoom);
             }).getMessage());

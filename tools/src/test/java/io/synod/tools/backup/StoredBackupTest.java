@@ -43,7 +43,7 @@ final class StoredBackupTest
     private static final class Collected extends ByteArrayOutputStream implements BackupOutput
     {
         @Override
-        public boolean pollRoom()
+        public boolean pollCapacity()
         {
             return true;
         }

@@ -130,7 +130,7 @@ public final class NapIdleStrategy implements IdleStrategy
     {
         yields = 0;
         sleepNs = Math.min(FIRST_SLEEP_NS, maxSleepNs);
-        sleeper.rise();
+        sleeper.cancel();
     }
 
     /** Wakes the thread. Any other thread may call this, after it has published the work. */

@@ -21,7 +21,7 @@ public class Sleeper
         thread = Thread.currentThread();
     }
 
-    /** Whether a sleep was announced; false after {@link #rise}. */
+    /** Whether a sleep was announced; false after {@link #cancel}. */
     public final boolean isPrepared()
     {
         return thread != null;
@@ -34,7 +34,7 @@ public class Sleeper
     }
 
     /** Cancels an announced sleep, because the thread has found work. */
-    public final void rise()
+    public final void cancel()
     {
         if (thread != null)
         {

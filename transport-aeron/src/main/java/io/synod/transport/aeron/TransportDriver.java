@@ -255,7 +255,7 @@ public final class TransportDriver implements AutoCloseable
             if (sleeper != null && moved > 0)
             {
                 // This thread will not sleep now, so the next listen() must check the sockets itself.
-                sleeper.rise();
+                sleeper.cancel();
             }
         }
         return work;

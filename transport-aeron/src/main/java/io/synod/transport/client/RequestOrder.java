@@ -28,7 +28,7 @@ public final class RequestOrder
     }
 
     /** Whether a request belongs in the command stream; other requests may overtake commands. */
-    public static boolean isKept(final DirectBuffer frame, final int offset)
+    public static boolean isOrdered(final DirectBuffer frame, final int offset)
     {
         return switch (templateId(frame, offset))
         {

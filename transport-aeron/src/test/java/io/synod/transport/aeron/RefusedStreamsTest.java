@@ -76,7 +76,7 @@ class RefusedStreamsTest
                     answers.isConnected() || commands.isConnected() || late.isConnected(0));
 
                 // when
-                memory.makeRoom();
+                memory.ensureSpace();
 
                 // then
                 Await.until("peers", dutyCycle, () -> member.peers.isConnected(1));

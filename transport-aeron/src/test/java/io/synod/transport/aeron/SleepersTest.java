@@ -90,7 +90,7 @@ final class SleepersTest
         final long startNs = System.nanoTime();
         sleeper.sleep(LONG_NS);
         assertTrue(System.nanoTime() - startNs < SOON_NS);
-        sleeper.rise();
+        sleeper.cancel();
         assertFalse(sleeper.isPrepared());
     }
 
@@ -164,7 +164,7 @@ final class SleepersTest
             sleeper.sleep(TimeUnit.SECONDS.toNanos(10));
             assertTrue(ear.takeReady());
 
-            sleeper.rise();
+            sleeper.cancel();
             sleeper.listen();
             assertFalse(ear.takeReady(), "the sleep has just told");
             sleeper.listen();
@@ -232,7 +232,7 @@ final class SleepersTest
         {
             second.prepare();
             second.sleep(LONG_NS);
-            second.rise();
+            second.cancel();
             // It was woken, and tells the other one.
             sleepers.wakeAll();
         });

@@ -53,7 +53,7 @@ final class SmallMemory implements AutoCloseable
         }
     }
 
-    void makeRoom()
+    void ensureSpace()
     {
         try
         {

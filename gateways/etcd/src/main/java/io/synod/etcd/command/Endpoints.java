@@ -43,13 +43,13 @@ final class Endpoints
     {
         if (ErrorTexts.lacksUser(ex))
         {
-            return command.complain("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
+            return command.printError("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
         }
         // An error sent by a gateway has no cause, unlike a transport failure.
         final Throwable cause = ex.getStatus().getCause();
         final boolean hasAnswered = ex.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED &&
             (ex.getStatus().getCode() != Status.Code.UNAVAILABLE || cause == null);
-        return command.complain(hasAnswered ? "the gateway at " + endpoint + " has refused: " + ex.getMessage() :
+        return command.printError(hasAnswered ? "the gateway at " + endpoint + " has refused: " + ex.getMessage() :
             "no gateway answers at " + endpoint + " (" +
                 (cause == null || cause.getMessage() == null ? ex.getMessage() : cause.getMessage()) +
                 "): start one there with 'synod etcd', or name another with --endpoint",

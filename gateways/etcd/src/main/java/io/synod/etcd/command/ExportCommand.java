@@ -83,14 +83,14 @@ final class ExportCommand extends ToolCommand implements Callable<Integer>
             Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
             out().println("synod etcd export: " + Files.size(file) + " bytes in " + file);
             out().flush();
-            return lockedOut.isEmpty() ? Exit.OK : complain("warning: etcd cannot verify the passwords of " +
+            return lockedOut.isEmpty() ? Exit.OK : printError("warning: etcd cannot verify the passwords of " +
                 lockedOut + ", which were set by Synod 0.0.3 or have more than 72 bytes. Set them again with " +
                 "'etcdctl user passwd', then repeat the export", Exit.OK);
         }
         catch (final IOException ex)
         {
             delete(part);
-            return complain("the snapshot cannot be written: " + Mistakes.reasonOf(ex));
+            return printError("the snapshot cannot be written: " + Mistakes.reasonOf(ex));
         }
         catch (final StatusRuntimeException ex)
         {

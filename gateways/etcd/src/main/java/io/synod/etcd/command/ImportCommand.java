@@ -103,12 +103,12 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         }
         catch (final IOException ex)
         {
-            return complain("the snapshot cannot be read: " + Mistakes.reasonOf(ex));
+            return printError("the snapshot cannot be read: " + Mistakes.reasonOf(ex));
         }
         catch (final StatusRuntimeException ex)
         {
             final int exitCode = Endpoints.complain(this, endpoint, ex);
-            return hasCopied ? complain("the import is incomplete, and the store may have any of the snapshot's " +
+            return hasCopied ? printError("the import is incomplete, and the store may have any of the snapshot's " +
                 "keys: import again into a new cluster", exitCode) : exitCode;
         }
         finally

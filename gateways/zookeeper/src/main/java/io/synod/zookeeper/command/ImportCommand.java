@@ -82,11 +82,11 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         try
         {
             data = ZooKeeperData.read(existing(directory), existing(logDirectory == null ? directory : logDirectory),
-                this::complain);
+                this::printError);
         }
         catch (final IOException ex)
         {
-            return complain("nothing was imported: " + Mistakes.reasonOf(ex));
+            return printError("nothing was imported: " + Mistakes.reasonOf(ex));
         }
         try (StopSignal stop = new StopSignal())
         {
@@ -101,19 +101,19 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
         {
             if (!client.awaitLeader(LEADER_TIMEOUT))
             {
-                return complain("no leader of " + config.members() + " answers; run 'synod doctor'",
+                return printError("no leader of " + config.members() + " answers; run 'synod doctor'",
                     Exit.UNREACHABLE);
             }
             // Report before the client is closed, because a process that is being stopped may exit first.
             try
             {
-                new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::complain, stop::isAsked).run();
+                new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::printError, stop::isRequested).run();
                 report(data);
                 return Exit.OK;
             }
             catch (final ImportRun.IncompleteException ex)
             {
-                return complain(ex.getMessage());
+                return printError(ex.getMessage());
             }
         }
     }

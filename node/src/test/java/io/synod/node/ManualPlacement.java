@@ -26,7 +26,7 @@ import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 
 /** Real nodes that host named logs without a catalog, so that a test decides where each log is. */
-final class HostedLogs implements AutoCloseable
+final class ManualPlacement implements AutoCloseable
 {
     final String members;
     private final NodeProcess[] nodes;
@@ -68,7 +68,7 @@ final class HostedLogs implements AutoCloseable
         }
     }
 
-    HostedLogs(final Path directory, final int count, final Function<NodeConfig, NodeSetup> setups)
+    ManualPlacement(final Path directory, final int count, final Function<NodeConfig, NodeSetup> setups)
     {
         members = TestCluster.membersOn(TestCluster.freePorts(count));
         nodes = new NodeProcess[count];

@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** State machines on three members. */
 @Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
-final class HostingTest
+final class StateMachinesTest
 {
     private static final int COMMANDS = 500;
     private static final int BAD_COMMAND = 333;

@@ -43,7 +43,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Hosts named logs on three real nodes, without a catalog. */
 @Tag("slow")
 @Tag("once")
-final class LogHostTest
+final class ReplicaManagerTest
 {
     private static final long ALL = 0b111;
     private static final long POISON = 13;

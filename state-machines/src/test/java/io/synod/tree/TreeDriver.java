@@ -20,7 +20,7 @@ import io.synod.tree.TreeRequest.Origin;
 import io.synod.tree.TreeRequest.Position;
 
 /** Hosts a tree as a member does, and sends it commands of one gateway. */
-final class TreeHost implements ReplicatedStateMachine.Timers, TreeFollower
+final class TreeDriver implements ReplicatedStateMachine.Timers, TreeFollower
 {
     static final List<Identity> NOBODY = List.of(new Identity("ip", "127.0.0.1"));
     private static final int TIMEOUT_MS = 10_000;
@@ -41,12 +41,12 @@ final class TreeHost implements ReplicatedStateMachine.Timers, TreeFollower
     private long timeNs = TimeUnit.DAYS.toNanos(20_000);
     private long number;
 
-    TreeHost()
+    TreeDriver()
     {
         this(new TreeMachine());
     }
 
-    TreeHost(final TreeMachine machine)
+    TreeDriver(final TreeMachine machine)
     {
         this.machine = machine;
         machine.onStart(this);
@@ -184,7 +184,7 @@ final class TreeHost implements ReplicatedStateMachine.Timers, TreeFollower
     }
 
     /** Goes on from another one, as a member that was away. */
-    void restore(final TreeHost other, final byte[] snapshot) throws IOException
+    void restore(final TreeDriver other, final byte[] snapshot) throws IOException
     {
         machine.restore(new ByteArrayInputStream(snapshot));
         timers.clear();
