@@ -45,9 +45,9 @@ public interface AckHandler
      * {@link OrderedLog#newSubmitter}.
      * <p>
      * A result is lost if the session closed first, if the leader runs no state machine, or if the members no longer
-     * retain it. Members retain the last 16 MiB of results per session, which matters only if more than that is in
-     * flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight when results
-     * are long, so this requires a sudden change from short to long results.
+     * retain the result. Members retain the last 16 MiB of results per session. That limit matters only if more results
+     * are in flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight when
+     * results are long, so it exceeds the limit only if its results suddenly become much longer.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      */

@@ -4,13 +4,13 @@ package io.synod;
 import org.agrona.DirectBuffer;
 
 /**
- * Appends commands to the log with the lowest latency, in a dedicated session. Despite any failure, each command is in
+ * Appends commands to the log with the lowest latency, in a dedicated session. Even after failures, each command is in
  * the log at most once, and commands appear in the order in which they were offered. The appender finds the leader,
  * follows leader changes, and resends unacknowledged commands.
  * <p>
  * An appender is not thread-safe: use it from one thread at a time. For the lowest latency, call {@link #poll} often.
  * While it is not polled, a background thread keeps its session open and sends its commands, and the next poll reports
- * their outcomes. An interrupt has no effect on an appender, and stays set.
+ * their outcomes. An appender ignores interrupts, and leaves the thread's interrupt status set.
  */
 public interface Appender extends AutoCloseable
 {
@@ -41,7 +41,7 @@ public interface Appender extends AutoCloseable
     /** The state machine threw an exception while running a query. */
     long QUERY_FAILED = -11;
 
-    /** A query was waiting for a command of a cluster that has since been replaced by a new one. */
+    /** While a query was waiting for a command to be applied, the cluster was replaced, for example by a restore. */
     long REPLACED = -12;
 
     /** The request has not been acknowledged yet. */

@@ -12,9 +12,10 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * Applies an {@link ErrorPolicy} to one log or partition. Later records wait for a failed record, so at most one is
- * failing at a time. This class has no thread and no clock: the reader reports a failure, and then calls {@link #next}
- * until it may continue. Only {@link #failure} is thread-safe.
+ * Applies an {@link ErrorPolicy} to one log or partition: tells its reader whether to retry a failed record, skip it or
+ * stop. Later records wait for a failed record, so at most one record is failing at a time. This class has no thread
+ * and no clock: the reader reports a failure, and then calls {@link #next} until it may continue. Only {@link #failure}
+ * is thread-safe.
  *
  * @hidden
  */
@@ -27,7 +28,7 @@ public final class Attempts
     {
         /** Calls the handler, and then {@link #clear} or {@link #onFailure}. */
         DELIVER,
-        /** Asks again after {@link #waitNs}, or when {@link #sending} completes. */
+        /** Calls {@link #next} again after {@link #waitNs}, or when {@link #sending} completes. */
         WAIT,
         /** Moves its position past the record, which was skipped. */
         SKIP,
@@ -263,7 +264,7 @@ public final class Attempts
         return Step.STOP;
     }
 
-    /** Returns the dead letter that {@link #next} has sent and not yet evaluated. The future never fails. */
+    /** Returns the future for sending a dead letter, until {@link #next} has processed its outcome. It never fails. */
     public Optional<CompletableFuture<?>> sending()
     {
         return Optional.ofNullable(sending);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
-/** How up to date the state must be that serves an {@link OrderedLog#query}. */
+/** How fresh the result of an {@link OrderedLog#query} must be. */
 public final class Consistency
 {
     /**
@@ -22,9 +22,9 @@ public final class Consistency
     }
 
     /**
-     * Any member whose state includes the given command serves the query. Use this to read your own writes. Discard
-     * saved sequences when the cluster is restored from a backup, or the query waits until the new cluster has as many
-     * commands.
+     * The query is served by any member that has applied the given command. Use this to read your own writes. Discard
+     * saved sequences when the cluster is restored from a backup. Otherwise, the query waits until the restored log
+     * reaches that sequence.
      *
      * @param sequence the command's sequence, at least 1.
      */

@@ -13,7 +13,7 @@ public final class DeadLetter
     private final Attempts.Failed failed;
     private final int attempts;
 
-    /** Stores dead letters. A {@code Topic} is one; implement this to store them elsewhere. */
+    /** Stores dead letters. {@code Topic} implements this interface; implement it yourself to store them elsewhere. */
     @FunctionalInterface
     public interface Target
     {
@@ -82,7 +82,7 @@ public final class DeadLetter
         return failed.isUndecodable();
     }
 
-    /** Returns how often this listener has tried the record, at least 1. */
+    /** Returns how many times this listener has tried the record, at least 1. */
     public int attempts()
     {
         return attempts;

@@ -5,8 +5,8 @@ import io.synod.failure.Reason;
 
 /**
  * Thrown when a {@link Codec} cannot decode a command of the log. The cause is the codec's exception. The subscription
- * stays at that command; {@link Codec#handler(java.util.function.Consumer, java.util.function.Consumer)} continues
- * after it.
+ * stays at that command. To skip such commands, use {@link Codec#handler(java.util.function.Consumer,
+ * java.util.function.Consumer)}.
  */
 public final class DecodingException extends SynodException
 {

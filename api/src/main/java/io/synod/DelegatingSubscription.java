@@ -4,7 +4,8 @@ package io.synod;
 import io.synod.annotation.Internal;
 
 /**
- * A subscription that reads through another one, which it may replace while any thread may close it.
+ * The base class for subscriptions that wrap another subscription. The subclass can replace the underlying
+ * subscription, even while another thread calls {@link #close}.
  *
  * @hidden
  */
@@ -24,7 +25,7 @@ public abstract class DelegatingSubscription implements Subscription
         previous.close();
         if (isClosed)
         {
-            // Another thread has closed the previous subscription.
+            // A concurrent close() may have closed only the previous subscription.
             next.close();
         }
     }

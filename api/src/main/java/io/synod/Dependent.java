@@ -11,8 +11,8 @@ public interface Dependent
     void beginClose();
 
     /**
-     * Finishes closing, unless the application's handler is still running at the deadline, or is the caller. It may be
-     * called again.
+     * Waits for the application's handler to return, and then finishes closing. Gives up if the handler is still
+     * running at the deadline, or if the handler itself calls this method. It may be called more than once.
      *
      * @param deadlineNs in terms of {@link System#nanoTime}.
      */

@@ -80,8 +80,8 @@ public final class ErrorPolicy
     }
 
     /**
-     * Sets how often a failed record is delivered again. The default is 0. The count starts again when the listener
-     * restarts, or the partition moves to another consumer.
+     * Sets how many times a failed record is delivered again. The default is 0. The count starts again when the
+     * listener restarts, or the partition moves to another consumer.
      *
      * @param count from 0 to {@link #UNLIMITED}.
      */
@@ -128,10 +128,10 @@ public final class ErrorPolicy
     }
 
     /**
-     * Stops only the partition of the failed record, where the whole listener would otherwise stop. That includes a
-     * rejected dead letter, records that retention has deleted, and an offset that does not fit its partition. The
-     * partition stays with its consumer, and continues when it is resumed or moves. This has no effect on the listener
-     * of a log.
+     * Stops only the affected partition, instead of the whole listener. This also applies if a dead letter is rejected,
+     * if retention has deleted unread records, or if a stored offset is not valid for its partition. The stopped
+     * partition stays assigned to its consumer. It continues when it is resumed or moves to another consumer. This
+     * setting has no effect on the listener of a log.
      */
     public ErrorPolicy confinedToPartition()
     {
@@ -167,7 +167,7 @@ public final class ErrorPolicy
             causesOf(thrown).noneMatch(cause -> notRetried.stream().anyMatch(type -> type.isInstance(cause)));
     }
 
-    /** The delay after this many failed attempts, at least 1. */
+    /** Returns the delay before the next retry. {@code attempts} counts the failed attempts, and is at least 1. */
     long backoffNs(final int attempts)
     {
         final long firstNs = firstBackoff.toNanos();

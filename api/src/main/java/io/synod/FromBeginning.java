@@ -4,8 +4,9 @@ package io.synod;
 import java.time.Duration;
 
 /**
- * A subscription that starts at the oldest retained command. It asks for command 1, and follows the truncations that
- * the log reports until it has delivered a command. After that, a truncation is a gap, and the caller gets the error.
+ * A subscription that starts at the oldest retained command. It first asks for command 1. Whenever the log reports that
+ * the requested command was truncated, it subscribes again at the log's first command. Once a command has been
+ * delivered, a truncation would leave a gap, so the exception is passed to the caller.
  */
 final class FromBeginning extends DelegatingSubscription
 {
@@ -62,7 +63,7 @@ final class FromBeginning extends DelegatingSubscription
 
     private void restartAfter(final LogTruncatedException truncation)
     {
-        // A filtered view of the log moves forward without calling the handler.
+        // Check the position too: a filtered view of the log can skip commands without calling the handler.
         if (hasDelivered || commands.nextSequence() != fromSequence)
         {
             throw truncation;

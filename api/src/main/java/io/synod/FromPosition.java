@@ -15,8 +15,8 @@ import io.synod.support.Causes;
 /**
  * A subscription that first validates a {@link LogPosition}. If the position has a time, the subscription rereads the
  * command before the position (the <i>anchor</i>) and compares the two times. The same underlying subscription then
- * delivers the commands, so no restore can happen between the check and the delivery. Until a command arrives, it also
- * checks that the position is not beyond the end of the log.
+ * delivers the commands, so no restore can happen between the check and the delivery. Until a command arrives, this
+ * class also checks that the position is not beyond the end of the log.
  *
  * @hidden
  */
@@ -24,7 +24,7 @@ import io.synod.support.Causes;
 @Internal
 public final class FromPosition extends DelegatingSubscription
 {
-    /** The lookup of the log's end wakes no waiting thread, so its result is polled at this interval. */
+    /** How often a blocking poll checks whether the lookup of the log's end has finished. The lookup cannot wake it. */
     private static final Duration END_CHECK_INTERVAL = Duration.ofMillis(20);
 
     private final OrderedLog log;
@@ -153,8 +153,8 @@ public final class FromPosition extends DelegatingSubscription
     }
 
     /**
-     * Continues without the anchor, if retention has deleted it but no later command. That also proves that the
-     * position is not beyond the end of the log.
+     * Handles a truncation by subscribing again just after the anchor. If retention has deleted later commands too, the
+     * next poll fails. A truncation also proves that the position is not beyond the end of the log.
      */
     private void skipAnchor(final LogTruncatedException truncation)
     {
@@ -171,7 +171,8 @@ public final class FromPosition extends DelegatingSubscription
     {
         if (needsAnchor && commands.nextSequence() >= position.nextSequence())
         {
-            // A filtered view has skipped the anchor, so the reader cannot have consumed that command.
+            // A filtered view of the log has skipped the anchor, so the position cannot come from a reader of this
+            // view.
             failure = PositionException.afterOtherCommand(position, position.timeNs());
             throw failure;
         }

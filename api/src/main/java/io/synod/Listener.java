@@ -19,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
  * <li>a fault stops the node, or the subscription fails as described for {@link Subscription#poll(int)}.</li>
  * </ul>
  * {@link #nextSequence} is then the command that was not handled, and a named listener resumes with it when it is
- * started again. A failover or an unreachable cluster is no failure: the listener waits. An {@link ErrorPolicy} changes
- * what happens in the first two cases.
+ * started again. A failover or an unreachable cluster is not a failure: the listener waits. An {@link ErrorPolicy}
+ * changes what happens in the first two cases.
  * <p>
  * Any thread may call these methods.
  */

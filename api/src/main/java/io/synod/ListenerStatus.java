@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param state       the summary.
  * @param cause       why the listener has stopped, if the state is {@link State#FAILED}.
  * @param failures    the records that the listener is retrying or has stopped at, in the order of their partitions.
- * @param retries     how often a record was delivered again after a failure.
+ * @param retries how many times a record was delivered again after a failure.
  * @param skipped     the number of records that {@link ErrorPolicy#skip} has skipped.
  * @param deadLetters the number of records that the target of {@link ErrorPolicy#deadLetter} has acknowledged.
  * @param overtaken   the number of records that retention deleted before a topic's consumer had read them.
@@ -36,11 +36,11 @@ public record ListenerStatus(
     }
 
     /**
-     * A record that has failed, and that later records of its partition or log wait for.
+     * A record that has failed. Later records of its partition or log wait for it.
      *
      * @param partition the partition; 0 for the listener of a log.
      * @param sequence  the record's sequence.
-     * @param attempts  how often the record has failed.
+     * @param attempts how many times the record has failed.
      * @param isStopped true if the listener has stopped at the record; false if it continues automatically.
      * @param cause     the class and message of the last exception. It may contain any text from the record.
      */

@@ -25,7 +25,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
-    /** How long closing waits for a dead letter in flight, so that a restart does not send it again. */
+    /** How long to wait for a dead letter in flight. Closing waits too, so that a restart does not send it again. */
     private static final long DEAD_LETTER_MS = 1000;
 
     private final CommandHandler handler;
@@ -122,7 +122,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     /** Returns true to retry the failed command, and false to skip it. Throws to leave the command unconsumed. */
     private boolean isRetryDue()
     {
-        // A handler may fail because the application is shutting down, which is no reason to skip its command.
+        // While closing, leave the command unconsumed instead of skipping it: the shutdown may have caused the failure.
         Attempts.Step step = isClosing && !attempts.isStopped() && attempts.sending().isEmpty() ?
             Attempts.Step.WAIT : attempts.next(System.nanoTime());
         if (attempts.sending().isPresent())
@@ -146,7 +146,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     {
         while (!isClosing && !subscription.isClosed() && attempts.waitNs(System.nanoTime()) > 0)
         {
-            // An interrupt left by a handler would end every sleep immediately.
+            // Clear any interrupt that the handler has left set, because it would end every sleep immediately.
             Thread.interrupted();
             LockSupport.parkNanos(this, Math.min(RECHECK_NS, attempts.waitNs(System.nanoTime())));
         }

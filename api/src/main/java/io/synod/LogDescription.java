@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param info          the log's options and state, from the catalog.
  * @param replicas      the members that have a replica or should have one, in ascending order.
- * @param isInfoCurrent false if no leader of the catalog responded, so that {@code info} is from one member's copy.
+ * @param isInfoCurrent false if no leader of the catalog responded. In that case, {@code info} comes from one member's
+ *     copy of the catalog, and may be stale.
  */
 public record LogDescription(LogInfo info, List<ReplicaInfo> replicas, boolean isInfoCurrent)
 {

@@ -112,8 +112,8 @@ public final class LogOptions
     }
 
     /**
-     * Sets the number of replicas. In a cluster with fewer members, the log has one on each, and gains more as members
-     * are added.
+     * Sets the number of replicas. In a cluster with fewer members, the log has one replica on each member, and gains
+     * more as members are added.
      *
      * @param replicas from 1 to {@link #MAX_REPLICAS}.
      */
@@ -137,7 +137,7 @@ public final class LogOptions
     }
 
     /**
-     * Retains at least this much of the newest log, and deletes older commands.
+     * Retains at least this many bytes of the newest commands, and deletes older ones.
      *
      * @param bytes 0 or more.
      */
@@ -194,8 +194,8 @@ public final class LogOptions
     }
 
     /**
-     * Makes a member lead the log whenever it is running, regardless of its priority. It gets a replica if it has none.
-     * The option has no effect while the cluster has no such voter.
+     * Makes a member the log's leader whenever that member is running, regardless of its priority. The member gets a
+     * replica if it has none. The option has no effect unless the member is a voter in the cluster.
      *
      * @param memberId from 0 to 63.
      */
@@ -226,7 +226,7 @@ public final class LogOptions
 
     /**
      * Attaches a short text to the log, for its clients and its state machine. Keys that start with {@code synod.} or
-     * {@code topic.} are for Synod's own use; it does not interpret any other.
+     * {@code topic.} are for Synod's own use; Synod does not interpret other keys.
      *
      * @param key   up to 64 ASCII letters, digits, {@code .}, {@code _} and {@code -}; the first is a letter or digit.
      * @param value any text that fits in {@link #MAX_TEXT_LENGTH}.
@@ -263,7 +263,7 @@ public final class LogOptions
         return Optional.ofNullable(values.get(MACHINE));
     }
 
-    /** Returns the size of log to retain; empty if none is set. */
+    /** Returns how many bytes of the log are retained; empty if no size is set. */
     public OptionalLong retentionBytes()
     {
         return number(BYTES);

@@ -5,8 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A reader's position in a log. Store this instead of a bare sequence: sequences are used again when a log is dropped
- * and created again, or restored from a backup, so a reader that resumes at one could skip commands. {@link
+ * A reader's position in a log. Store this instead of a bare sequence. Sequences are reused when a log is dropped and
+ * created again, or restored from a backup, so a reader that resumes at a bare sequence could skip commands. {@link
  * OrderedLog#subscribe(LogPosition, CommandHandler)} checks that the log still has the last command that the reader
  * consumed.
  * <pre>{@code
@@ -16,14 +16,14 @@ import java.util.regex.Pattern;
  *
  * @param logId        the {@linkplain OrderedLog#logId id of the log}, or {@link #UNKNOWN_LOG}.
  * @param nextSequence the sequence of the next command to read, at least 1.
- * @param timeNs       the replicated time of the command before it, or {@link #UNKNOWN_TIME}.
+ * @param timeNs the replicated time of the command before {@code nextSequence}, or {@link #UNKNOWN_TIME}.
  */
 public record LogPosition(int logId, long nextSequence, long timeNs)
 {
     /** The log id of a position that was stored as a bare sequence. */
     public static final int UNKNOWN_LOG = -1;
 
-    /** The time of a position that was not reached by reading the command before it. */
+    /** The value of {@code timeNs} if the reader has not read the command before the position. */
     public static final long UNKNOWN_TIME = 0;
 
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,19})(?:@(-1|[0-9]{1,10})/([0-9]{1,19}))?");

@@ -11,10 +11,11 @@ import io.synod.failure.Reason;
  * it with {@link OrderedLog#openProducer}.
  * <p>
  * <b>Numbers.</b> The application numbers its commands 1, 2, 3 and so on, and the log remembers the last number that it
- * has stored for the name. A command with a number up to that one is a duplicate: its future succeeds, and nothing is
- * appended. Only numbers are compared, so a number must always stand for the same command.
+ * has stored for the name. A command with that number or a lower one is a duplicate: its future succeeds, and nothing
+ * is appended. Only numbers are compared, so a number must always stand for the same command.
  * <p>
- * <b>Epochs.</b> Opening a name fences the producer that had it before: nothing more from that one enters the log.
+ * <b>Epochs.</b> Opening a name starts a new epoch, and fences the previous producer with that name: no further
+ * commands from that producer enter the log.
  * <p>
  * <b>Failures.</b> A producer resends automatically after a failover or an expired session. Futures fail with a
  * {@link SynodException} that has one of these reasons, or as for {@link OrderedLog#append}:
@@ -45,8 +46,8 @@ public interface LogProducer extends AutoCloseable
     long epoch();
 
     /**
-     * Returns the last number that was stored before this epoch began. It differs from the first {@link #lastNumber}
-     * only if an epoch is opened again with {@link ProducerOptions#withEpoch}.
+     * Returns the last number that was stored before this epoch began. It equals the initial value of {@link
+     * #lastNumber}, unless an existing epoch was reopened with {@link ProducerOptions#withEpoch}.
      */
     long lastNumberBeforeEpoch();
 

@@ -16,8 +16,8 @@ import io.synod.support.Daemon;
 
 /**
  * Publishes a log to Flow subscribers. Each subscriber has its own subscription and thread. That thread makes all calls
- * to the subscriber, and polls only for as many commands as it has requested. Rule numbers refer to the Reactive
- * Streams specification.
+ * to the subscriber, and polls only for as many commands as the subscriber has requested. Rule numbers refer to the
+ * Reactive Streams specification.
  */
 record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements Flow.Publisher<Message<T>>
 {
@@ -83,7 +83,8 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             Throwable failure = null;
             try
             {
-                // Before onSubscribe, so that Start.now() includes what is appended in response to it.
+                // Subscribe before calling onSubscribe, so that Start.now() includes any commands that onSubscribe
+                // appends.
                 commands = source.log.subscribe(source.start, this::onCommand);
             }
             catch (final Throwable ex)
@@ -134,7 +135,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             }
             catch (final InterruptedException ex)
             {
-                // A subscriber may leave this thread interrupted. Only cancel() stops the delivery.
+                // Ignore the interrupt, which a subscriber may have left set. Only cancel() stops the delivery.
             }
         }
 

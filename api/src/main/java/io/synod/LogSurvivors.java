@@ -6,7 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What is left of a named log, as {@link NamedLogs#findSurvivors} has found it.
+ * The surviving replicas of a named log, as reported by {@link NamedLogs#findSurvivors}. Use it to choose the replica
+ * from which to recover a log that has lost its majority.
  *
  * @param log         the log.
  * @param hasMajority whether a majority of its voters is running or can be restarted. The log then needs no recovery,

@@ -4,9 +4,9 @@ package io.synod;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * The environment of the state machine of one replica of a named log. All methods are thread-safe. Only the name, the
- * id, and the options' state machine and properties are the same on every member, so the replicated state must not
- * depend on anything else.
+ * Gives a state machine access to the named log and the member that it runs on. Each replica has its own context. All
+ * methods are thread-safe. The replicated state may depend only on what is the same on every member: the log's name,
+ * its id, and the state machine kind and properties in its options.
  */
 public interface MachineContext
 {
@@ -18,7 +18,7 @@ public interface MachineContext
 
     /**
      * Returns the log's options. The state machine and the properties never change. {@link NamedLogs#alter} can change
-     * the others, and each member sees that at a different point of the log.
+     * the other options, and each member sees such a change at a different point of the log.
      */
     LogOptions options();
 
@@ -26,8 +26,8 @@ public interface MachineContext
     int memberId();
 
     /**
-     * Returns this node's access to the named logs. Never wait for a log in a method of the state machine: the state
-     * machines of all named logs share a thread, and a call that waits delays the others.
+     * Returns the cluster's named logs, accessed through this node. Never wait for a log in a method of the state
+     * machine: the state machines of all named logs share a thread, and a call that waits delays the others.
      */
     NamedLogs logs();
 
@@ -35,9 +35,9 @@ public interface MachineContext
     boolean isLeader();
 
     /**
-     * Returns an executor for background work of this replica, which runs its tasks one at a time. Other replicas share
-     * it, so tasks must not block, and it must not be shut down. The node logs and counts what a task throws; a
-     * periodic task that throws is not run again. In a simulation the executor runs in virtual time.
+     * Returns an executor for this replica's background work. It runs tasks one at a time. Other replicas share it, so
+     * tasks must not block, and it must not be shut down. The node logs and counts what a task throws; a periodic task
+     * that throws is not run again. In a simulation the executor runs in virtual time.
      */
     default ScheduledExecutorService executor()
     {
@@ -66,7 +66,7 @@ public interface MachineContext
     }
 
     /**
-     * Shows that failures have stopped a reader, wherever {@link #reportLag} shows its lag.
+     * Reports that failures have stopped a reader. This appears in the same places as the lag from {@link #reportLag}.
      *
      * @param reader     a short description, such as {@code group billing}.
      * @param partitions the number of partitions or logs in which the reader has stopped; 0 if there is none.

@@ -2,8 +2,9 @@
 package io.synod;
 
 /**
- * Creates the state machines of the named logs whose {@link LogOptions#machine} is this kind's name. Every member needs
- * the same kinds. Register one with {@code NodeBuilder.machineKind}, or as a {@link java.util.ServiceLoader} provider.
+ * A factory for one type of state machine. A named log selects its kind by name, with {@link LogOptions#withMachine}.
+ * Every member needs the same kinds. Register a kind with {@code NodeBuilder.machineKind}, or as a {@link
+ * java.util.ServiceLoader} provider.
  */
 public interface MachineKind
 {
@@ -20,8 +21,8 @@ public interface MachineKind
     ReplicatedStateMachine create(MachineContext context);
 
     /**
-     * Returns the handler through which one subscription reads a log of this kind. Override it if the log stores
-     * commands in another form than their senders gave them. Clients and nodes find the kind through {@link
+     * Wraps the handler of a subscription to a log of this kind. Override it if the log stores commands in a different
+     * form from the one in which they were sent. Clients and nodes find the kind through {@link
      * java.util.ServiceLoader}, so this has no effect for a kind that is only registered with a builder. The result of
      * {@link Subscription#poll} also counts commands that the returned handler leaves out.
      *

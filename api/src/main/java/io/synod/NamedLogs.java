@@ -18,10 +18,10 @@ import io.synod.failure.Reason;
  * client.logs().createIfAbsent("orders", LogOptions.defaults()).join();
  * OrderedLog orders = client.log("orders");
  * }</pre>
- * A name consists of parts that are separated by {@code /}. Each part starts with an ASCII letter or digit, which
- * letters, digits, {@code .}, {@code _} and {@code -} may follow. Methods throw {@link IllegalArgumentException} for
- * any other name. Their futures fail with {@link io.synod.failure.Reason#NAMED_LOGS_DISABLED} if the members run
- * without the option. All methods are thread-safe.
+ * A name consists of parts that are separated by {@code /}. Each part contains only ASCII letters, digits, {@code .},
+ * {@code _} and {@code -}, and starts with a letter or digit. Methods throw {@link IllegalArgumentException} for any
+ * other name. Their futures fail with {@link io.synod.failure.Reason#NAMED_LOGS_DISABLED} if the members run without
+ * {@code namedLogs=true}. All methods are thread-safe.
  */
 public interface NamedLogs
 {
@@ -33,7 +33,7 @@ public interface NamedLogs
 
     /**
      * Returns a named log. The first call for a name waits up to 30 seconds for the cluster to look it up, and later
-     * calls return the same object. The log is closed with its client or node, and closing it has no effect.
+     * calls return the same object. The log is closed with its client or node; its {@code close} method does nothing.
      * <p>
      * When the log is dropped, its futures, appenders and subscriptions fail with
      * {@link io.synod.failure.Reason#NO_SUCH_LOG}. Call this method again to use a new log with the same name.
@@ -85,7 +85,8 @@ public interface NamedLogs
      *
      * @param name   the log's name.
      * @param change derives the new options from the current ones, and must not block. It is called again if another
-     *               client changes them first. It must keep the state machine, and the properties if there is one.
+     *     client changes them first. It must not change the state machine. If the log has a state machine, it must not
+     *     change the properties either.
      * @return a future with the changed log. It fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no
      *         such log, with {@link IllegalArgumentException} for a change that is not allowed, and with
      *         {@link io.synod.failure.Reason#UNSUPPORTED} until all members run release 0.2.0 or later.
@@ -96,8 +97,8 @@ public interface NamedLogs
     }
 
     /**
-     * Asks the running members what they have of a log, to prepare a {@linkplain #recover recovery}. The log is not
-     * changed. This needs the right {@code administer}, and release 0.2.0 or later on all members.
+     * Asks the running members for the state of their replicas of a log, to prepare a {@linkplain #recover recovery}.
+     * The log is not changed. This needs the right {@code administer}, and release 0.2.0 or later on all members.
      *
      * @param name the log's name.
      * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
@@ -109,16 +110,17 @@ public interface NamedLogs
     }
 
     /**
-     * Continues a log that has lost its majority from one replica. <b>Acknowledged commands that this replica lacks are
-     * lost, and their sequences are used again.</b> The log keeps its id, and gets new replicas on running members.
-     * As after a restore, open handles fail with {@link io.synod.failure.Reason#CLUSTER_REPLACED}, and state machines
-     * get {@link ReplicatedStateMachine#onRestored}. It is safe to repeat this call after any failure.
+     * Recovers a log that has lost its majority, using the data of one surviving replica. <b>Acknowledged commands that
+     * this replica lacks are lost, and their sequences are used again.</b> The log keeps its id, and gets new replicas
+     * on running members. As after a restore, open handles fail with {@link io.synod.failure.Reason#CLUSTER_REPLACED},
+     * and state machines get {@link ReplicatedStateMachine#onRestored}. It is safe to repeat this call after any
+     * failure.
      *
      * @param name     the log's name.
      * @param survivor the member whose replica continues, usually the {@linkplain LogSurvivors#best best} one.
-     * @return a future that completes when the log has a leader, and so waits if the survivor goes down. It fails with
-     *         {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable replica,
-     *         and with {@link io.synod.failure.Reason#UNSUPPORTED} if the log sends messages to other logs.
+     * @return a future that completes when the log has a leader. If the survivor goes down, the future keeps waiting.
+     *     It fails with {@link io.synod.failure.Reason#MISUSE} if the log has a majority or the member has no readable
+     *     replica, and with {@link io.synod.failure.Reason#UNSUPPORTED} if the log sends messages to other logs.
      */
     default CompletableFuture<LogInfo> recover(final String name, final int survivor)
     {
@@ -153,9 +155,9 @@ public interface NamedLogs
     CompletableFuture<List<LogInfo>> list(String prefix);
 
     /**
-     * Asks each replica of a log for its role, size and sequences. This works without a leader of the log, and after
-     * four seconds also without a leader of the catalog. A replica that does not respond within some seconds is listed
-     * as such.
+     * Asks each replica of a log for its role, size and sequences. The log need not have a leader. If the catalog of
+     * logs has no leader, the call still succeeds, after a delay of four seconds. A replica that does not respond
+     * within a few seconds is listed as not responding.
      *
      * @param name the log's name.
      * @return a future that fails with {@link io.synod.failure.Reason#NO_SUCH_LOG} if there is no such log.
@@ -169,7 +171,7 @@ public interface NamedLogs
     /**
      * Describes many logs at once, like {@link #describe}, in the order of their names. This wakes idle logs.
      *
-     * @param prefix the start of the names, such as {@code "orders/"} for the parts of a topic.
+     * @param prefix the start of the names, such as {@code "orders/"} for the logs of a topic.
      * @return a future with an unmodifiable list. In a simulation it fails with
      *         {@link io.synod.failure.Reason#UNSUPPORTED}.
      */
@@ -179,7 +181,7 @@ public interface NamedLogs
             new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be described"));
     }
 
-    /** Finds out whether all members are known to run release 0.2.0 or later, wherever their replicas are. */
+    /** Finds out whether all members are known to run release 0.2.0 or later, whichever logs they have replicas of. */
     @Internal
     default CompletableFuture<Boolean> isUpgraded()
     {

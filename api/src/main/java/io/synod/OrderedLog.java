@@ -44,8 +44,8 @@ public interface OrderedLog extends AutoCloseable
     Appender newAppender();
 
     /**
-     * Opens an appender that also receives the state machine's result for each command, once and despite failovers, in
-     * {@link AckHandler#onResult}. All members must run the same state machine.
+     * Opens an appender that also receives the state machine's result for each command, in {@link AckHandler#onResult}.
+     * Each result arrives once, even across failovers. All members must run the same state machine.
      *
      * @return an appender that is not connected yet; {@link Appender#poll} connects it.
      */
@@ -124,9 +124,9 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Resumes reading at a position that the application has stored. If the position is from another log, follows
-     * commands that a restore has lost, or is beyond the end of the log, {@link Subscription#poll} throws
-     * {@link PositionException} and delivers nothing. This method does not block.
+     * Resumes reading at a position that the application has stored. {@link Subscription#poll} throws {@link
+     * PositionException} and delivers nothing if the position is from another log, if a restore has lost the command
+     * before it, or if it is beyond the end of the log. This method does not block.
      *
      * @param position where the reader stopped.
      * @param handler  receives the commands.
@@ -151,9 +151,10 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Asks the leader for the end of the log, without blocking. It needs the right {@code read}, and members of release
-     * 0.1.0 or later. Timeouts and callbacks are as for {@link #append}, but completing the future ends the request.
+     * 0.1.0 or later. Timeouts and callbacks are as for {@link #append}, except that the caller can cancel the request
+     * by completing the future.
      *
-     * @return the sequence of the next command. Every command that was acknowledged before the call is below it.
+     * @return the sequence of the next command. Every command acknowledged before the call has a lower sequence.
      */
     default CompletableFuture<Long> endSequence()
     {
@@ -162,14 +163,15 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Like {@link #subscribe(String, CommandHandler)}, but a name without a saved position starts at the given one. If
-     * the name has a saved position, the subscription resumes there. If that position is 1 and has been truncated,
-     * {@link Start#now} and {@link Start#sequence} report the gap; the other starts read the oldest retained command.
+     * Like {@link #subscribe(String, CommandHandler)}, but a new name starts at {@code start}. If the name has a saved
+     * position, the subscription resumes there. A saved position of 1 is a special case if command 1 has been
+     * truncated: with {@link Start#now} or {@link Start#sequence}, the subscription reports the gap, and with any other
+     * start it reads from the oldest retained command.
      * <p>
      * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
-     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A start in the future is not
-     * saved: a name with a future time is saved at the end of the log, and a name with a future sequence is saved only
-     * when the log reaches that sequence.
+     * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A position beyond the end of
+     * the log cannot be saved. For a future time, the current end of the log is saved instead. For a future sequence,
+     * nothing is saved until the log reaches that sequence.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param start   where to start if the name is new.
@@ -285,12 +287,13 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Returns the log as a reactive stream with back pressure. Each subscriber reads independently, from a start that
-     * is looked up just before its {@code onSubscribe}. A dedicated daemon thread makes all calls to it, and reads only
-     * as many commands as it has requested.
+     * is looked up just before its {@code onSubscribe}. A dedicated daemon thread makes all calls to the subscriber,
+     * and reads only as many commands as were requested.
      * <p>
-     * The stream completes when the log is closed. It fails, for example, with {@link DecodingException} or
-     * {@link LogTruncatedException}, and never skips a command. It has no name, because Synod cannot know when an
-     * asynchronous subscriber has finished with a command: to resume, store {@link Message#sequence}.
+     * The stream completes when the log is closed. It fails, for example, with {@link DecodingException} or {@link
+     * LogTruncatedException}, and never skips a command. The cluster saves no position for the stream, because Synod
+     * cannot know when an asynchronous subscriber has finished with a command. To resume, store {@link
+     * Message#sequence}.
      *
      * @param start where each subscriber starts.
      * @param codec decodes the commands; {@link Codec#bytes} passes them unchanged.
@@ -385,10 +388,11 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Opens a producer whose resent commands are dropped, even after its own crash, and fences the producer that had
-     * the name before. In a cluster with credentials, a name belongs to the client that first used it. All members must
-     * run release 0.2.0 or later. This method does not block. Timeouts and callbacks are as for {@link #append}, but
-     * completing the future ends the request.
+     * Opens a named producer, and fences the previous producer with that name. The log drops duplicates of a producer's
+     * commands, even if they are resent after the application has crashed. In a cluster with credentials, a name
+     * belongs to the client that first used it. All members must run release 0.2.0 or later. This method does not
+     * block. Timeouts and callbacks are as for {@link #append}, except that the caller can cancel the request by
+     * completing the future.
      *
      * @param name 1 to {@link LogProducer#MAX_NAME_LENGTH} printable ASCII characters, without spaces.
      * @return a producer that the caller must close. The future fails with a {@link SynodException}:
@@ -454,7 +458,7 @@ public interface OrderedLog extends AutoCloseable
      * Runs a read-only query in {@link ReplicatedStateMachine#onQuery}. Nothing is written to the log.
      *
      * @param query       up to {@link ReplicatedStateMachine.Query#MAX_LENGTH} bytes, which are copied.
-     * @param consistency how up to date the state must be.
+     * @param consistency how fresh the result must be.
      * @return the query's result. The future fails with {@link IllegalStateException} if there is no state machine or
      *         it threw an exception, and with {@link IllegalArgumentException} if the query is too long.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
@@ -469,7 +473,7 @@ public interface OrderedLog extends AutoCloseable
      * Like {@link #query(byte[], Consistency)}, but transforms the result before the future completes.
      *
      * @param query       up to {@link ReplicatedStateMachine.Query#MAX_LENGTH} bytes, which are copied.
-     * @param consistency how up to date the state must be.
+     * @param consistency how fresh the result must be.
      * @param next        as for {@link #submit(byte[], BiFunction)}.
      * @param <T>         the type of the transformed result.
      * @return a future that completes like the stage that {@code next} returns, or fails with what {@code next} throws.
@@ -569,7 +573,7 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Registers a dependent, which this log's client or node closes before it closes its connections. All dependents
+     * Registers a resource that this log's client or node must close before closing its own connections. All dependents
      * begin to close together, and have a few seconds to finish. The default implementation does nothing.
      *
      * @return an action that cancels the registration; run it when the dependent has closed.

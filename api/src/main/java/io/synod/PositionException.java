@@ -6,9 +6,9 @@ import java.time.Instant;
 import io.synod.failure.Reason;
 
 /**
- * Thrown when a stored {@link LogPosition} does not fit the log: the log was dropped and created again, or a restore
- * has lost commands that the reader had consumed. Reading on from that sequence would skip commands. To continue
- * without skipping any, subscribe from {@link #resumeAt}.
+ * Thrown when a stored {@link LogPosition} is not valid for the log: the log was dropped and created again, or a
+ * restore has lost commands that the reader had consumed. Continuing from that sequence would skip commands. To
+ * continue without skipping any, subscribe from {@link #resumeAt}.
  */
 public final class PositionException extends SynodException
 {
@@ -74,11 +74,13 @@ public final class PositionException extends SynodException
     }
 
     /**
-     * Returns the first command that the reader has not seen. After a restore, that is the first command that is later
-     * than the reader's last one. In another log, and for a position without a time, it is the oldest retained command.
+     * Returns a start at the first command that the reader has not seen. After a restore, that is the first command
+     * with a later time than the last one that the reader consumed. If the position is from another log or has no time,
+     * it is the oldest retained command.
      * <p>
-     * This assumes that the backup is from the history that the reader has followed. If an older backup was restored
-     * first, and the reader continued there, start at the beginning instead.
+     * This assumes that the restored backup belongs to the history that the reader has followed. That is not so if an
+     * older backup was restored first, and the reader continued in that restored log. In that case, start at the
+     * beginning instead.
      */
     public Start resumeAt()
     {

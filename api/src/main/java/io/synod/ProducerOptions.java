@@ -29,15 +29,19 @@ public final class ProducerOptions
         this.expiry = expiry;
     }
 
-    /** Returns options that take the next epoch, number a new name from 1, and let it expire after 7 days. */
+    /**
+     * Returns the default options. The producer takes the next epoch, the commands of a new name are numbered from 1,
+     * and the name expires after 7 days without use.
+     */
     public static ProducerOptions defaults()
     {
         return DEFAULTS;
     }
 
     /**
-     * Uses an epoch that the application assigns, such as a fencing token. Opening fails with
-     * {@link io.synod.failure.Reason#PRODUCER_FENCED} if the name has a higher one. An equal epoch takes the name over.
+     * Uses an epoch that the application assigns, such as a fencing token. Opening fails with {@link
+     * io.synod.failure.Reason#PRODUCER_FENCED} if the name already has a higher epoch. If the epochs are equal, the new
+     * producer takes over the name.
      *
      * @param newEpoch from 1 to 2<sup>61</sup>.
      */

@@ -17,8 +17,8 @@ public interface Querier extends AutoCloseable
      * @param query       contains the query, which is copied before the call returns.
      * @param offset      where the query starts in the buffer.
      * @param length      up to {@link ReplicatedStateMachine.Query#MAX_LENGTH}.
-     * @param consistency how up to date the state must be. With {@link Consistency#atLeast}, the query waits
-     *                    indefinitely for that command to exist.
+     * @param consistency how fresh the result must be. With {@link Consistency#atLeast}, the query waits indefinitely
+     *     for that command to exist.
      * @return the query id, counting from 1; or {@link Appender#TOO_LONG}, {@link Appender#CLOSED}, or
      *         {@link Appender#BACK_PRESSURED} if several thousand queries are pending.
      */

@@ -4,7 +4,8 @@ package io.synod;
 import java.util.Objects;
 
 /**
- * One replica of a named log. The three numbers are -1 if it has not {@linkplain #hasResponded responded}.
+ * One replica of a named log. The size and both sequences are -1 if the replica has not {@linkplain #hasResponded
+ * responded}.
  *
  * @param member the id of the member that has it.
  * @param zone          the member's zone; empty if it has none.
@@ -15,7 +16,7 @@ import java.util.Objects;
  */
 public record ReplicaInfo(int member, String zone, Role role, long bytes, long firstSequence, long lastSequence)
 {
-    /** Later releases may add constants. */
+    /** What a replica does in its log. Later releases may add constants. */
     public enum Role
     {
         /** The replica leads the log. */

@@ -48,10 +48,10 @@ public interface ReplicatedStateMachine
 
     /**
      * Returns whether {@link #onCommand} and {@link #digest} take only a few microseconds for this command, in any
-     * state, and produce a short result. A lightly loaded member applies such commands on its replica thread, which
-     * saves a thread handoff. If a short command blocks or runs long, the member stops sending heartbeats, and its
-     * peers may elect a new leader. In a named log, an application's commands never run on the replica thread, because
-     * all logs depend on it.
+     * state, and produce a short result. A lightly loaded member applies such commands directly on its replica thread,
+     * which runs the consensus protocol. That saves a thread handoff. If a short command blocks or runs long, the
+     * member stops sending heartbeats, and its peers may elect a new leader. In a named log, an application's commands
+     * never run on the replica thread, because all logs share that thread.
      * <p>
      * This method also runs on the replica thread, possibly before earlier commands are applied, and must have no side
      * effects. If it throws, the command is not short.
@@ -98,7 +98,7 @@ public interface ReplicatedStateMachine
      */
     default void onRestored(final long timeNs)
     {
-        // Machines whose clients keep no numbers need not implement this.
+        // Machines that issue no versions or fencing tokens need not implement this.
     }
 
     /**
@@ -106,7 +106,7 @@ public interface ReplicatedStateMachine
      * there or on another member. If it throws, the client's query fails and the member keeps running.
      *
      * @param query valid only during the call.
-     * @param reply takes the result during the call. Without a reply, the result is empty.
+     * @param reply accepts the result; valid only during the call. Without a reply, the result is empty.
      */
     default void onQuery(final Query query, final Reply reply)
     {

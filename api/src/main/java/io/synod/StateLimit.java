@@ -11,9 +11,9 @@ import io.synod.annotation.Internal;
 /**
  * Keeps the state of a {@link ReplicatedStateMachine} within its members' heaps, which may differ in size.
  * <p>
- * The leader decides whether to reject a command before it enters the log. It then appends a substitute command, to
- * which the state machine replies with a rejection. So all members behave identically whatever their heap sizes,
- * including during replay, and a later leader cannot undo the rejection.
+ * The leader decides whether to reject a command before it enters the log. To reject a command, it appends a substitute
+ * instead, to which the state machine replies with a rejection. So all members behave identically whatever their heap
+ * sizes, including during replay, and a later leader cannot undo the rejection.
  * <p>
  * Several threads call these methods while another applies commands. They must not block.
  */
@@ -23,7 +23,7 @@ public interface StateLimit
      * Called once when the member starts, before the first command.
      *
      * @param memberId  this member's id.
-     * @param heapBytes the heap that this member leaves for the state and for the rest of the process.
+     * @param heapBytes the heap that remains for the state and the rest of the process, after the member's own needs.
      */
     void onStart(int memberId, long heapBytes);
 
@@ -49,8 +49,9 @@ public interface StateLimit
     }
 
     /**
-     * Reports the heap usage of the other state machines in the process, which reduces the heap available to this one.
-     * It is called frequently, provided that all of them know their {@link #heapBytes}.
+     * Reports the heap usage of the other state machines that are combined with this one on the same log. Their usage
+     * reduces the heap available to this one. It is called frequently, provided that all of them know their {@link
+     * #heapBytes}.
      *
      * @param bytes their current total.
      */
@@ -64,7 +65,7 @@ public interface StateLimit
      * {@link #onStart}. It is called frequently on a node with named logs, between commands. Members see different
      * values, so applying a command must not depend on it.
      *
-     * @param bytes their current total, as far as they know their {@link #heapBytes}.
+     * @param bytes the current total of those state machines that know their {@link #heapBytes}.
      */
     default void onOtherLogsHeap(final long bytes)
     {
@@ -96,10 +97,10 @@ public interface StateLimit
     DirectBuffer refusalOf(DirectBuffer buffer, int offset, int length);
 
     /**
-     * Decides whether a client may make a command or query, and may replace the request with a restricted one. The
-     * member has already checked that a command's sender has {@code append} and a query's sender has {@code read}. Only
-     * the state machine knows what a reply reveals: if a command returns stored data, override this method and reject
-     * the command unless {@link Caller#mayRead}.
+     * Decides whether a client may send a command or query, and may replace the request with a restricted one. The
+     * member has already checked that a command's sender has the right {@code append}, and a query's sender the right
+     * {@code read}. Only the state machine knows what a reply reveals: if a command returns stored data, override this
+     * method and reject the command unless {@link Caller#mayRead}.
      * <p>
      * The member that receives the request calls this on its replica thread, before a command is in the log, and again
      * if the client resends it. Use only the arguments, not the state. If the decision depends on the state, return a
@@ -113,8 +114,8 @@ public interface StateLimit
      * @param offset   of the request in the buffer.
      * @param length   of the request.
      * @param refusals takes the reason for a rejection, for the member's audit log.
-     * @return {@code request} itself to allow it; another buffer, all of which is used in its place; or null to drop
-     * the request without a reply, which leaves the client waiting.
+     * @return {@code request} itself to allow it; another buffer, whose entire content replaces the request; or null to
+     *     drop the request without a reply, which leaves the client waiting.
      */
     default DirectBuffer authorize(
         final Caller caller,

@@ -16,8 +16,9 @@ import io.synod.failure.Reason;
 public interface Subscription extends AutoCloseable
 {
     /**
-     * Delivers the next commands to the handler, without waiting. An interrupt has no effect, and stays set. If the
-     * handler throws, the exception reaches the caller, and a later poll delivers the same command again.
+     * Delivers the next commands to the handler, without waiting. This method ignores interrupts, and leaves the
+     * thread's interrupt status set. If the handler throws, the exception reaches the caller, and a later poll delivers
+     * the same command again.
      *
      * @param limit the maximum number of commands to deliver.
      * @return the number of commands delivered; 0 if there are no new ones.
@@ -65,9 +66,10 @@ public interface Subscription extends AutoCloseable
     }
 
     /**
-     * Sleeps until one of several subscriptions may have a command. Poll all of them afterwards, on the same thread. It
-     * can return early: for their timers, on an interrupt, and after {@link LockSupport#unpark}. Subscriptions that
-     * cannot wake the thread, such as named ones and those to the main log, limit the wait to a millisecond.
+     * Sleeps until one of several subscriptions may have a command. Poll all of them afterwards, on the same thread.
+     * This method can return early: when a subscription has timed work to do, on an interrupt, or after {@link
+     * LockSupport#unpark}. Some subscriptions cannot wake the thread, such as named subscriptions and subscriptions to
+     * the main log. If the list contains one, the wait is at most a millisecond.
      *
      * @param timeout the longest wait.
      */
@@ -117,7 +119,7 @@ public interface Subscription extends AutoCloseable
     }
 
     /**
-     * Returns whether the last poll had a member to read from. No commands arrive without one.
+     * Returns whether a member was serving this subscription at the last poll. If not, no commands can arrive.
      *
      * @return false while the subscription is looking for a member.
      */

@@ -10,8 +10,8 @@ import io.synod.support.Causes;
 
 /**
  * Signals that a node, a client or the store could not perform an operation. {@link #reason} identifies the cause, and
- * {@link #isRetrySafe} returns whether the operation may be repeated. Synod's exceptions with other superclasses have
- * the same two methods; see {@link SynodFailure}.
+ * {@link #isRetrySafe} returns whether the operation may be repeated. Synod exceptions that do not extend this class
+ * have the same two methods; see {@link SynodFailure}.
  */
 public class SynodException extends IllegalStateException implements SynodFailure
 {
@@ -53,7 +53,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
     }
 
     /**
-     * Returns an exception for an operation that may have taken effect, whatever the reason of its failure.
+     * Returns an exception for an operation that may have taken effect: {@link #isRetrySafe} is false for any reason.
      *
      * @param reason  why the operation failed.
      * @param message names the cause and the next step.

@@ -19,14 +19,14 @@ public enum Reason
     /** The wait ended before the result arrived, and no more specific cause is known. */
     TIMED_OUT,
 
-    /** The command is in the log once or not at all. */
+    /** It is not known whether the command was appended. It is in the log either once or not at all. */
     UNKNOWN_OUTCOME,
     /** The command was applied, but its result is not available. */
     RESULT_LOST,
 
     /** An option, a JVM flag or the version of a library is invalid. */
     INVALID_CONFIG,
-    /** The members have another cluster name or other member ids than the client expects. */
+    /** The members have a different cluster name or different member ids than the client expects. */
     WRONG_CLUSTER,
     /** The client and the members do not have matching credentials. */
     WRONG_CREDENTIALS,
@@ -75,10 +75,13 @@ public enum Reason
     /** Another producer has opened the same name, or the name has a higher epoch. */
     PRODUCER_FENCED,
 
-    /** The log does not know the producer's earlier numbers: its name has expired, or was never used. */
+    /**
+     * The log does not know which command numbers the producer has already used: the producer's name has expired, or
+     * was never used.
+     */
     PRODUCER_EXPIRED,
 
-    /** A producer's number leaves a gap, or an atomic append contains both stored and new numbers. */
+    /** A producer has skipped a command number, or an atomic append mixes duplicates with new commands. */
     OUT_OF_ORDER;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */

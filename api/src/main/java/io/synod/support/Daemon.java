@@ -22,7 +22,7 @@ public record Daemon(String name) implements ThreadFactory
         return thread;
     }
 
-    /** Waits until the thread has ended, even if the caller is interrupted. The interrupt stays set. */
+    /** Waits until the thread has ended, even if the caller is interrupted. The interrupt status is preserved. */
     public static void joinUninterruptibly(final Thread thread)
     {
         boolean isInterrupted = false;
@@ -43,7 +43,9 @@ public record Daemon(String name) implements ThreadFactory
         }
     }
 
-    /** As {@link Thread#join(long)}, but an interrupt only ends the wait, and stays set. */
+    /**
+     * Like {@link Thread#join(long)}, but if interrupted, returns with the interrupt status set instead of throwing.
+     */
     public static void join(final Thread thread, final long timeoutMs)
     {
         try

@@ -19,7 +19,7 @@ public final class ListenerLoop
     private static final int MAX_LIMIT = 1024;
     private static final long SLOW_POLL_NS = 10_000_000L;
 
-    /** The part of the loop that depends on what is read. Only the task's thread calls these methods. */
+    /** The work of one thread: polls a log or topic. Only that thread calls these methods. */
     public interface Task
     {
         boolean isClosing();
@@ -50,7 +50,10 @@ public final class ListenerLoop
     private final AtomicInteger running;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
-    /** Separate from {@link #stopped}, so that the application's callbacks and cancellations cannot affect Synod. */
+    /**
+     * The future that the application sees. It is separate from {@link #stopped}, so that the application's callbacks
+     * and cancellations cannot affect Synod.
+     */
     private final CompletableFuture<Void> completion = new CompletableFuture<>();
 
     /** Creates the threads without starting them. If there are several, their names end with a number. */
@@ -98,7 +101,7 @@ public final class ListenerLoop
             {
                 final long startNs = System.nanoTime();
                 final int delivered = task.poll(limit);
-                // Positions are saved and partitions move only between polls, so a slow handler gets fewer records.
+                // Keep polls short if the handler is slow: positions are saved and partitions move only between polls.
                 if (System.nanoTime() - startNs > SLOW_POLL_NS)
                 {
                     limit = 1;
@@ -110,8 +113,8 @@ public final class ListenerLoop
             }
             catch (final Throwable ex)
             {
-                // A handler may leave its thread interrupted, which does not stop the loop. It may also throw
-                // InterruptedException, in a language that does not check exceptions.
+                // Ignore an interrupt that a handler has left set. But if the handler itself threw
+                // InterruptedException, as it can in a language without checked exceptions, that is a failure.
                 if (!(ex instanceof InterruptedException) || task.hasHandlerFailed())
                 {
                     onError(task, ex);
@@ -162,20 +165,20 @@ public final class ListenerLoop
         return failure.get();
     }
 
-    /** The application's future. */
+    /** The future that tells the application that the loop has stopped. */
     public CompletableFuture<Void> completion()
     {
         return completion;
     }
 
-    /** Waits for the stop, ignoring interrupts. Returns false if the timeout expired first. */
+    /** Waits until the loop has stopped, ignoring interrupts. Returns false if the timeout expired first. */
     public boolean awaitStop(final long timeoutNs)
     {
         stopped.copy().completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
         return isStopped();
     }
 
-    /** Waits for the stop, ignoring interrupts, and then completes the application's future. */
+    /** Waits until the loop has stopped, ignoring interrupts, and then completes {@link #completion()}. */
     public void awaitCompletion()
     {
         stopped.join();

@@ -18,8 +18,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.synod.annotation.Internal;
 
 /**
- * The I/O threads of a gateway. They only forward requests and responses, so there are fewer than Netty's default: each
- * response wakes one of them, and a member in the same process needs CPU too.
+ * The I/O threads of a gateway. They only forward requests and responses, so there are fewer of them than Netty would
+ * create by default. More threads would be costly: each response has to wake one of them, and a cluster member in the
+ * same process needs CPU too.
  */
 @Internal
 public final class ConnectionThreads implements AutoCloseable
@@ -30,7 +31,8 @@ public final class ConnectionThreads implements AutoCloseable
     private static final long CLOSE_SECONDS = 3;
 
     /**
-     * Available only on Linux, on common architectures. With epoll, waking a thread takes one system call, not three.
+     * Whether to use epoll, with which waking a thread takes one system call instead of three. It is available only on
+     * Linux, on common architectures.
      */
     private static final boolean HAS_EPOLL = Epoll.isAvailable();
 

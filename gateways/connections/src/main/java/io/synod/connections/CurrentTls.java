@@ -21,7 +21,10 @@ import io.synod.protocol.ConfigException;
 @Internal
 public final class CurrentTls implements Supplier<SslContext>
 {
-    /** Files are reloaded only after this delay, because a certificate and its key are not replaced atomically. */
+    /**
+     * Files are reloaded only once they have been unchanged for this long, because a certificate and its key are not
+     * replaced atomically.
+     */
     private static final long SETTLE_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);

@@ -35,13 +35,13 @@ import io.synod.store.StoreException;
 import io.synod.support.Causes;
 
 /**
- * Authenticates callers and looks up their permissions. While authentication is enabled, the users are read from the
- * store after each call arrives, so a call never uses a permission that was revoked before it was sent. Calls that wait
- * at the same time share one read.
+ * Authenticates the callers of the etcd gateway and looks up their permissions. While authentication is enabled, the
+ * table of users is read from the store after each call arrives, so a call never uses a permission that was revoked
+ * before it was sent. Calls that wait at the same time share one read.
  */
 final class Access implements ServerInterceptor
 {
-    /** A client's claimed identity and its address. All JSON clients have the same address. */
+    /** A client's claimed identity and its address. All clients of the JSON API appear with the same address. */
     record Caller(String token, SSLSession session, String address)
     {
     }
@@ -144,15 +144,16 @@ final class Access implements ServerInterceptor
     CompletableFuture<Rights> nearestRights()
     {
         final Caller caller = caller();
-        // A lagging member may not yet have the public key of the gateway that has just issued the token.
+        // If the token is rejected, ask the leader: a lagging member may not yet have the public key of the gateway
+        // that has just issued the token.
         return nearest().thenApply(users -> rightsOf(caller, users)).exceptionallyCompose(ex ->
             Status.fromThrowable(ex).getCode() == Status.Code.UNAUTHENTICATED ? rightsNearby(caller) :
                 CompletableFuture.failedFuture(ex));
     }
 
     /**
-     * Runs a query that any authenticated client may make, even without a leader. It runs concurrently with the check,
-     * so that an isolated gateway waits for the leader only once.
+     * Runs a query that any authenticated client may make, even without a leader. The query runs concurrently with the
+     * authentication check, so that an isolated gateway waits for the leader only once.
      */
     <T> CompletableFuture<T> ifAuthenticated(final Supplier<CompletableFuture<T>> query)
     {
@@ -175,7 +176,7 @@ final class Access implements ServerInterceptor
     {
         final CachedUsers now = cached;
         return now.isDisabledWithin(CACHE_NS) ? CompletableFuture.completedFuture(now.users()) :
-            // The nearest member may lag behind the cached users.
+            // Keep the cached users if they are newer, because the nearest member may lag.
             read(now, Consistency.LOCAL).thenApply(found -> found.users().orNewer(cached.users()));
     }
 
@@ -231,7 +232,7 @@ final class Access implements ServerInterceptor
             currentQuery = read(cached, Consistency.LINEARIZABLE).thenApply(this::cache);
             return currentQuery;
         }
-        // The query in flight began before this call, so its result may be stale.
+        // Queue a new query. The one in flight began before this call, so its result may be stale.
         final CompletableFuture<CachedUsers> next = new CompletableFuture<>();
         nextQuery = next;
         currentQuery.whenComplete((before, ex) -> startNextQuery(next)).exceptionally(ex -> null);
@@ -272,7 +273,7 @@ final class Access implements ServerInterceptor
 
     /**
      * Whether the query failed because the member's release does not support users, in which case none exist. After any
-     * other failure, users may exist. Only a refusal from a member carries a revision.
+     * other failure, users may exist. A revision above 0 proves that the refusal came from a member.
      */
     private static boolean isOfEarlierRelease(final Throwable ex)
     {
@@ -303,8 +304,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Issues a token, and first stores the key by which other gateways verify it. If this gateway cannot write, the
-     * token is valid only here.
+     * Issues a token. First stores this gateway's public key, which other gateways need to verify the token. If the key
+     * cannot be stored, the token is valid only at this gateway.
      */
     CompletableFuture<String> signIn(final Users users, final User user)
     {
@@ -345,7 +346,7 @@ final class Access implements ServerInterceptor
         return rights.isRoot ? CompletableFuture.completedFuture(null) : checkKeys(leases, rights::checkWrite);
     }
 
-    /** A client that lists leases must be allowed to read all their keys. */
+    /** Requires read permission on all keys of these leases, which a client needs to list them. */
     CompletableFuture<Void> checkListed(final Rights rights, final List<Long> leases)
     {
         CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);

@@ -46,8 +46,8 @@ final class Answers
     }
 
     /**
-     * Replaces the status code of any error with {@code UNKNOWN}. etcd does that for locks and elections, because it
-     * serves them through an internal client.
+     * Replaces the status code of any error with {@code UNKNOWN}. etcd does the same for lock and election calls,
+     * because it serves them through an internal client.
      */
     static <T> CompletableFuture<T> withoutCodes(final CompletableFuture<T> work)
     {

@@ -55,7 +55,7 @@ import io.grpc.stub.StreamObserver;
 /** etcd's Auth service: manages users, roles and key permissions. */
 final class AuthService extends AuthGrpc.AuthImplBase
 {
-    /** The numbers of fields that etcd's user requests have, and that jetcd's generated messages lack. */
+    /** Protobuf field numbers in etcd's user requests. jetcd's generated messages lack these fields. */
     private static final int OPTIONS_FIELD = 3;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int ADDED_HASH_FIELD = 4;
@@ -108,7 +108,10 @@ final class AuthService extends AuthGrpc.AuthImplBase
             .thenApply(users -> answer.apply(headers.now())));
     }
 
-    /** As in etcd, a password takes precedence over a {@code hashedPassword}, which the generated messages lack. */
+    /**
+     * Returns the hash to store. As in etcd, a password takes precedence over a {@code hashedPassword}, which is read
+     * by its field number because the generated messages lack it.
+     */
     private CompletableFuture<ByteString> hashOf(final String password, final Message request, final int hashField)
     {
         final List<ByteString> given = request.getUnknownFields().getField(hashField).getLengthDelimitedList();

@@ -55,7 +55,8 @@ final class CallCounts extends ServerStreamTracer.Factory
     {
         methods = services.stream().flatMap(service -> service.getMethods().stream())
             .map(method -> method.getMethodDescriptor())
-            // etcd has no Progress method, and the version that the gateway reports has no AuthStatus.
+            // Count only methods that etcd has: it has no Progress, and no AuthStatus in the version that the gateway
+            // reports.
             .filter(method -> !"Progress".equals(method.getBareMethodName()) &&
                 !"AuthStatus".equals(method.getBareMethodName()))
             .collect(Collectors.toUnmodifiableMap(MethodDescriptor::getFullMethodName, Counts::new));

@@ -62,7 +62,7 @@ final class CallTimeouts
         {
             call.older.newer = call.newer;
             call.newer.older = call.older;
-            // Otherwise a finished call that is still referenced would keep newer calls reachable.
+            // Clear the links, or a finished call that is still referenced would keep newer calls reachable.
             call.older = null;
             call.newer = null;
         }

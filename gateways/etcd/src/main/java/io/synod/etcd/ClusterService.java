@@ -37,7 +37,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         this.headers = headers;
     }
 
-    /** Called once the gateway is listening, because the operating system may choose the port. */
+    /** Sets this gateway's URL. It is known only once the gateway listens, because the OS may choose the port. */
     void ownUrl(final String url)
     {
         ownUrl = url;
@@ -58,13 +58,14 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         {
             return answer.addMembers(member(0, false)).build();
         }
-        // Clients parse a peer address as a URL, although it does not serve HTTP.
+        // Format each peer address as a URL because clients parse it as one, although it does not serve HTTP.
         members.forEach(address -> answer.addMembers(member(address.memberId(), leader
             .filter(status -> MemberSet.contains(status.learners(), address.memberId())).isPresent())
             .addPeerURLs("http://" + address.endpoint())));
         if (ownUrl != null && answer.getMembersList().stream().allMatch(member -> member.getClientURLsCount() == 0))
         {
-            // Otherwise a client that replaces its endpoints with this list would have none left.
+            // List at least this gateway's URL, or a client that replaces its endpoints with this list would have none
+            // left.
             answer.getMembersBuilder(0).addClientURLs(ownUrl);
         }
         return answer.build();

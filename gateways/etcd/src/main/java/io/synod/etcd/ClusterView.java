@@ -29,8 +29,8 @@ public final class ClusterView
     private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
     /**
-     * The timeout for the leader's status. A live leader responds much sooner. Without a leader, clients wait this
-     * long.
+     * The timeout of a request for the leader's status. A live leader responds much sooner, so clients wait this long
+     * only if there is no leader.
      */
     private static final Duration LEADER_TIMEOUT = Duration.ofMillis(700);
 
@@ -117,8 +117,8 @@ public final class ClusterView
     }
 
     /**
-     * Whether the local member knows a leader. Always true for a gateway on a client, which finds the leader
-     * automatically.
+     * Whether the local member knows a leader. Always true if the gateway runs on a Synod client instead of a member,
+     * because a client finds the leader automatically.
      */
     boolean hasLeader()
     {
@@ -178,7 +178,7 @@ public final class ClusterView
         return statusQuery;
     }
 
-    /** Whether all members run a release that supports long values and users. Older ones report no release name. */
+    /** Whether all members run a release that supports long values and users. Older members report no release name. */
     CompletableFuture<Boolean> isUpToDate()
     {
         return config == null ? CompletableFuture.completedFuture(false) : withAdmin(admin ->

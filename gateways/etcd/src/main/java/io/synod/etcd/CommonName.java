@@ -9,8 +9,9 @@ import java.util.Map;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * Extracts the common name from a certificate's subject. As in etcd, the last of several is used. This class parses the
- * DER encoding, because the JDK's text form reverses the RDNs and reorders the attributes within one.
+ * Extracts the common name from a certificate's subject. As in etcd, the last one is used if there are several. This
+ * class parses the DER encoding, because the JDK's text form reverses the RDNs and reorders the attributes within each
+ * RDN.
  */
 final class CommonName
 {

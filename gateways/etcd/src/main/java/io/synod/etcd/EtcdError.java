@@ -98,7 +98,7 @@ enum EtcdError
             // The request has passed etcd's validation, so only a size limit can have failed.
             return REQUEST_TOO_LARGE.exception();
         }
-        // The outcome is unknown, so a client must check before it retries.
+        // Report an unknown outcome as a timeout, which tells the client to check before it retries.
         return cause instanceof UnknownOutcomeException || cause instanceof TimeoutException ? TIMEOUT.exception() :
             cause instanceof IllegalStateException || cause instanceof InterruptedException ? STOPPED.exception() :
             Status.INTERNAL.withDescription(cause.toString()).withCause(cause).asRuntimeException();

@@ -43,7 +43,7 @@ import io.synod.support.Daemon;
  *     ...
  * }
  * }</pre>
- * Run a gateway on each member, or in any other process on top of a client. All gateways serve the same keys.
+ * Run a gateway on each member, or in any other process on top of a Synod client. All gateways serve the same keys.
  */
 public final class EtcdGateway implements AutoCloseable
 {
@@ -114,7 +114,7 @@ public final class EtcdGateway implements AutoCloseable
             }
             catch (final OutOfMemoryError ex)
             {
-                // Rethrowing would cancel the task. There may be free heap on its next run.
+                // Ignore the error, because rethrowing would cancel the task. Its next run may find enough heap.
             }
         }, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
     }
@@ -170,7 +170,10 @@ public final class EtcdGateway implements AutoCloseable
         }
     }
 
-    /** Calls run directly on the I/O threads, because no handler blocks and the log has separate threads. */
+    /**
+     * Starts the servers. Calls run directly on the I/O threads, because no handler blocks, and the log does its work
+     * on other threads.
+     */
     private void listen(final GatewayConfig config) throws IOException
     {
         final String name = InProcessServerBuilder.generateName();

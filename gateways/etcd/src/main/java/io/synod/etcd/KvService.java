@@ -73,7 +73,7 @@ final class KvService extends KVGrpc.KVImplBase
 
     private CompletableFuture<ReadResult> count(final Read all, final Consistency consistency)
     {
-        // This read may go to another member, which may not have reached the revision yet.
+        // The count may go to a different member than the first read. If that member lags, ask the leader.
         return store.read(all, consistency).exceptionallyCompose(ex ->
             EtcdError.refusalOf(ex) == Refusal.FUTURE_REVISION ? store.read(all, Consistency.LINEARIZABLE) :
                 CompletableFuture.failedFuture(ex));
@@ -173,7 +173,7 @@ final class KvService extends KVGrpc.KVImplBase
     {
         Answers.send(observer, () -> access.requireAdmin().thenCompose(admin -> store.status()).thenCompose(status ->
         {
-            // Unlike etcd, the store accepts a second compaction at the same revision.
+            // Reject a second compaction at the same revision, as etcd does. The store itself would accept it.
             final long oldest = status.oldestRevision();
             EtcdError.COMPACTED.throwIf(request.getRevision() <= oldest && oldest > 1);
             return store.compact(request.getRevision());

@@ -19,13 +19,13 @@ import io.synod.support.Causes;
 final class LeaderWatch
 {
     static final long CHECK_INTERVAL_NS = 200_000_000L;
-    /** How long to wait for a presumed leader before falling back to the nearest member. */
+    /** How long to wait for the leader's response before falling back to the nearest member. */
     private static final long LEADER_TIMEOUT_MS = 2_000;
 
     private final Store store;
     private final ClusterView cluster;
     private final WaitingCalls calls;
-    /** The latest probe. A gateway without a member can detect a leader only by getting responses. */
+    /** The latest query sent to check that there is a leader. Used only if the gateway has no local member to ask. */
     private CompletableFuture<StoreCapacity> probe = CompletableFuture.completedFuture(null);
     private long leaderSeenNs = System.nanoTime();
 

@@ -31,8 +31,8 @@ import io.synod.store.TxnResult;
 import io.synod.store.Watch;
 
 /**
- * The queues for locks and elections, in the key layout that etcd clients use. Each waiter has a key
- * {@code name/lease}, which is attached to its lease. The key with the lowest create revision holds the lock.
+ * The queues for locks and elections, in the key layout that etcd clients use. Each waiter has a key {@code
+ * name/lease}, which is attached to the waiter's lease. The key with the lowest create revision holds the lock.
  */
 final class LockQueue
 {
@@ -55,7 +55,7 @@ final class LockQueue
 
     private final Store store;
     private final Access access;
-    /** The keys of calls answered here, each with the revision of its last write. */
+    /** The waiter keys of the calls that this gateway has answered, each with the revision of its last write. */
     private final Map<ByteString, Long> answered = new LinkedHashMap<>()
     {
         @Override
@@ -133,9 +133,9 @@ final class LockQueue
     }
 
     /**
-     * Appends a waiter to a queue, or finds the lease's existing waiter. An existing waiter may come from a call to
-     * another gateway that never responded. Its key is therefore rewritten, so that a late cancellation at that gateway
-     * cannot delete it.
+     * Appends a waiter to a queue, or finds the lease's existing waiter. The client may have created that waiter
+     * through another gateway, which never responded. The waiter's key is therefore rewritten, so that a late
+     * cancellation at that gateway cannot delete it.
      */
     private CompletableFuture<Waiter> enter(
         final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> cancelled)
@@ -326,8 +326,8 @@ final class LockQueue
     }
 
     /**
-     * Revokes the leases that were granted for unanswered calls. No client knows them, so their keys would only block
-     * other waiters.
+     * Revokes the leases that were granted for unanswered calls. No client knows these leases, so their keys would only
+     * block other waiters.
      */
     CompletableFuture<Void> close()
     {

@@ -7,7 +7,10 @@ import com.google.protobuf.Message;
 
 import io.synod.store.Store;
 
-/** Raises the store's value limit to etcd's on the first request that needs it, if all members support that. */
+/**
+ * Raises the store's limit on the length of values to match etcd's limit. This happens at the first request that needs
+ * it, and only if all members support long values.
+ */
 final class LongValues
 {
     /** The same request size limit as in etcd. */

@@ -38,7 +38,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
 {
     /** The etcd version that the gateway reports. Clients use it to decide which features to request. */
     static final String VERSION = "3.4.31";
-    /** etcd's database file is never empty, and clients treat a size of 0 as missing. */
+    /** The smallest size reported. etcd's database file is never empty, so clients treat a size of 0 as missing. */
     private static final long MIN_SIZE = 4 << 10;
 
     private final OrderedLog log;
@@ -48,7 +48,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     private final Access access;
     private final Headers headers;
 
-    /** {@code log} is the store's log. Each snapshot opens a separate store on it, so that it delays no watch. */
+    /**
+     * {@code log} is the store's log. Each snapshot opens a separate {@code Store} on that log, to avoid delaying
+     * watches.
+     */
     MaintenanceService(
         final OrderedLog log,
         final Store store,

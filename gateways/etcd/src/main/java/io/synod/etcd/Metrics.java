@@ -41,7 +41,10 @@ final class Metrics
         }
     }
 
-    /** Renders the page. The store's metrics are omitted if it does not respond in time, as without a leader. */
+    /**
+     * Renders the page. The store's metrics are omitted if the store does not respond in time, for example because
+     * there is no leader.
+     */
     CompletableFuture<String> text()
     {
         return leader.capacity().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)

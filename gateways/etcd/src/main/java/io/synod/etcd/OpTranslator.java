@@ -28,7 +28,7 @@ final class OpTranslator
     private static final byte[] NOTHING = new byte[0];
     private static final Relation[] RELATIONS = {
         Relation.EQUAL, Relation.GREATER, Relation.LESS, Relation.NOT_EQUAL};
-    /** The enum value and field number of a lease comparison, which the generated messages lack. */
+    /** The target value and the field number for comparing a key's lease. jetcd's generated messages lack both. */
     private static final int TARGET_LEASE = 4;
     private static final int LEASE_FIELD = 8;
 
@@ -58,7 +58,7 @@ final class OpTranslator
     }
 
     /**
-     * Returns one operation per request. A read whose limit the store applies is followed by a second operation, which
+     * Returns one operation per request. If the store applies a read's limit, a second operation follows the read, and
      * counts all keys of the range.
      */
     private static Op[] of(final List<RequestOp> requests)
@@ -113,7 +113,7 @@ final class OpTranslator
             ", which is not supported").asRuntimeException();
     }
 
-    /** The value of a field that the generated messages lack; 0 if it is not there. */
+    /** Returns the value of a field that jetcd's generated messages lack; 0 if it is not set. */
     static long unknownNumber(final MessageOrBuilder message, final int field)
     {
         final UnknownFieldSet fields = message.getUnknownFields();

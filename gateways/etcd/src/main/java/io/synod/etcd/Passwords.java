@@ -148,7 +148,7 @@ final class Passwords
     {
         try
         {
-            // Some JDKs reject an empty password.
+            // Append a newline, because some JDKs reject an empty password.
             final char[] characters = (password + '\n').toCharArray();
             return SecretKeyFactory.getInstance(ALGORITHM)
                 .generateSecret(new PBEKeySpec(characters, salt, ITERATIONS, HASH_LENGTH * Byte.SIZE)).getEncoded();

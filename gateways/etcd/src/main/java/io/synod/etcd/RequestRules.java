@@ -17,8 +17,8 @@ import io.etcd.jetcd.api.TxnRequest;
 final class RequestRules
 {
     /**
-     * The maximum number of a transaction's comparisons, and of the operations in each branch. The limit of a nested
-     * transaction is reduced by the longest of these three lists.
+     * The maximum length of each of a transaction's three lists: its comparisons and its two branches. For a nested
+     * transaction, the limit is reduced by the length of the enclosing transaction's longest list.
      */
     private static final int MAX_OPS = 128;
 

@@ -10,8 +10,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 /**
- * Implements etcd's require-leader header: rejects such calls while the local member has no leader. Open watches with
- * this header are then terminated too, or their clients would wait forever at an isolated member.
+ * Implements etcd's require-leader header: rejects calls with this header while the local member has no leader. Open
+ * watches with this header are then terminated too, or their clients would wait forever at an isolated member.
  */
 record RequireLeader(ClusterView cluster) implements ServerInterceptor
 {

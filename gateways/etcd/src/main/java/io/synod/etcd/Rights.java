@@ -50,7 +50,7 @@ final class Rights
         }
     }
 
-    /** Users may read their own record. Reading another needs the root role. */
+    /** Checks access to a user's record. Users may read their own; any other record needs the root role. */
     void checkUser(final String other)
     {
         if (!name.equals(other) || name.isEmpty())
@@ -59,7 +59,7 @@ final class Rights
         }
     }
 
-    /** Users may read their own roles. Reading another needs the root role. */
+    /** Checks access to a role. Users may read the roles that they have; any other needs the root role. */
     void checkRole(final String role)
     {
         final User user = users.find(name);

@@ -102,7 +102,7 @@ record SnapshotCall(
         public void write(final byte[] bytes, final int offset, final int length) throws IOException
         {
             awaitReady();
-            // The trailing hash is not included in the length.
+            // Stop at 0, because the hash at the end of the snapshot is not included in its length.
             left = Math.max(0, left - length);
             observer.onNext(SnapshotResponse.newBuilder().setRemainingBytes(left)
                 .setBlob(ByteString.copyFrom(bytes, offset, length)).build());

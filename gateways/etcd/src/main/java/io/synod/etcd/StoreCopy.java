@@ -33,9 +33,9 @@ import io.synod.store.Watch;
 import io.synod.support.Causes;
 
 /**
- * Copies a store and its history into a snapshot file while clients keep writing. A watch delivers all changes since
- * the oldest revision, with each key's previous value. Keys without such a change are read page by page, each page at
- * the then current revision.
+ * Copies a store and its history into an etcd snapshot file while clients keep writing. A watch delivers all changes
+ * since the oldest revision, with each key's previous value. Keys that have not changed since that revision are read
+ * page by page. Each page is read at the revision that is current at that time.
  * <p>
  * The {@link Store} must be dedicated to this copy, because the watches of one store wait for each other.
  */
@@ -56,7 +56,7 @@ record StoreCopy(Store store, Access access)
     {
         for (int tries = 1;; tries++)
         {
-            // Without a leader, this would wait forever.
+            // Use a timeout, because this query would wait forever without a leader.
             final StoreStatus status = await(store.status().orTimeout(Answers.TIMEOUT_SECONDS, TimeUnit.SECONDS));
             final long history = status.revision() - status.oldestRevision();
             final long oldest = status.revision() - (history >> 2 * (tries - 1));
@@ -121,7 +121,7 @@ record StoreCopy(Store store, Access access)
         {
             return change.before().map(Ranges::message).orElse(KeyValue.getDefaultInstance());
         }
-        // The previous value is missing. If it has been compacted, this read fails with that error.
+        // The previous value is missing. Read it from the store, which fails with COMPACTED if it is gone.
         return store.read(Op.list(KeyRange.of(change.keyBytes())).atRevision(change.revision() - 1),
             Consistency.LINEARIZABLE).join().keys().stream().findFirst().map(Ranges::message)
             .orElse(KeyValue.getDefaultInstance());

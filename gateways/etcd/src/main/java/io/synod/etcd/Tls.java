@@ -27,8 +27,8 @@ import io.synod.protocol.ConfigException;
 public record Tls(Path certificate, Path key, Path authorities, boolean needsClients)
 {
     /**
-     * gRPC clients offer only HTTP/2. Clients that offer both protocols, such as curl, want the JSON API, which is
-     * served over HTTP/1.1.
+     * The protocols for ALPN, with HTTP/1.1 preferred. gRPC clients offer only HTTP/2. Clients that offer both
+     * protocols, such as curl, want the JSON API, which is served over HTTP/1.1.
      */
     private static final ApplicationProtocolConfig PROTOCOLS = new ApplicationProtocolConfig(Protocol.ALPN,
         SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT,

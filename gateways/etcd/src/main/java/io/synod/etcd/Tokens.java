@@ -25,9 +25,10 @@ import io.etcd.jetcd.api.User;
  * <pre>
  *   user name . stamp . end of the issuer's public key . signature of the first three parts
  * </pre>
- * The private key exists only in the memory of the gateway, and the store has the public keys, so the log, snapshots
- * and backups are not enough to forge a token. The stamp invalidates a token when the password changes or
- * authentication is re-enabled. It is checked first, so that unauthenticated clients cannot trigger signature checks.
+ * Each gateway signs with a private key that exists only in its memory. The store has only the public keys, so the log,
+ * snapshots and backups are not enough to forge a token. The stamp is an HMAC of the user's name and password hash. It
+ * changes, and so invalidates the token, when the password changes or authentication is re-enabled. The stamp is
+ * checked before the signature, so that unauthenticated clients cannot trigger signature checks.
  */
 final class Tokens
 {
@@ -43,7 +44,7 @@ final class Tokens
     /** Null until the first user signs in. */
     private volatile KeyPair keys;
 
-    /** The key that other gateways need, through {@link Users#withIssuer}, to accept this gateway's tokens. */
+    /** Returns the key with which other gateways verify this gateway's tokens. {@link Users#withIssuer} shares it. */
     ByteString publicKey()
     {
         return ByteString.copyFrom(keys().getPublic().getEncoded());

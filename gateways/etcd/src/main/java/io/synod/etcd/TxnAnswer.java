@@ -20,8 +20,9 @@ import io.synod.store.OpResult;
 import io.synod.store.TxnResult;
 
 /**
- * Builds the response to a transaction. Nested headers carry only a revision: the previous one until the first write,
- * and the transaction's revision from then on.
+ * Builds the response to a transaction. The header of each operation's response carries only a revision. Before the
+ * first write, that is the store's revision before the transaction. From the first write on, it is the transaction's
+ * revision.
  */
 final class TxnAnswer
 {

@@ -24,7 +24,7 @@ import io.synod.etcd.snapshot.EtcdUsers;
 
 /**
  * A cluster's users and roles, with etcd's rules for changing them. Immutable: each change returns the next version.
- * The store contains them as serialized by {@link #toBytes}.
+ * The store keeps them in the form that {@link #toBytes} returns.
  */
 final class Users
 {
@@ -41,7 +41,8 @@ final class Users
     /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
     /**
-     * A random value that changes each time authentication is enabled. It is not a secret, though 0.0.3 used it as one.
+     * A random value that changes each time authentication is enabled. It is not a secret, though Synod 0.0.3 used it
+     * as one.
      */
     final ByteString epoch;
     private final NavigableMap<String, User> users;
@@ -99,7 +100,7 @@ final class Users
                 final Role role = Role.parseDelimitedFrom(in);
                 roles.put(role.getName().toStringUtf8(), role);
             }
-            // Gateways of 0.0.3 neither read nor write this last part.
+            // The issuers' keys come last. Gateways of Synod 0.0.3 neither read nor write them.
             final List<ByteString> issuers = new ArrayList<>();
             while (in.available() > 0)
             {

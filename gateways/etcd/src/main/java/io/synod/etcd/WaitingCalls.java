@@ -19,16 +19,18 @@ import io.grpc.Status;
 
 /**
  * Tracks long-running calls: streams, locks and campaigns. When the gateway closes, or has had no leader for some time,
- * this class fails them with an error that makes clients retry at another gateway. gRPC would cancel them instead,
- * which clients treat as final. A client that waits for a lock or an election keeps its place in the queue, if it
- * retries with the same lease.
+ * this class fails them with an error that makes clients retry at another gateway. Otherwise gRPC would cancel them,
+ * and clients do not retry a cancelled call. A client that waits for a lock or an election keeps its place in the
+ * queue, if it retries with the same lease.
  */
 final class WaitingCalls implements ServerInterceptor, AutoCloseable
 {
     private static final Set<String> QUEUED_METHODS = Set.of(
         LockGrpc.getLockMethod().getFullMethodName(), ElectionGrpc.getCampaignMethod().getFullMethodName());
 
-    /** How long a call that requires a leader waits without one. This is longer than a failover takes. */
+    /**
+     * How long a call with etcd's require-leader header may wait while there is no leader. A failover takes less time.
+     */
     private static final long REQUIRE_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
 

@@ -16,8 +16,8 @@ import io.grpc.ServerTransportFilter;
 
 /**
  * Delays the writes of a connection until its earlier watches have their start revision. jetcd's {@code watch} does not
- * wait for the server, so applications rely on a watch seeing the write that they send next. etcd creates a watch in
- * memory, but the gateway asks the leader for the revision, and a write could overtake that query.
+ * wait for the server, so applications rely on a watch seeing the write that they send next. etcd creates a watch at
+ * once, in memory. The gateway must first ask the leader for the start revision, and a write could overtake that query.
  */
 final class WatchOrder extends ServerTransportFilter implements ServerInterceptor
 {
@@ -25,13 +25,16 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     private static final Context.Key<Connection> OF_CALL = Context.key("synod-watch-order");
 
     /**
-     * The methods that are delayed. Reads are not: without a leader, a watch takes seconds to start, and serializable
-     * reads must work meanwhile.
+     * The methods that are delayed. Reads are not delayed: without a leader, a watch takes seconds to start, and
+     * serializable reads must work meanwhile.
      */
     private static final Set<String> WRITES = Set.of(
         "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
 
-    /** Returns the connection of the current watch call. A JSON call gets a new one, as it has no concurrent calls. */
+    /**
+     * Returns the connection of the current watch call. A JSON call gets a new instance, because its connection carries
+     * no concurrent calls.
+     */
     static Connection connection()
     {
         final Connection connection = OF_CALL.get();
@@ -97,8 +100,8 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
         }
 
         /**
-         * Starts the delayed call, unless it has ended meanwhile. A lock call that started after its end would never be
-         * removed from the lock's queue.
+         * Starts the delayed call, unless it has ended meanwhile. If a lock call were started after it had ended, it
+         * would never be removed from the lock's queue.
          */
         private synchronized void startLate()
         {

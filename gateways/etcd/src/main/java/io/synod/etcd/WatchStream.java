@@ -26,7 +26,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
 {
     /** The watch id in responses that concern no particular watch. */
     private static final long NO_WATCH = -1;
-    /** The number of a request field that the generated messages lack. */
+    /** The protobuf field number of a request's watch id, which jetcd's generated messages lack. */
     private static final int WATCH_ID_FIELD = 7;
     /** How many bytes may be buffered for a slow client before watches pause. */
     private static final long MAX_UNSENT_BYTES = 4 << 20;
@@ -39,13 +39,14 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     /** Completes when the latest request has been handled. */
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     /**
-     * The newest query for the start revision of new watches, and whether it is still waiting for the previous query.
+     * The newest query for the start revision of new watches. It is sent only when the previous query has completed;
+     * until then, {@link #isQueryWaiting} is true.
      */
     private CompletableFuture<StoreStatus> revisionQuery = CompletableFuture.completedFuture(null);
     private volatile boolean isQueryWaiting;
     private long nextId;
     private long unsentBytes;
-    /** Incremented by each event that invalidates a pending progress notification. */
+    /** Incremented when a watch is created, paused or resumed, which invalidates a pending progress notification. */
     private long invalidations;
     private boolean isEnded;
 
@@ -75,8 +76,8 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     }
 
     /**
-     * Requests a start revision. Watches that arrive during a query share the next one, so a write waits for at most
-     * two queries.
+     * Requests a start revision. Watches that arrive during a query share the next one, so a write that {@link
+     * WatchOrder} delays waits for at most two queries.
      */
     private void queryRevision()
     {

@@ -20,10 +20,14 @@ import io.synod.store.WatchListener;
 /** One watch of a {@link WatchStream}. Guarded by the stream's lock. */
 final class Watcher implements WatchListener
 {
-    /** Numbers of the {@code fragment} fields, which the generated messages lack. */
+    /**
+     * The protobuf field numbers of {@code fragment} in requests and responses. jetcd's generated messages lack them.
+     */
     private static final int FRAGMENT_REQUEST_FIELD = 8;
     private static final int FRAGMENT_FIELD = 7;
-    /** Longer responses are split between revisions, or within one if the client accepts fragments. */
+    /**
+     * The size at which a response is split: between revisions, or within a revision if the client accepts fragments.
+     */
     private static final int MAX_BYTES = 2 << 20;
     private static final UnknownFieldSet IS_FRAGMENT = UnknownFieldSet.newBuilder()
         .addField(FRAGMENT_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build();
@@ -144,7 +148,7 @@ final class Watcher implements WatchListener
     private Event event(final Change change)
     {
         final Event.Builder event = Ranges.event(change);
-        // A value written earlier in the same transaction was never visible.
+        // Omit a previous value that was written in the same transaction, because it was never visible.
         change.before().filter(before -> before.revision() < change.revision())
             .ifPresent(before -> event.setPrevKv(Ranges.message(before)));
         return event.build();

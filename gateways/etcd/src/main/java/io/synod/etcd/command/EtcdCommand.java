@@ -58,8 +58,9 @@ public final class EtcdCommand extends GatewayCommand
     }
 
     /**
-     * Runs the command and exits with its exit code. The arguments are its options, optionally preceded by its name; or
-     * {@code node} and that command's options, which may include {@code --etcd}.
+     * Runs the command and exits with its exit code. The arguments are the options of {@code synod etcd}, optionally
+     * preceded by the word {@code etcd}. Alternatively, they are the word {@code node} followed by the options of
+     * {@code synod node}, which may include {@code --etcd}.
      */
     public static void main(final String[] args)
     {

@@ -158,7 +158,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
             {
                 await(inFlight.remove());
             }
-            // One put per key, because lock waiters are ordered by their keys' create revisions, which must differ.
+            // Put each key separately, so that each gets a distinct create revision, by which lock waiters are ordered.
             inFlight.add(puts.put(PutRequest.newBuilder().setKey(key.getKey()).setValue(key.getValue())
                 .setLease(key.getLease()).build()));
         }

@@ -31,14 +31,15 @@ import io.synod.protocol.ConfigException;
 /** Copies the users and roles of a snapshot to a gateway. */
 record UserImport(Channel channel, String endpoint)
 {
-    /** Numbers of fields in the UserAdd request that the generated message lacks. */
+    /** Protobuf field numbers in the UserAdd request. jetcd's generated message lacks these fields. */
     private static final int OPTIONS_FIELD = 3;
     private static final int HASH_FIELD = 4;
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     /**
-     * Copies users and roles, then calls {@code copyKeys}. If the snapshot has authentication enabled, this enables it
-     * first, so that no key is ever unprotected, and gives {@code copyKeys} the channel of a temporary user.
+     * Copies users and roles, then calls {@code copyKeys}. If the snapshot has authentication enabled, this method
+     * enables authentication before the keys are copied, so that no key is ever unprotected. {@code copyKeys} then gets
+     * a channel that is signed in as a temporary user.
      */
     void copyBefore(final EtcdUsers found, final Consumer<Channel> copyKeys)
     {
@@ -80,8 +81,8 @@ record UserImport(Channel channel, String endpoint)
     }
 
     /**
-     * Detects a gateway of Synod 0.0.3, which ignores hashes and would give every user the empty password. The probe
-     * adds a user with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
+     * Detects a gateway of Synod 0.0.3, which ignores password hashes and would give every user the empty password. The
+     * probe adds a user with no name and an invalid hash: 0.0.3 rejects the name, and later releases reject the hash.
      */
     private void checkTakesHashes()
     {
@@ -111,8 +112,8 @@ record UserImport(Channel channel, String endpoint)
     }
 
     /**
-     * Adds a role. Older versions of etcd may have stored permissions that start at the empty key, or that cover no key
-     * at all.
+     * Adds a role. Older versions of etcd may have stored permissions that the gateway would reject. A permission that
+     * starts at the empty key is changed to start at the smallest valid key. One that covers no key is dropped.
      */
     private void add(final Role role)
     {

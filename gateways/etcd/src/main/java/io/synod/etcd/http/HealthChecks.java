@@ -22,7 +22,7 @@ import io.netty.handler.codec.http.QueryStringDecoder;
  */
 record HealthChecks(Channel services, Supplier<CompletableFuture<Boolean>> isFull)
 {
-    /** The timeout of a check. It is short, so that a caller that probes an isolated member soon tries another. */
+    /** The timeout of a check. It is short, so that a caller soon moves on from an isolated member to another one. */
     private static final long TIMEOUT_SECONDS = 2;
     private static final ByteString ANY_KEY = ByteString.copyFrom(new byte[1]);
 
@@ -97,7 +97,7 @@ record HealthChecks(Channel services, Supplier<CompletableFuture<Boolean>> isFul
             @Override
             public void onError(final Throwable ex)
             {
-                // The probe is anonymous, so a demand for authentication also shows that the cluster responds.
+                // The probe is anonymous, so an error that asks for a user name also proves that the cluster responds.
                 answered.complete(ErrorTexts.lacksUser(ex));
             }
 

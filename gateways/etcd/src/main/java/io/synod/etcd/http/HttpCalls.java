@@ -50,7 +50,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final String TEXT = "text/plain; charset=utf-8";
 
 
-    /** What all connections of a gateway share. See {@link SharedPort} for the components. */
+    /** What all HTTP connections of a gateway share. The constructor of {@link SharedPort} describes these values. */
     record Backend(
         Channel services, Routes routes, String version, Supplier<CompletableFuture<String>> metrics,
         HealthChecks health, Set<String> origins)

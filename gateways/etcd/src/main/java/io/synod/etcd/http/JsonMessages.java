@@ -67,7 +67,10 @@ final class JsonMessages
         return requests;
     }
 
-    /** Returns the end of the JSON object at {@code start}. A strict reader accepts only one object at a time. */
+    /**
+     * Returns the end of the JSON object at {@code start}. A body with several objects must be split, because a strict
+     * {@code JsonReader} accepts only one.
+     */
     private static int endOf(final String text, final int start)
     {
         int depth = 0;
@@ -139,7 +142,7 @@ final class JsonMessages
         final boolean isText = value.isJsonPrimitive() && value.getAsJsonPrimitive().isString();
         if (field.getType() == FieldDescriptor.Type.BYTES && !isText && !value.isJsonNull())
         {
-            // The parser would decode a number as Base64.
+            // Reject anything but a string here, because the parser would decode a number as Base64.
             throw new JsonParseException(field.getName() + " must be a Base64 string, not " + value);
         }
         return value;

@@ -18,7 +18,10 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.WatchCreateRequest;
 import io.etcd.jetcd.api.WatchResponse;
 
-/** Message descriptors that add the fields and enum values missing from the generated classes, for use in JSON. */
+/**
+ * Provides protobuf descriptors for converting etcd's messages to and from JSON. They add the fields and enum values
+ * that jetcd's generated classes lack.
+ */
 final class MissingFields
 {
     private static final FieldDescriptorProto.Type NUMBER = FieldDescriptorProto.Type.TYPE_INT64;

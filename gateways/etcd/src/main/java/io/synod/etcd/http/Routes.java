@@ -21,7 +21,7 @@ import io.grpc.ServerServiceDefinition;
 /** Maps HTTP paths to gRPC methods. */
 final class Routes
 {
-    /** A service's base path. A method's path appends its name in lower case, without {@code prefix}. */
+    /** A service's base path. A method's path is this path plus the method's lower-case name, less {@code prefix}. */
     private record BasePath(String path, String prefix)
     {
     }

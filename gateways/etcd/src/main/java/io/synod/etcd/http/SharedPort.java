@@ -87,7 +87,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     @Override
     public void close()
     {
-        // The server already waits for its connections to close.
+        // No need to wait here: the server waits for its connections to close.
         final Future<?> unused = connections.close();
     }
 

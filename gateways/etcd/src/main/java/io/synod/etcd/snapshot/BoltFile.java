@@ -66,7 +66,10 @@ final class BoltFile implements AutoCloseable
         }
     }
 
-    /** bbolt alternates between two meta pages. The one with the higher transaction id is current. */
+    /**
+     * Finds the page size and the root page. Of bbolt's two meta pages, the one with the higher transaction id is
+     * current.
+     */
     private void readMetas() throws IOException
     {
         long newest = -1;

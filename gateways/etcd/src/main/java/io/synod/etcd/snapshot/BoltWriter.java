@@ -18,8 +18,9 @@ import static io.synod.etcd.snapshot.BoltFile.LEAF;
 import static io.synod.etcd.snapshot.BoltFile.MAGIC;
 
 /**
- * Writes a bbolt file sequentially; {@link BoltFile} describes the format. The meta pages at the start refer to the
- * last pages, so the content is written twice: first to a null stream, to compute the layout.
+ * Writes a bbolt file sequentially; {@link BoltFile} describes the format. The meta pages come first in the file, but
+ * refer to pages at its end. The caller therefore writes the content twice: first to a null stream to compute the
+ * layout, and then to the real stream.
  */
 final class BoltWriter
 {
@@ -27,7 +28,7 @@ final class BoltWriter
     private static final int META = 4;
     private static final int FREE_LIST = 16;
     private static final int VERSION = 2;
-    /** The empty free list follows the two meta pages. */
+    /** The page number of the free list, which is empty. It follows the two meta pages. */
     private static final int FREE_LIST_PAGE = 2;
     private static final long HASH_START = 0xcbf29ce484222325L;
     private static final long HASH_PRIME = 0x100000001b3L;
@@ -59,7 +60,7 @@ final class BoltWriter
 
     private final OutputStream out;
     private final List<Element> buckets = new ArrayList<>();
-    /** The leaf level comes first. */
+    /** The levels of the tree that is being written, starting with the leaves. */
     private final List<Level> levels = new ArrayList<>();
     private String bucket;
     private long nextPage = FREE_LIST_PAGE + 1;
@@ -110,7 +111,7 @@ final class BoltWriter
     private void add(final int at, final Element element) throws IOException
     {
         final Level level = levels.get(at);
-        // Every branch needs at least two children, because bbolt's deletion relies on that.
+        // Hold back one element for the next branch page: bbolt's deletion needs at least two children per branch.
         final int retained = at == 0 ? 0 : 1;
         if (level.elements.size() > 2 * retained && level.length + element.length() > PAGE_LENGTH)
         {

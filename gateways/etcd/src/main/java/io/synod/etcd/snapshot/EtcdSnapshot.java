@@ -71,7 +71,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
     }
 
     /**
-     * Verifies a snapshot's trailing hash. A plain copy of etcd's database file has none, and passes.
+     * Verifies a snapshot's trailing hash. A plain copy of etcd's database file has no hash, and is accepted.
      *
      * @throws IOException if it cannot be read, or is damaged.
      */
