@@ -48,9 +48,9 @@ public final class Members
     }
 
     /**
-     * Marks this as an administrative client, which is polled only while it has a request. Each retry reconnects. A
-     * member keeps only a few rejected connections open, so the client reconnects less often to a member that rejects
-     * clients.
+     * Marks this client as administrative. Such a client is polled only while it has a request, so it reconnects before
+     * each retry. It reconnects less often to a member that rejects clients, because a member keeps only a few rejected
+     * connections open.
      */
     public void asAdministrator()
     {
@@ -114,9 +114,9 @@ public final class Members
     }
 
     /**
-     * Returns whether a member belongs to a different cluster than earlier responses came from: a new one at the same
-     * addresses, perhaps restored from a backup. If so, the old cluster's state is discarded. Members of the first
-     * release do not report a formation id.
+     * Returns whether the cluster has been replaced, and if so discards what is known about the old cluster. A changed
+     * formation id means that a new cluster, perhaps restored from a backup, runs at the same addresses. Members of the
+     * first release do not report a formation id.
      */
     boolean checkReplaced(final MemberState state)
     {
@@ -147,8 +147,8 @@ public final class Members
     }
 
     /**
-     * Sends the connects and keep-alives that are due. Keep-alives renew the session, unless its id is 0, and carry the
-     * request id up to which all requests are acknowledged.
+     * Sends the Connect and keep-alive messages that are due. A keep-alive renews the session, unless {@code sessionId}
+     * is 0. It also carries {@code ackedThrough}, the request up to which all are acknowledged.
      */
     int work(final long sessionId, final long ackedThrough)
     {
@@ -190,8 +190,8 @@ public final class Members
             }
             return 0;
         }
-        // The first keep-alive follows the connection immediately: the session may be about to expire, and the response
-        // reports if it already has.
+        // Send the first keep-alive right after connecting, because the session may be about to expire. If it has
+        // already expired, the response reports that.
         final boolean isDue = sessionId != 0 && !member.isSessionReported ||
             intervals.isKeepAliveDue(member.keepAliveSentNs, nowNs);
         if (isDue && links.outbox(member.memberId).sendKeepAlive(sessionId, ackedThrough))
@@ -301,8 +301,8 @@ public final class Members
     }
 
     /**
-     * The leader of the highest ballot that any member has reported; {@link #NOBODY} if there is none. It may reject
-     * this client, or be unknown to it.
+     * The leader of the highest ballot that any member has reported; {@link #NOBODY} if there is none. That leader may
+     * reject this client, and may be missing from the client's member table.
      */
     public int newestLeader()
     {
@@ -370,7 +370,7 @@ public final class Members
         return nowNs - memberOf[memberId].partNs < withinNs;
     }
 
-    /** The {@link MemberSet} of serving members that, by their last report, have not decided a sequence. */
+    /** The {@link MemberSet} of serving members that, by their last report, have not decided {@code sequence}. */
     long behind(final long sequence)
     {
         long behind = MemberSet.EMPTY;

@@ -10,9 +10,7 @@ final class Outcomes
 {
     private static final int REMEMBERED = 1 << 14;
 
-    /**
-     * Its length is a power of two. It contains all outcomes until it reaches its maximum length, and is then a ring.
-     */
+    /** Indexed by request id. The length is a power of two. At its maximum length the array becomes a ring. */
     private long[] outcomes = new long[16];
 
     /** An outcome is the request's sequence, or a code of {@link Appender}. */

@@ -11,11 +11,13 @@ import io.synod.protocol.CommandList;
 import io.synod.transport.client.AckRuns;
 
 /**
- * A client's commands, from the offer until their outcome and the state machine's answer are reported. They are sent to
- * the leader in order, and resent until they are acknowledged. A <i>group</i> is the commands of one atomic append.
+ * Tracks a client's commands until their outcomes and the state machine's answers have been reported. Commands are sent
+ * to the leader in order, and resent until they are acknowledged. The commands of one atomic append form a
+ * <i>group</i>.
  * <p>
  * If a session ends early, the outcome of the requests sent in it stays unknown. Unsent requests go to the next
- * session. A producer's next session reports which requests were stored, so a producer has no unknown outcomes.
+ * session. A producer has no unknown outcomes, because it learns which requests were stored when its next session
+ * opens.
  */
 final class PendingCommands
 {
@@ -28,7 +30,9 @@ final class PendingCommands
     private final RequestSender sender;
     private final ReplyWindow answers;
     private final Outcomes outcomes = new Outcomes();
-    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
+    /**
+     * The view of an answer that is passed to the handler. It ends where the answer ends, and is emptied afterwards.
+     */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     /** Null unless the commands are a producer's. */
     private ProducerCore producer;
@@ -150,7 +154,7 @@ final class PendingCommands
         return window.isEmpty() ? 0 : sender.send(maxCommandLength(), nowNs);
     }
 
-    /** Starts again at the oldest request, for a new leader. */
+    /** Makes sending restart at the oldest request. Called when there is a new leader. */
     void rewind()
     {
         sender.rewind(window.firstRequestId(), nowNs);
@@ -169,7 +173,7 @@ final class PendingCommands
         return !window.isEmpty() && window.groupSize(window.firstRequestId()) > 1;
     }
 
-    /** Why this leader would reject the oldest request, which an earlier leader allowed; 0 if it would not. */
+    /** The code with which this leader would reject the oldest request, or 0. An earlier leader may have allowed it. */
     long refusalOfFirst()
     {
         if (!window.isEmpty() && window.weight(window.firstRequestId()) > maxCommandLength())
@@ -296,13 +300,15 @@ final class PendingCommands
         answers.reportLost(window.firstRequestId() - 1, handler, nowNs);
     }
 
-    /** As {@link #onAnswersLost()}, up to and including a request as the leader numbers it. */
+    /**
+     * As {@link #onAnswersLost()}, but only up to and including {@code throughRequest}, a number within the session.
+     */
     void onAnswersLost(final long throughRequest)
     {
         answers.reportLost(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);
     }
 
-    /** Reports the outcomes that the end of the session leaves unknown. */
+    /** Reports the missing answers as lost and, except for a producer, the outcomes of sent requests as unknown. */
     void onSessionEnded()
     {
         // Members discard a session's answers when it ends.

@@ -6,10 +6,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.transport.client.MachineReplies;
 
-/** A client's unanswered query. The object is reused once it neither waits for an answer nor is queued to be sent. */
+/** A client's unanswered query. The object is reused when the query is complete and has left the send queue. */
 final class PendingQuery
 {
-    /** The nonce includes the query's index, so that an answer finds its query without a search. */
+    /** The number of nonce bits that hold the query's index, which matches an answer to its query without a search. */
     static final int INDEX_BITS = 12;
 
     /** Larger buffers are not kept for reuse. */
@@ -32,7 +32,10 @@ final class PendingQuery
         this.index = index;
     }
 
-    /** The id that the answer echoes. It is negative, because the same field carries the positive session ids. */
+    /**
+     * The id that the answer echoes. It is negative, because answers to commands carry a positive session id in that
+     * field.
+     */
     long nonce()
     {
         return Long.MIN_VALUE | id << INDEX_BITS | index;

@@ -14,7 +14,7 @@ import io.synod.transport.client.SavedPosition;
 @Internal
 public final class PositionSaver
 {
-    /** A pseudo sequence that removes the name. */
+    /** Passed to {@link #save} instead of a sequence, to remove the named subscription. */
     public static final long REMOVE = 0;
 
     private final ClientCore core;
@@ -53,7 +53,7 @@ public final class PositionSaver
         {
             saved = reply.position();
         }
-        // Retry after other codes: a full journal may have space later.
+        // These results end the request. Any other is retried: a full journal, for example, may have space later.
         return refusal == 0 || refusal == Proposal.SUBSCRIPTION_LIMIT || refusal == Proposal.OLDER_MEMBER ||
             refusal == Proposal.NOT_OWNER;
     }

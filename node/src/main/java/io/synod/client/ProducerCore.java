@@ -15,9 +15,10 @@ import io.synod.session.ProducerTable;
 import io.synod.session.RecentSequences;
 
 /**
- * The identity and numbers of one producer, which outlast its sessions and connections. Each of its sessions starts
- * with the log's exact last number, and no other session can append under its name, so the client can detect duplicates
- * and gaps before it sends anything. Single-threaded except where noted, with no sockets and no clock.
+ * The client's state of one producer: its name, its epoch and the numbers of its commands. This state outlasts sessions
+ * and connections. Each session starts with the producer's last number in the log, and no other session can append
+ * under the name. So the client can detect duplicates and gaps before it sends anything. Single-threaded except where
+ * noted, with no sockets and no clock.
  */
 @Internal
 public final class ProducerCore
@@ -28,7 +29,7 @@ public final class ProducerCore
     /** The code for an append that leaves a gap, or has both old and new numbers. */
     public static final long OUT_OF_ORDER = -102;
 
-    /** The code for an append that continues numbers which the log does not know. */
+    /** The code for an append that skips numbers while the log has no earlier command of this producer. */
     public static final long NO_HISTORY = -103;
 
     /** The code for an unusable producer: see {@link #failure}. */
@@ -87,7 +88,7 @@ public final class ProducerCore
         return recent != null;
     }
 
-    /** The sequence of a stored command; 0 if it is forgotten. */
+    /** The sequence of the stored command with this number; 0 if it is no longer remembered. */
     public long sequenceOf(final long number)
     {
         return recent.sequenceOf(number);
@@ -146,10 +147,10 @@ public final class ProducerCore
     }
 
     /**
-     * Handles a leader's rejection of the claim.
+     * Handles a leader's rejection of the claim, which is the request to open a session under the producer's name.
      *
      * @param code         a code of {@link Proposal}.
-     * @param currentEpoch the name's epoch, if the claim's is stale.
+     * @param currentEpoch the epoch at which the name is held, if the claimed epoch is stale.
      * @param wasReplaced  whether this client has seen the cluster be replaced.
      * @return true if the claim has changed, and must be sent as a new request.
      */

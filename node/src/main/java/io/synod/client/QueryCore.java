@@ -15,9 +15,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * A client's queries to the state machine. It sends each to the leader, or to any member if its consistency allows, and
- * retries until there is an answer, which is safe because queries are read-only. Single-threaded, with no sockets and
- * no clock.
+ * Sends a client's queries to the state machine. A query goes to the leader, or to any member if its consistency level
+ * allows. It is retried until it is answered, which is safe because queries are read-only. Single-threaded, with no
+ * sockets and no clock.
  */
 @Internal
 public final class QueryCore
@@ -36,7 +36,10 @@ public final class QueryCore
     /** Indexed by {@link PendingQuery#index}. Grows to the peak number of concurrent queries. */
     private final List<PendingQuery> queries = new ArrayList<>();
     private int waiting;
-    /** Queries in flight: to any member, and to the leader. Counted apart, so that long polls do not delay reads. */
+    /**
+     * The number of queries in flight: index 0 for those that any member may answer, index 1 for those that need the
+     * leader. They are counted separately so that long polls do not delay other reads.
+     */
     private final int[] inFlight = new int[2];
     /** Unsent queries for the leader and for any member. Separate queues, so that neither blocks the other. */
     private final ArrayDeque<PendingQuery> forLeader = new ArrayDeque<>();
@@ -50,7 +53,9 @@ public final class QueryCore
     private long reconnected = MemberSet.EMPTY;
     private int reader = Members.NOBODY;
     private long nowNs;
-    /** The buffer that the handler gets. It ends with the answer, and is emptied after the call. */
+    /**
+     * The view of an answer that is passed to the handler. It ends where the answer ends, and is emptied afterwards.
+     */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AnswerHandler handler;
 
@@ -199,7 +204,7 @@ public final class QueryCore
     private int send(final ArrayDeque<PendingQuery> due)
     {
         int sent = 0;
-        // Bounded, because the handler of a rejected query may ask again immediately.
+        // The loop is bounded, because the handler of a rejected query may queue another query immediately.
         for (int left = due.size(); left > 0 && !due.isEmpty() &&
             (!due.peek().isWaiting || hasCapacityFor(due.peek()) && send(due.peek())); left--)
         {
@@ -332,7 +337,8 @@ public final class QueryCore
     void onClusterReplaced()
     {
         reconnected = ALL;
-        // A query that waits for a sequence fails: the new cluster may lack it, or have used it for another command.
+        // Fail the queries that wait for a sequence. The new cluster may lack that sequence, or use it for another
+        // command.
         for (final PendingQuery query : List.copyOf(queries))
         {
             if (query.isWaiting && query.leastSequence > 0)

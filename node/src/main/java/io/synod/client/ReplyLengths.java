@@ -22,8 +22,9 @@ final class ReplyLengths
     }
 
     /**
-     * The budget is half of what members retain for a session, and half of what they queue for a client. Members have
-     * space for a short answer to every request that a session may have in flight.
+     * Creates the estimator for commands. Its budget is half of the answer bytes that a member retains for a session,
+     * and half of those that it queues for a client. Short answers need no limit, because a member has space for one
+     * for every request that a session may have in flight.
      */
     static ReplyLengths ofCommands()
     {
@@ -31,7 +32,8 @@ final class ReplyLengths
     }
 
     /**
-     * The budget is what commands leave of the member's queue. If the queue were full, the state machine would stall.
+     * Creates the estimator for queries. Its budget fits into the part of a member's answer queue that the budget for
+     * commands leaves free. A full queue would stall the state machine.
      */
     static ReplyLengths ofQueries()
     {

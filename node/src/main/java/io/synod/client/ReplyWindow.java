@@ -27,8 +27,8 @@ final class ReplyWindow
     private long progressNs;
 
     /**
-     * {@code maxRequests} is a power of two. Missing answers are requested again after {@code retryIntervalNs}, and the
-     * sender is notified of the progress of answers.
+     * {@code maxRequests} is a power of two. Missing answers are requested again after {@code retryIntervalNs}. This
+     * window notifies {@code sender} as answers arrive.
      */
     ReplyWindow(final int maxRequests, final long retryIntervalNs, final RequestSender sender)
     {
@@ -87,7 +87,7 @@ final class ReplyWindow
             return false;
         }
         isAnswered[indexOf(requestId)] = true;
-        // Only the oldest request counts as progress: later answers may keep arriving while its answer is lost.
+        // Only the oldest request counts as progress. Its answer may be lost even though later answers keep arriving.
         if (requestId == through + 1)
         {
             progressNs = nowNs;
@@ -133,7 +133,8 @@ final class ReplyWindow
     }
 
     /**
-     * Asks the leader for answers, if it does not yet know that this client wants all of them, or if some are overdue.
+     * Asks the leader for answers, if the leader does not yet know that this client wants all of them, or if some are
+     * overdue.
      *
      * @param ackedThrough the request up to which all are acknowledged.
      */

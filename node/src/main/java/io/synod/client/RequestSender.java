@@ -4,9 +4,10 @@ package io.synod.client;
 import io.synod.transport.client.RequestOutbox;
 
 /**
- * Sends a window's requests to the leader in order, batching short ones, and rewinds when some may be lost. A
- * <i>group</i> is the requests of one atomic append. Request ids are continuous across a client's sessions, while the
- * numbers in each session start at 1; {@code sessionBase} is the difference. Single-threaded.
+ * Sends the requests in a {@link RequestWindow} to the leader in order, batches short ones, and resends those that may
+ * be lost. The requests of one atomic append form a <i>group</i>. A request has an <i>id</i>, which keeps counting
+ * across the client's sessions, and a <i>number</i>, which starts at 1 in each session. {@code sessionBase} is the
+ * difference. Single-threaded.
  */
 final class RequestSender
 {
@@ -31,8 +32,8 @@ final class RequestSender
     private int maxUnanswered = Integer.MAX_VALUE;
 
     /**
-     * No frame is sent while this many bytes are in flight. A named log drops what it has no capacity for, so its limit
-     * shrinks on each loss and grows with each acknowledgement, like TCP's window. The main log has no limit.
+     * No frame is sent while this many bytes are in flight. A named log drops requests when it is overloaded, so the
+     * limit shrinks on each loss and grows with each acknowledgement, like TCP's window. The main log has no limit.
      */
     private long byteLimit = Integer.MAX_VALUE;
 
@@ -73,13 +74,13 @@ final class RequestSender
         return numberInSession + sessionBase;
     }
 
-    /** The number in the session that belongs to a request id: at least 1. */
+    /** Converts a request id to the request's number within the session, which is at least 1. */
     long numberOf(final long requestId)
     {
         return Math.max(1, requestId - sessionBase);
     }
 
-    /** The session's number up to which all requests have their outcome, and their answer if it is wanted. */
+    /** The request number up to which all requests have their outcome, and their answer if it is wanted. */
     long ackedThrough()
     {
         return Math.max(0, Math.min(window.firstRequestId() - 1, answeredThrough) - sessionBase);
@@ -110,7 +111,7 @@ final class RequestSender
         progressNs = nowNs;
     }
 
-    /** Called when the oldest request was removed before any was sent: the session begins with the next one. */
+    /** Called when the oldest request was removed before this session sent anything. The next request gets number 1. */
     void skipRemoved()
     {
         nextToSend = window.firstRequestId();
@@ -126,7 +127,10 @@ final class RequestSender
         progressNs = nowNs;
     }
 
-    /** Rewinds to the oldest request if nothing was acknowledged within the retry interval plus the allowance. */
+    /**
+     * Rewinds to the oldest request if nothing was acknowledged within the retry interval plus the extra time that
+     * {@link RetryAllowance} grants.
+     */
     void retry(final long nowNs)
     {
         if (allowance.awaitsDelivery() && links.isDelivered(members.leader()))
@@ -171,14 +175,16 @@ final class RequestSender
         }
     }
 
-    /** Whether there is no reason to wait for more requests: there is only one, or they fill a frame. */
+    /**
+     * Whether to send without waiting for more requests: the window holds only one, or the unsent ones fill a frame.
+     */
     private boolean isWorthSending()
     {
         return window.size() == 1 || members.leader() != Members.NOBODY && nextToSend < window.nextRequestId() &&
             window.hasBytes(nextToSend, links.maxBatchLength(members.leader()));
     }
 
-    /** Sends as many requests as the leader's limits allow. Stops before a request above {@code maxCommandLength}. */
+    /** Sends as many requests as the leader's limits allow. Stops at a request longer than {@code maxCommandLength}. */
     int send(final int maxCommandLength, final long nowNs)
     {
         int sent = 0;
@@ -189,7 +195,7 @@ final class RequestSender
         return sent;
     }
 
-    /** Sends full frames, and a single request at once. Others wait until they fill a frame, or until {@link #send}. */
+    /** Sends full frames, or the window's only request. Other requests wait for a full frame or for {@link #send}. */
     void sendReady(final int maxCommandLength, final long nowNs)
     {
         boolean isMore = isWorthSending();
@@ -241,8 +247,9 @@ final class RequestSender
     }
 
     /**
-     * A group that exceeds the limit of requests in flight is sent alone. The members then forget the sequences of its
-     * first requests, but the client derives them from the sequence of the last one.
+     * Sends a group, if the limits allow. A group that exceeds the limit of requests in flight is sent when nothing
+     * else is in flight. The members then forget the sequences of its first requests, but the client derives them from
+     * the sequence of its last request.
      */
     private boolean sendGroup(final int size, final long oldest, final long limit, final int maxCommandLength)
     {

@@ -12,8 +12,8 @@ import io.synod.OrderedLog;
 import io.synod.protocol.CommandList;
 
 /**
- * The unacknowledged requests and their bytes, oldest first. Memory grows on demand, because many clients have only a
- * few short requests.
+ * A client's unacknowledged requests and their bytes, oldest first. Memory grows on demand, because many clients have
+ * only a few short requests.
  *
  * <pre>
  *    firstRequestId                      nextRequestId
@@ -32,7 +32,7 @@ final class RequestWindow
 
     private final int maxRequests;
     private final int maxBytes;
-    /** The groups, or atomic appends: the number of requests in each, by the id of its first request. */
+    /** The size of each group, by the id of its first request. The requests of one atomic append form a group. */
     private final TreeMap<Long, Integer> groups = new TreeMap<>();
     private int requestMask;
     private int byteMask;
@@ -122,14 +122,16 @@ final class RequestWindow
         return groups.isEmpty() ? 1 : groups.getOrDefault(requestId, 1);
     }
 
-    /** The first id of the first group from this request on; {@link Long#MAX_VALUE} if there is none. */
+    /**
+     * The id at which the next group starts, at or after {@code requestId}; {@link Long#MAX_VALUE} if there is none.
+     */
     long nextGroup(final long requestId)
     {
         final Long firstId = groups.isEmpty() ? null : groups.ceilingKey(requestId);
         return firstId == null ? Long.MAX_VALUE : firstId;
     }
 
-    /** The size of a request, or of the group that it starts, as compared with the leader's limit for one command. */
+    /** The bytes that a request, or the group that it starts, counts against the leader's limit for one command. */
     long weight(final long requestId)
     {
         final int size = groupSize(requestId);
@@ -245,7 +247,7 @@ final class RequestWindow
      * The number of requests that can be sent as one batch.
      *
      * @param requestId        the id of the first request.
-     * @param limit            a request id, exclusive.
+     * @param limit the first request id that the batch must not include.
      * @param maxCommandLength the limit for each request in bytes; the first must be within it.
      * @param maxLength        the limit for the batch in bytes; a single request may be longer.
      * @return at least 1.

@@ -4,12 +4,12 @@ package io.synod.client;
 import io.synod.role.LinkTimes;
 
 /**
- * The time that a client waits for an acknowledgement beyond its retry interval, because many bytes are in flight. It
- * is proportional to these bytes. As in RFC 6298, one request at a time is timed, never one that was sent twice, and a
- * timeout doubles the estimate until there is a new sample.
+ * Computes how long a client waits for an acknowledgement in addition to its retry interval. This extra time is the
+ * number of bytes in flight multiplied by an estimated time per byte. As in RFC 6298, only one request at a time is
+ * timed, a resent request is never timed, and a timeout doubles the estimate until there is a new sample.
  * <p>
- * Before the first sample the estimate is that of a slow link. The first wait ends earlier if the transport has
- * delivered the requests faster than that, at the risk of sending them twice.
+ * Before the first sample, the estimate assumes a slow link. If the transport reports a faster delivery, the first wait
+ * is shortened, at the risk of sending the requests twice.
  */
 final class RetryAllowance
 {
@@ -20,9 +20,9 @@ final class RetryAllowance
     private long nsPerByte = LinkTimes.NS_PER_BYTE;
     private boolean hasSample;
     private boolean hasTimedOut;
-    /** The estimate from the delivery of the first long request; 0 if there is none. */
+    /** The estimate from the time that the transport took to deliver the first timed request; 0 if there is none. */
     private long deliveryNsPerByte;
-    /** The request that is being timed, or 0; when it was sent, and the bytes in flight then. */
+    /** The request that is being timed, or 0. The next two fields hold its send time and the bytes then in flight. */
     private long timedId;
     private long timedNs;
     private int timedBytes;

@@ -65,8 +65,8 @@ final class SessionRequest
     }
 
     /**
-     * Handles a leader's response, whose result is a session id or a code of {@link Proposal}. Returns true if it opens
-     * a session for the current request.
+     * Handles a leader's response, whose result is a session id or a code of {@link Proposal}. Returns true if the
+     * response belongs to the current request and a session was opened.
      */
     boolean onAnswer(final long repliedNonce, final long result)
     {

@@ -12,8 +12,9 @@ import io.synod.transport.client.StartFound;
 /**
  * Asks the members where a subscription starts. Single-threaded, with no sockets and no clock.
  * <p>
- * Members before 0.1.0 drop the request, and have the same schema version as later ones. So each request is followed by
- * a status request on the same stream. A member that keeps answering only the status request is too old.
+ * A member that runs a release before 0.1.0 drops the request, and its schema version does not reveal its age. To
+ * detect such a member, each request is followed by a status request on the same stream. A member that keeps answering
+ * only the status request is too old.
  */
 @Internal
 public final class StartFinder
@@ -26,7 +27,7 @@ public final class StartFinder
 
     private final ClientCore core;
     private final int[] statuses = new int[Ballot.MAX_MEMBER_ID + 1];
-    /** The members that have shown that they know the request. */
+    /** The members that have answered the request, and so are not too old. */
     private long capable;
     private StartFound found;
     private boolean isAnyTooOld;
@@ -39,8 +40,8 @@ public final class StartFinder
     }
 
     /**
-     * Asks a member, or {@link AdminRequests#LEADER}, for the end of the log, and for the saved position of a name
-     * unless that is empty. Only a leader has a result.
+     * Asks a member, or {@link AdminRequests#LEADER}, for the end of the log. Unless {@code name} is empty, also asks
+     * for the saved position of the subscription with that name. Only a leader returns a result.
      */
     public void findEnd(final int memberId, final String name)
     {
@@ -48,9 +49,9 @@ public final class StartFinder
     }
 
     /**
-     * Asks a member, or {@link AdminRequests#ALL}, for a sequence below which all commands are earlier than a time,
-     * which must not be negative. Each member's answer is correct, but one whose log starts late or lags answers too
-     * low, so the highest is taken.
+     * Asks a member, or {@link AdminRequests#ALL}, for a sequence below which all commands are older than {@code
+     * timeNs}, which must not be negative. The highest answer is used. Every answer is valid, but a member whose log is
+     * truncated or lags may return a lower sequence than necessary.
      */
     public void findTime(final int memberId, final long timeNs)
     {
@@ -94,7 +95,7 @@ public final class StartFinder
         return true;
     }
 
-    /** Whether the lookup is over. After the first result, the other members get one member timeout. */
+    /** Whether the lookup is over. After the first result, the other members have one member timeout to reply. */
     public boolean isDone()
     {
         if (found != null && core.nowNs - firstResultNs >= core.times.memberTimeoutNs())

@@ -14,8 +14,8 @@ import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * A client's subscription, which reads the log from one member. If that member is silent, lags or has truncated the
- * next command, the subscription continues at the same position on another. Single-threaded, with no sockets and no
- * clock.
+ * next command, the subscription continues at the same position on another member. Each Subscribe message starts a new
+ * <i>attempt</i>, which has a new id. Single-threaded, with no sockets and no clock.
  */
 @Internal
 public final class SubscriberCore extends MemberCore implements CommandsInbox
@@ -35,10 +35,13 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long heardNs;
     private long progressNs;
     private int deliveriesLeft;
-    /** Flow control of the current attempt, in {@link SubscriptionCredit} bytes: the amount handled, and the limit. */
+    /**
+     * The {@link SubscriptionCredit} bytes that the current attempt has used. The member may send up to the limit
+     * below.
+     */
     private long spent;
     private long byteLimit;
-    /** 0 unless the next command is truncated on all members. */
+    /** The first sequence that a member still has, if all members have truncated the next command; otherwise 0. */
     private long firstSequence;
     /** A member that still serves an earlier attempt, and must be sent an Unsubscribe message. */
     private int unwantedAt = Members.NOBODY;
@@ -216,8 +219,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     }
 
     /**
-     * Commands of an earlier attempt arrive before those of the current one. They count as progress, because a timeout
-     * now would only start another attempt.
+     * Counts commands of an earlier attempt as progress, if they come from the serving member. The current attempt's
+     * commands are queued after them, so a timeout would only start yet another attempt.
      */
     private void onUnwantedCommands(final int memberId)
     {

@@ -32,8 +32,9 @@ final class Truncations
     }
 
     /**
-     * The members that cannot serve a command: those that have truncated it and, if there are any, those that have not
-     * reached it. Otherwise a client could wait forever for a partitioned member.
+     * The members that cannot serve a command because they have truncated it. If there are any, the result also
+     * includes the members that have not decided the command yet. Otherwise a client could wait forever for a
+     * partitioned member.
      */
     long membersWithout(final long sequence)
     {
@@ -55,9 +56,10 @@ final class Truncations
     }
 
     /**
-     * Where the log begins, once it is clear that no member has the wanted command. Call this when none is left to ask.
+     * Returns where the log begins, once it is clear that no member has the wanted command. Call this when there is no
+     * member left to ask.
      *
-     * @return the least first sequence of the members that serve this client; 0 as long as another member may connect.
+     * @return the lowest first sequence among the serving members; 0 while waiting for other members to connect.
      */
     long firstSequence(final long wantedSequence, final long nowNs)
     {

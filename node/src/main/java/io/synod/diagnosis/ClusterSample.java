@@ -11,7 +11,7 @@ import io.synod.transport.client.MemberStatus;
 /**
  * A cluster's current status, and what has changed since the previous poll.
  *
- * @param timeMs   the time of the poll, since 1970.
+ * @param timeMs the time of the poll, in milliseconds since 1970.
  * @param seconds  the time since the previous poll.
  * @param before   the members' previous answers.
  * @param now      their current answers: the same members, in the order of their ids.
@@ -29,7 +29,7 @@ public record ClusterSample(
 {
     private static final double MILLIS = 1000;
 
-    /** Diagnoses two polls. */
+    /** Creates a sample from the answers to two polls, and diagnoses the cluster. */
     public static ClusterSample of(
         final double seconds,
         final List<? extends MemberAnswer> before,

@@ -8,7 +8,7 @@ import java.util.StringJoiner;
 import io.synod.annotation.Internal;
 import io.synod.transport.client.MemberStatus;
 
-/** Diagnoses a cluster from its members' answers at two times. It does no I/O. */
+/** Finds a cluster's problems for {@code synod doctor}, from two rounds of status requests. It does no I/O. */
 @Internal
 public final class Diagnosis
 {
@@ -29,8 +29,8 @@ public final class Diagnosis
     }
 
     /**
-     * Compares earlier and later answers of the same members, both in the order of their ids. The probes cover the
-     * members that gave no later answer. Returns the findings, the most serious first.
+     * Compares earlier and later answers of the same members, both in the order of their ids. {@code probes} has the
+     * results of probing the members that gave no later answer. Returns the findings, the most serious first.
      */
     public static List<Symptom> of(
         final List<? extends MemberAnswer> before, final List<? extends MemberAnswer> now, final Probes probes)

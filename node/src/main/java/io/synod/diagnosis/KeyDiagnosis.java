@@ -40,7 +40,10 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
         }
     }
 
-    /** Explains the silence of a member that uses a secret which its peers lack; null if no peer reports that. */
+    /**
+     * Explains the silence of a member that uses a secret missing from its peers' key files. Returns null if no peer
+     * reports that.
+     */
     Symptom ofSilent(final MemberAnswer silent, final String who)
     {
         final int silentId = silent.address().memberId();

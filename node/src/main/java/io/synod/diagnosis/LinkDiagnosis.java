@@ -58,7 +58,7 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
         }
     }
 
-    /** Whether the member has reported the direction in which its link is cut, which is a separate finding. */
+    /** Whether the member has raised an alarm for a one-way link. That alarm is reported as a separate finding. */
     private static boolean knowsDirection(final MemberAnswer answer)
     {
         return answer.status().alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.LINK_ONE_WAY);
@@ -81,8 +81,8 @@ record LinkDiagnosis(List<MemberAnswer> answers, MemberLists lists, List<Symptom
     }
 
     /**
-     * Whether a member hears another. This uses the receiver's own report or, if it did not answer, the sender's copy
-     * of that report, provided that the sender still hears the receiver.
+     * Whether a member hears another. This uses the receiver's own status. If the receiver did not answer, it uses what
+     * the receiver last reported to the sender, provided that the sender still hears the receiver.
      */
     private static boolean hears(final MemberAnswer receiver, final MemberAnswer sender)
     {

@@ -22,7 +22,7 @@ public final class LinkFormat
     {
     }
 
-    /** Prints a row for each direction of each link, and a note for each receive buffer that limits one. */
+    /** Prints a row for each direction of each link, and a note for each receive buffer that limits a link. */
     public static void print(final PrintWriter out, final List<? extends MemberAnswer> answers)
     {
         final List<? extends MemberAnswer> reporting =
@@ -73,7 +73,7 @@ public final class LinkFormat
             status.links.stream().filter(link -> link.peerId() == peerId).findFirst().orElse(null);
     }
 
-    /** Returns 0 if the member's buffer is not limited, or that is not known. */
+    /** The size to which the OS limits a member's receive buffer; 0 if there is no limit, or none is known. */
     static int receiveBufferLimit(final List<? extends MemberAnswer> answers, final int memberId)
     {
         return answers.stream().filter(answer -> answer.address().memberId() == memberId && answer.status() != null)

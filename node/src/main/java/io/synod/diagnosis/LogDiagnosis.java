@@ -12,10 +12,15 @@ import io.synod.transport.client.MemberStatus;
 /** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /** A disk that fills within this time is reported, early enough that the fix can wait until the next day. */
+    /**
+     * A disk is reported if it will be full within this time. That is early enough to leave the fix for the next day.
+     */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
-    /** This limit tolerates one failed snapshot, followed by one that is late because the log grows fast. */
+    /**
+     * How many missed snapshots are reported as a problem. Two are tolerated: one may fail, and the next may be late
+     * because the log grows fast.
+     */
     static final int MISSED_SNAPSHOTS_LIMIT = 3;
 
     private LogDiagnosis()

@@ -8,7 +8,7 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Diagnoses one member from its two answers.
+ * Diagnoses one member from its answers to two consecutive status requests.
  *
  * @param who           names the member in the findings.
  * @param before        its first status; null if it did not answer then.
@@ -61,7 +61,7 @@ record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long d
             alarm.kind().remedy());
     }
 
-    /** Why the log is not truncated: the cause of {@link AlarmKind#LOW_ROOM}, from its first semicolon. */
+    /** Why the log is not truncated: the text of a {@link AlarmKind#LOW_ROOM} alarm from its first semicolon on. */
     private String truncationBlocker()
     {
         return now.alarms.stream()
@@ -98,7 +98,10 @@ record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long d
         }
     }
 
-    /** Reports a lag: by the second answer, a healthy member knows all that was decided at the first. */
+    /**
+     * Reports a member that lags. By its second answer, a healthy member knows everything that was decided at the time
+     * of the first answers.
+     */
     private void checkLag(final long lag)
     {
         if (lag <= 0)

@@ -39,11 +39,11 @@ final class MemberLists
         }
         catch (final ConfigException ex)
         {
-            // A list of a later release with another format cannot be compared.
+            // Skip the list. A later release may use a format that this one cannot parse.
         }
     }
 
-    /** Finds lists with different members. This is worse than different addresses, because their majorities differ. */
+    /** Reports lists with different member ids. That is worse than different addresses, as the majorities differ. */
     void diagnose(final List<Symptom> symptoms)
     {
         final Map<String, StringJoiner> usersByValue = new LinkedHashMap<>();
@@ -68,7 +68,7 @@ final class MemberLists
         return differences(memberId, new LinkedHashMap<>());
     }
 
-    /** As {@link #differencesAbout}, but also compares the address that this command has. */
+    /** As {@link #differencesAbout}, but also compares the address that was given to this command-line tool. */
     String differencesFrom(final MemberAddress address)
     {
         final Map<String, StringJoiner> usersByValue = new LinkedHashMap<>();

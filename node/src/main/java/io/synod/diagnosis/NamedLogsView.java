@@ -18,8 +18,8 @@ import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * Merges the members' summaries of the named logs: totals first, then the logs that need attention. Its size does not
- * depend on the number of logs.
+ * Merges the members' summaries of the named logs into one report: totals first, then the logs that need attention. The
+ * size of the report does not depend on the number of logs.
  */
 @Internal
 public final class NamedLogsView
@@ -78,7 +78,7 @@ public final class NamedLogsView
         return byMember.values().stream().mapToInt(count).max().orElse(0);
     }
 
-    /** The number of logs with problems. It is a lower bound if the members have omitted different logs. */
+    /** The number of logs with problems. It may be too low, because each member lists only some of its logs. */
     private int troubled()
     {
         return Math.max(greatest(NamedLogsStatus::troubled), troubles().size());
@@ -95,7 +95,10 @@ public final class NamedLogsView
             List.of("member", "replicas", "leaders", "commands", "subscribers", "files"), rows, totals());
     }
 
-    /** The logs that need attention, the largest, and the readers that have stopped or lag most. No table is empty. */
+    /**
+     * Returns tables of the logs that need attention, the largest logs, and the readers that have stopped or lag most.
+     * Empty tables are omitted.
+     */
     public List<StateTable> details()
     {
         final List<List<String>> troubles = troubles().stream().limit(LISTED).map(trouble -> List.of(
@@ -173,7 +176,7 @@ public final class NamedLogsView
 
     private record Wording(String brief, String means, String remedy)
     {
-        /** A single log cannot be recovered while the catalog has no majority either. */
+        /** Replaces the NO_MAJORITY wording if the catalog has no majority either: one log cannot be recovered then. */
         static final Wording NO_CATALOG = new Wording("no majority",
             "the log accepts no commands, and the cluster has no majority either",
             "start the unreachable members with their existing data directories. If a majority of them is lost " +

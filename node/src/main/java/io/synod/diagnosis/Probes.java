@@ -18,9 +18,9 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.keys.Keys;
 
 /**
- * The results of probing, with a plain datagram, the members that do not otherwise respond.
+ * The results of probing the members that sent no status. A probe is a plain UDP datagram, which needs no stream.
  *
- * @param clusterName the cluster name that this command was given.
+ * @param clusterName the cluster name that was given to the tool that probes.
  * @param results     by member id.
  * @param stalledIds  the members that are silent although their hosts are reachable.
  */
@@ -105,7 +105,7 @@ public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
     }
 
-    /** The finding that the members reject this command for its cluster name; null if any member has that name. */
+    /** The finding that the members belong to a cluster with another name; null if none replied or any name matches. */
     public Symptom otherCluster()
     {
         final List<Probe.Reply> replies = results.values().stream().map(Probe.Result::reply)

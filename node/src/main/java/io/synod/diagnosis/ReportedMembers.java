@@ -8,8 +8,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * The cluster's membership as the members report it. The list that this command was given may be different. All sets
- * are {@link MemberSet}s.
+ * The cluster's membership as the members report it. It may differ from the members that were <i>asked</i> for their
+ * status, which come from the tool's {@code --members} option. All sets are {@link MemberSet}s.
  */
 final class ReportedMembers
 {
@@ -17,7 +17,7 @@ final class ReportedMembers
     private long asked;
     private long answering;
     private long reached;
-    /** As reported by the members that answer; the members that were asked, if none answers. */
+    /** The membership as the answering members report it. If none answers, the members that were asked. */
     private long members;
     private long voters;
     /** The members that some responding member has heard from. */

@@ -54,7 +54,7 @@ public final class StatusFormat
         }
     }
 
-    /** Compares the members' keys with the operator's file, because all members may have missed the last change. */
+    /** Compares the members' key files with the operator's. The members may agree, and yet all be out of date. */
     private static void compareKeyFile(
         final String file, final List<? extends MemberAnswer> answers, final PrintWriter out)
     {
@@ -75,7 +75,7 @@ public final class StatusFormat
         return (MemberSet.size(ids) == 1 ? "member " : "members ") + MemberSet.toString(ids);
     }
 
-    /** A hint that wrong credentials may be why no member answers. Members never report that to unknown clients. */
+    /** A hint that wrong credentials may be why no member answers. Members ignore such clients silently. */
     public static String keyHint(final String keys)
     {
         return keys.isEmpty() ?
@@ -103,7 +103,10 @@ public final class StatusFormat
         return status.release.isEmpty() ? "0.0.2 or older" : status.release;
     }
 
-    /** Reads the alarm, and not the journal's state, so that it also works for followers, which reject no commands. */
+    /**
+     * Whether the disk-full alarm is raised. Unlike the journal's state, the alarm also works for followers, which
+     * reject no commands.
+     */
     public static boolean isDiskFull(final MemberStatus status)
     {
         return status.alarms.stream().anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL);

@@ -3,11 +3,14 @@ package io.synod.diagnosis;
 
 import io.synod.annotation.Internal;
 
-/** Something that is wrong with a cluster. */
+/**
+ * Something that is wrong with a cluster: what was found, what it means, and the remedy. {@code withoutNames} replaces
+ * {@code found} for viewers who may not see the names of logs.
+ */
 @Internal
 public record Symptom(String found, String means, String remedy, String withoutNames)
 {
-    /** For a finding that names no log, and so needs no other text for viewers who may not see names. */
+    /** Creates a finding that names no log, so that all viewers get the same text. */
     public Symptom(final String found, final String means, final String remedy)
     {
         this(found, means, remedy, found);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Diagnoses a cluster from its members' statuses, and words the findings for {@code synod doctor}, {@code synod top}
+ * Diagnoses a cluster from its members' statuses, and phrases the findings for {@code synod doctor}, {@code synod top}
  * and the status page.
  *
  * <pre>

@@ -21,8 +21,8 @@ public interface EntryReader
     }
 
     /**
-     * A sequence, at least 1, below which no command can be read. It is needed only while no slot after the truncated
-     * ones is decided; otherwise the first remaining entry shows where the commands start.
+     * Returns a sequence, at least 1, below which no command can be read. It is needed only if all decided slots are
+     * truncated. Otherwise the first remaining entry shows where the commands start.
      */
     default long firstSequenceKept()
     {

@@ -19,9 +19,7 @@ final class Feed
     private int partOffset;
     private long reportedNs;
     private final boolean usesCredit;
-    /**
-     * Flow control, in {@link SubscriptionCredit} bytes: the amount sent, and the limit that the client has granted.
-     */
+    /** The {@link SubscriptionCredit} bytes sent so far. Sending stops at the limit below, which the client grants. */
     private long spent;
     private long byteLimit;
 
@@ -72,18 +70,22 @@ final class Feed
                 cursor.moveTo(entry.nextSequence());
             }
         }
-        // No heartbeat without credit, so that a client whose Credit was lost times out and subscribes again.
+        // Send no heartbeat while out of credit. A client whose Credit message was lost then times out and subscribes
+        // again.
         if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
             reportedNs = nowNs;
-            // The thread that feeds a named log polls it often only while it reports work.
+            // For a named log, count the heartbeat as work: its feeds are polled often only while they report work.
             return usesCredit ? 1 : 0;
         }
         return sent;
     }
 
-    /** Feeds that share a stream align their heartbeats, so that they share datagrams and wake their client once. */
+    /**
+     * Whether to send a heartbeat. Feeds that use credit share a stream, so they align their heartbeats, which then
+     * share datagrams and wake the client only once.
+     */
     private boolean isHeartbeatDue(final long nowNs, final long heartbeatNs)
     {
         return usesCredit ?

@@ -16,7 +16,7 @@ public final class FeedTable
     /** Parts that one subscription may send before the next one is served. */
     private static final int PARTS_PER_TURN = 16;
 
-    /** The limit per client. It is above one, because a client that resubscribes closes its old subscription later. */
+    /** The maximum subscriptions per client. One is too few: a client that resubscribes closes the old one later. */
     static final int FEEDS_PER_CLIENT = 16;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -76,7 +76,8 @@ public final class FeedTable
         }
         if (hasCredit)
         {
-            // An earlier subscription without credit is silent, so its client would never be reminded to close it.
+            // Drop the client's earlier subscriptions. One that has run out of credit sends nothing, so the client
+            // would never be reminded to close it.
             feedCount -= client.feeds.size();
             client.feeds.clear();
         }
@@ -90,7 +91,7 @@ public final class FeedTable
         }
         if (feed == null && client.feeds.size() == FEEDS_PER_CLIENT)
         {
-            // If the rejection is back-pressured, the client times out.
+            // The rejection is not retried. If back pressure drops it, the client times out.
             refused++;
             client.outbox.sendFeedState(subscriptionId, fromSequence, Refusals.SUBSCRIPTION_LIMIT);
             return;
@@ -126,7 +127,7 @@ public final class FeedTable
         }
     }
 
-    /** Closes all subscriptions of a client. Nothing is sent to it when this has returned. */
+    /** Closes all subscriptions of a client. Nothing is sent to the client after this returns. */
     public void forget(final long connectionId)
     {
         final ClientFeeds client = find(connectionId);

@@ -6,14 +6,14 @@ import io.synod.protocol.Slot;
 
 /**
  * A cursor over the decided log, for local and remote subscriptions. It reads entry by entry, and never beyond the last
- * decided slot. The log may be truncated at any time, also between two calls for the same entry. Single-threaded.
+ * decided slot. The log may be truncated at any time, even between two calls for the same entry. Single-threaded.
  */
 public final class LogCursor
 {
     private final EntryReader reader;
     private final Entry probe = new Entry();
     private long nextSequence = 1;
-    /** The slot with the next sequence, or one before it; {@link Slot#NONE} until it is located. */
+    /** The slot that holds the next sequence, or an earlier slot; {@link Slot#NONE} until it is located. */
     private long nextSlot = Slot.NONE;
     /** No command before this one can be read; 1 until the cursor meets a truncated one. */
     private long firstSequence = 1;
@@ -23,7 +23,7 @@ public final class LogCursor
         this.reader = reader;
     }
 
-    /** Moves before a command, which need not exist yet. Its sequence is at least 1. */
+    /** Positions the cursor before the command with this sequence, which is at least 1 and need not exist yet. */
     public void seek(final long sequence)
     {
         nextSequence = sequence;
@@ -37,8 +37,9 @@ public final class LogCursor
     }
 
     /**
-     * Reads the batch that contains {@link #nextSequence()}, and perhaps commands before it, without moving the cursor.
-     * {@code decidedThrough} must never decrease. Returns false if there is none yet, or it {@link #isTruncated}.
+     * Reads the entry that contains {@link #nextSequence()}, without moving the cursor. The entry may begin with
+     * earlier commands. {@code decidedThrough} must never decrease. Returns false if the command is not available yet,
+     * or if it {@link #isTruncated}.
      */
     public boolean read(final long decidedThrough, final Entry into)
     {
@@ -77,7 +78,8 @@ public final class LogCursor
     }
 
     /**
-     * Whether the last {@link #read} found that the next command is truncated. It stays so until the cursor is moved.
+     * Whether the last {@link #read} found that the next command is truncated. This stays true until the cursor is
+     * moved.
      */
     public boolean isTruncated()
     {
@@ -90,15 +92,15 @@ public final class LogCursor
         return firstSequence;
     }
 
-    /** Moves before another command, which is in the last entry read, or directly follows it. */
+    /** Positions the cursor before another command, which must be in the last entry read or directly follow it. */
     public void moveTo(final long sequence)
     {
         nextSequence = sequence;
     }
 
     /**
-     * Finds the slot with the next sequence by binary search. Finds the first slot kept if that sequence is truncated,
-     * and the slot after the last decided one if it does not exist yet.
+     * Finds the slot with the next sequence by binary search. Returns the first retained slot if the sequence is
+     * truncated, and the slot after the last decided one if the sequence does not exist yet.
      */
     private long locate(final long decidedThrough)
     {

@@ -4,8 +4,9 @@ package io.synod.feed;
 import io.synod.protocol.Entry;
 
 /**
- * Finds a time in the decided log by binary search, which works because the time of entries never decreases. The
- * replica thread creates a search and polls its result. A thread that may wait for the disk runs it.
+ * Finds where the decided log reaches a given time. It uses binary search, because the timestamps of entries never
+ * decrease. The replica thread creates a search and polls its result. Another thread, which may block on the disk, runs
+ * the search.
  */
 public final class TimeSearch
 {
@@ -48,8 +49,8 @@ public final class TimeSearch
 
     /**
      * Returns the sequence that follows the last entry before the time, or 0 until the search has run. All commands
-     * below the result are earlier than the time. It is 1 if this log has no earlier entry, even if it is truncated:
-     * another member may still have commands at or after the time that this log lacks.
+     * below the result are earlier than the time. The result is 1 if this log has no earlier entry, even if the log is
+     * truncated. The truncated commands may be at or after the time, and another member may still have them.
      */
     public long result()
     {

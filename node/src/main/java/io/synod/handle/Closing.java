@@ -12,8 +12,8 @@ public final class Closing
     }
 
     /**
-     * Closes all non-null parts in order, even if some throw. Unlike CloseHelper, it also catches errors. It then
-     * rethrows the first failure.
+     * Closes all non-null parts in order, even if some throw. Unlike CloseHelper, it also catches {@link Error}s. It
+     * then rethrows the first failure.
      */
     public static void closeAll(final AutoCloseable... parts)
     {

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.handle;
 
-/** A handle that one thread at a time uses. If it is closed during a use, it is released when that use ends. */
+/**
+ * A handle that one thread at a time may use. A <i>use</i> is a call, such as a poll, that holds the {@link UseLock}.
+ * If the handle is closed during a use, its resources are released when that use ends.
+ */
 public abstract class ExclusiveHandle implements Handle
 {
     protected final UseLock use = new UseLock();
@@ -27,8 +30,8 @@ public abstract class ExclusiveHandle implements Handle
     }
 
     /**
-     * Calls {@link #releaseResources} with the interrupt flag cleared, so that it still ends its session and saves its
-     * position.
+     * Calls {@link #releaseResources} with the interrupt flag cleared, so that the handle can still end its session or
+     * save its position.
      */
     protected final void release()
     {

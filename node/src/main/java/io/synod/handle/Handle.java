@@ -5,12 +5,12 @@ package io.synod.handle;
 public interface Handle extends AutoCloseable
 {
     /**
-     * Whether the caller is a handler of this handle, which means the polling thread during a poll. A handler must not
+     * Whether the caller is a handler of this handle, that is, the polling thread during a poll. A handler must not
      * wait for the end of the poll.
      */
     boolean isHandling();
 
-    /** Starts the work that {@link #close} would wait for, so that many handles closed in turn share one wait. */
+    /** Starts the work that {@link #close} would wait for, so that the waits of many handles overlap. */
     default void prepareClose()
     {
         // Most handles have nothing to wait for.

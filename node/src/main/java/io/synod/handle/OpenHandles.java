@@ -52,8 +52,8 @@ public final class OpenHandles
     }
 
     /**
-     * Waits, up to the deadline, until all handles have released their resources, except one whose handler is the
-     * caller.
+     * Waits, up to the deadline, until all handles have released their resources, except a handle from whose handler
+     * this method is called.
      */
     public void awaitReleased()
     {

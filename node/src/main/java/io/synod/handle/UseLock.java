@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Lets one thread at a time use a resource, and none after it was closed. {@link #close} waits until another thread
- * ends its use. If the caller uses the resource itself, it is closed when that use ends.
+ * ends its use. If the closing thread is itself using the resource, the resource is closed when that use ends.
  * <p>
  * A <i>visit</i> is a short use that runs no application code. Other threads wait for its end instead of being refused.
  */
@@ -22,11 +22,12 @@ public final class UseLock
 
     private final AtomicInteger state = new AtomicInteger(IDLE);
     /**
-     * The thread that uses the resource. A plain field is enough: a thread reads its own id only if it has written it.
+     * The thread that uses the resource. It need not be volatile: a thread compares it only with itself, and sees
+     * itself here only after its own write.
      */
     private Thread owner;
     private boolean isClosing;
-    /** Set by the first thread that calls {@link #close} outside a use, so that a polling thread cannot starve it. */
+    /** Set by the first {@link #close} outside a use. It blocks new uses, so that polling cannot starve the close. */
     private final AtomicBoolean isCloseWanted = new AtomicBoolean();
 
     /** Begins a use. Returns false if the resource is closed, or in use by any thread, this one included. */
@@ -112,9 +113,9 @@ public final class UseLock
     }
 
     /**
-     * Prevents further uses, and waits for the present one unless it is the caller's own. Returns true for exactly one
-     * caller, which releases the resources; false if it was closed already, or will be at the end of the caller's own
-     * use.
+     * Prevents further uses, and waits for the current use unless it is the caller's own. Returns true for exactly one
+     * caller, which must release the resources. Returns false if the resource was already closed, or will be closed at
+     * the end of the caller's own use.
      */
     public boolean close()
     {

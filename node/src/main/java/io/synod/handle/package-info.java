@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Shared by appenders and subscriptions: one thread polls them, and any thread may close them, also in a handler.
+ * Thread handling for appenders and subscriptions. One thread polls them, and any thread may close them, even from
+ * within a handler.
  *
  * <pre>
  *   OpenHandles ---&gt; Handle ---&gt; UseLock

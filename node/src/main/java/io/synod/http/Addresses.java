@@ -15,7 +15,7 @@ public final class Addresses
     }
 
     /**
-     * Parses and resolves an address. The example appears in the error message for a malformed text.
+     * Parses and resolves an address. {@code example} appears in the error message if the text is malformed.
      *
      * @throws ConfigException if the text is not an address with a port, or the host name cannot be resolved.
      */

@@ -109,7 +109,7 @@ final class ClusterState
         member.put("address", answer.address().endpoint());
         if (status == null)
         {
-            // The findings explain why, because they have more information than this answer.
+            // Give no cause here. The findings explain it, and are based on more than this one answer.
             member.put("why", "not responding");
             return member;
         }

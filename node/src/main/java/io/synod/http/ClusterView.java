@@ -17,7 +17,7 @@ public record ClusterView(ClusterSample sample, List<Lag> subscriptions, String 
 {
     public static final ClusterView EMPTY = new ClusterView(null, null, null);
 
-    /** How many commands a named subscription has yet to process, by the position that it saved last. */
+    /** How many commands a named subscription has yet to process, judging by its last saved position. */
     public record Lag(String name, long nextSequence, long commands, Duration savedAgo)
     {
     }

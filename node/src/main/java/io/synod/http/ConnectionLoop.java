@@ -19,9 +19,9 @@ import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 
 /**
- * Serves all connections of a {@link PageServer} on one thread. A slow client occupies only a connection, and at the
- * limit the connection that has waited longest for its client is closed for a new one. So slow clients can neither
- * block a probe nor use up the file descriptors that the journal needs.
+ * Serves all connections of a {@link PageServer} on one thread. A slow client occupies a connection, but no thread. At
+ * the connection limit, a new connection displaces the one that has waited longest for its client. So slow clients can
+ * neither block a health check nor use up the file descriptors that the journal needs.
  */
 final class ConnectionLoop implements Runnable
 {
@@ -167,7 +167,7 @@ final class ConnectionLoop implements Runnable
         }
     }
 
-    /** Makes {@link #run} close all sockets and return. For any thread. */
+    /** Makes {@link #run} close all sockets and return. Any thread may call this. */
     void stop()
     {
         isStopped = true;

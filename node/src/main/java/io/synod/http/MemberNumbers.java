@@ -20,7 +20,7 @@ import static io.synod.http.MetricVisitor.Kind.COUNTER;
 import static io.synod.http.MetricVisitor.Kind.GAUGE;
 import static io.synod.http.MetricVisitor.Kind.HISTOGRAM;
 
-/** A member's metrics: all that {@link Metric} lists, plus alarms, latencies and links. Unknown values are left out. */
+/** Exports a member's metrics: every {@link Metric}, plus alarms, latencies and links. Omits unknown values. */
 public final class MemberNumbers
 {
     private static final String ELECTIONS = "ELECTIONS_";

@@ -26,8 +26,8 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. The server listens
- * from before the member opens its journal, which can take a long time, until the member has stopped.
+ * A member's HTTP endpoints: the status page, {@code /metrics}, {@code /livez} and {@code /readyz}. The server starts
+ * before the member opens its journal, because that can take a long time. It listens until the member has stopped.
  */
 public final class MemberPages implements AutoCloseable
 {
@@ -61,7 +61,7 @@ public final class MemberPages implements AutoCloseable
      * Starts listening on an address such as {@code 127.0.0.1:9190}.
      *
      * @param hosts further host names under which the status page may be opened.
-     * @throws ConfigException if it cannot listen there.
+     * @throws ConfigException if the server cannot listen on the address.
      */
     public static MemberPages open(
         final int memberId,
@@ -129,8 +129,8 @@ public final class MemberPages implements AutoCloseable
     }
 
     /**
-     * Checks the Host header. Metrics and probes are not checked, because they contain only numbers and are fetched
-     * under many host names.
+     * Serves a page only if the Host header is allowed. {@code /metrics} and the health checks skip this check, because
+     * they expose no names and are fetched under many host names.
      */
     private void sendToKnownHost(final HttpExchange exchange, final HttpHandler sender) throws IOException
     {
@@ -208,14 +208,17 @@ public final class MemberPages implements AutoCloseable
             (problem == null ? "ok" : problem) + '\n');
     }
 
-    /** The liveness problem, which must be one that a restart may fix; null if there is none. */
+    /** Why the member is not live; null if it is. Only a problem that a restart may fix counts. */
     private String livenessProblem()
     {
         final NodeProcess running = process;
         return running == null || running.fault() == null ? null : "the member has stopped after a fault";
     }
 
-    /** The readiness problem: why clients cannot be served, or no other member should be stopped; null if ready. */
+    /**
+     * Why the member is not ready; null if it is. It is not ready while it cannot serve clients, or while stopping
+     * another member would be unsafe.
+     */
     private String readinessProblem()
     {
         final NodeProcess running = process;

@@ -20,6 +20,6 @@ public interface MetricVisitor
     /** Adds a sample to the current gauge or counter. */
     void add(Map<String, String> labels, Number value);
 
-    /** Adds a sample to the current histogram. Another thread may still be recording into it. */
+    /** Adds a sample to the current histogram. Another thread may still be recording into {@code times}. */
     void add(Map<String, String> labels, Histogram times);
 }

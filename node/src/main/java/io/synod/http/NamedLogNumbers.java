@@ -97,8 +97,8 @@ final class NamedLogNumbers
     }
 
     /**
-     * The greatest known lag, or NaN if that is 0 and some lag is unknown: an unknown lag must neither read as 0, nor
-     * hide the known lag of another group.
+     * The greatest known lag. If that is 0 and some lag is unknown, the result is NaN. An unknown lag must not appear
+     * as 0, but must not hide the known lag of another consumer group either.
      */
     private static Number maxLag(final NamedLogsStatus status)
     {
@@ -118,7 +118,8 @@ final class NamedLogNumbers
     /** Visits the metrics of each replica. The labels contain names of logs, so the caller must check access. */
     static void visitEach(final ReplicaManager manager, final NamedLogsStatus status, final MetricVisitor out)
     {
-        // A log that was created again may still have its former replica here. The newer id comes last.
+        // A log that was dropped and created again may still have its old replica here. The new one has a higher id, so
+        // it comes last and replaces the old one in the map.
         final Map<String, NamedReplica> byName = new TreeMap<>();
         manager.logs().forEach(log -> byName.put(log.plan().name(), log));
         for (final Metric metric : OF_EACH)

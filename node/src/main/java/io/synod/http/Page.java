@@ -13,8 +13,8 @@ import io.synod.support.MessageDigests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The status page. Its content security policy lists the digests of its script and style, so the browser runs no
- * others, even if a member or client has a malicious name.
+ * The status page. Its content security policy lists the digests of its script and style, so the browser runs no other
+ * code, even if the name of a member or client contains some.
  */
 record Page(String html, String policy)
 {

@@ -15,7 +15,9 @@ import com.sun.net.httpserver.Headers;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
 
-/** Decides who may see the cluster's status, and who may also see names: of locks, leases and subscriptions. */
+/**
+ * Decides who may see the cluster's status, and who may also see the names of logs, locks, leases and subscriptions.
+ */
 final class PageAccess
 {
     private static final String BEARER = "Bearer ";
@@ -44,8 +46,9 @@ final class PageAccess
     }
 
     /**
-     * Protects against DNS rebinding: a web site can point its own name at a member and then read the responses, but
-     * the browser still sends that name as the Host. A request without a Host does not come from a browser.
+     * Whether the page may be served for this Host header. The check prevents DNS rebinding, in which a web site points
+     * its own name at a member to read the responses. The browser then still sends the site's name as the Host. A
+     * request without a Host does not come from a browser.
      */
     boolean allowsHost(final String host)
     {
@@ -55,8 +58,8 @@ final class PageAccess
 
     /**
      * Decides whether a request may see names. With a key file, names need a {@link PageToken}. Without one ({@code
-     * keys} is null), they are shown only to the member's own machine, whose users can read the whole log anyway, but
-     * not to a proxy on that machine.
+     * keys} is null), they are shown only to the member's own machine, whose users can read the whole log anyway. A
+     * request forwarded by a proxy on that machine does not count as local.
      */
     static Names names(final Headers request, final InetAddress from, final Keys keys)
     {

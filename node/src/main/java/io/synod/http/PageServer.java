@@ -26,8 +26,8 @@ public final class PageServer implements AutoCloseable
     public static final int OK = 200;
     public static final int NOT_FOUND = 404;
     /**
-     * All handler threads start in advance: the operating system may block the creation of a thread while another
-     * thread of the process waits for a disk.
+     * The number of handler threads. All start in advance, because the operating system may block the creation of a
+     * thread while another thread of the process waits for a disk.
      */
     private static final int HANDLER_THREADS = 4;
     private static final int BACKLOG = 1024;
@@ -59,7 +59,7 @@ public final class PageServer implements AutoCloseable
     @Deprecated
     public static void limitSlowClients()
     {
-        // Kept for released callers.
+        // Kept for compatibility with the released API.
     }
 
     /**

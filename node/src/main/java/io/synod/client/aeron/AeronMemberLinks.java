@@ -92,7 +92,7 @@ public final class AeronMemberLinks implements MemberLinks
     {
         if (route == null)
         {
-            // A member reports the membership before the formation id, so it is already known here.
+            // A member reports the membership before the formation id, so the new cluster's membership is known here.
             shared.directory().replace(formation, reported);
         }
     }
@@ -127,7 +127,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int maxBatchLength(final int memberId)
     {
-        // If another thread drives the transport, commands are sent without a poll, so they are not batched.
+        // Do not batch if another thread drives the transport, because commands are then sent without a poll.
         return shared.isDrivenByPolls() ? Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
     }
 

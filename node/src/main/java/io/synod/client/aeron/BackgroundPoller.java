@@ -9,9 +9,10 @@ import java.util.function.IntSupplier;
 import io.synod.support.Daemon;
 
 /**
- * Polls the appenders, queriers and subscriptions that their application polls rarely. Connecting takes many round
- * trips, and members drop silent clients, so these handles would otherwise make no progress. The background poller
- * never calls a handler, and skips handles that are polled often. Its daemon thread runs while there are handles.
+ * Polls <i>handles</i> (appenders, queriers and subscriptions) on behalf of an application that polls them rarely.
+ * Connecting takes many round trips, and members drop silent clients, so these handles would otherwise make no
+ * progress. The background poller never calls a handler, and skips handles that are polled often. Its daemon thread
+ * runs while there are handles.
  */
 final class BackgroundPoller
 {
@@ -90,7 +91,7 @@ final class BackgroundPoller
             {
                 napNs = IDLE_NAP_NS;
             }
-            // An interrupt would end every later sleep at once.
+            // Clear the interrupt flag, which would end every later sleep at once.
             Thread.interrupted();
             LockSupport.parkNanos(this, napNs);
         }
@@ -120,7 +121,7 @@ final class BackgroundPoller
 
     private int poll(final Registration registration, final long nowNs)
     {
-        // If this throws, the other handles are polled before this one is retried.
+        // Postpone this handle first. If its poll throws, the other handles are then polled before it is retried.
         registration.dueNs = nowNs + ALERT_NS;
         final int workCount = registration.poll.getAsInt();
         registration.dueNs = workCount > 0 ? nowNs : nowNs + registrations.size() * SHARE_NS;

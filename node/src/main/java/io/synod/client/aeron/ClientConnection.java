@@ -29,15 +29,15 @@ import io.synod.transport.client.ReplyInbox;
 
 /**
  * The connection of one appender or subscription to all members. It owns a connection id, an inbox of responses and, if
- * it subscribes, a command stream. It shares everything else with other connections: running the transport and
- * distributing the received frames is the <i>shared work</i> of {@link SharedChannels}. One thread at a time may use
- * it.
+ * it subscribes, a command stream. It shares everything else with other connections through {@link SharedChannels}. The
+ * connections take turns at the <i>shared work</i>, which is to run the transport and distribute the received frames.
+ * One thread at a time may use a connection.
  */
 public final class ClientConnection implements AutoCloseable
 {
     /**
-     * Large enough for the responses to all requests that a session may have in flight, even without polls. Responses
-     * beyond that are dropped, and the client asks again, as after a broken connection.
+     * The inbox size for responses. It suffices for all requests that a session may have in flight, even without polls.
+     * Responses beyond that are dropped, and the client asks again, as after a broken connection.
      */
     private static final int MAX_REPLIES_LENGTH = 32 << 20;
 
@@ -73,7 +73,7 @@ public final class ClientConnection implements AutoCloseable
     /** The time of the last shared work that this connection has seen, for {@link WorkTurns#claim}. */
     long seenTurnNs;
     private volatile boolean sharesCommands;
-    /** The thread that waits for shared commands; null if there is none. */
+    /** The thread that waits for commands from the shared stream; null if there is none. */
     private volatile Thread waiter;
     /** When the application last polled, or the time by which it will poll again. Read by the background poller. */
     private final AtomicLong polledUntilNs = new AtomicLong(System.nanoTime());
@@ -85,7 +85,7 @@ public final class ClientConnection implements AutoCloseable
     // Changed by the thread that does the shared work.
 
     private volatile long connectionId = newConnectionId();
-    /** Null without subscriptions, as are the receiver and the stream. */
+    /** The inbox for commands. This field and the next two are null if the connection has no subscription. */
     private volatile FrameInbox commands;
     private ControlledFrameHandler commandsReceiver;
     private CommandsStream commandsStream;
@@ -102,7 +102,7 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Opens a connection with dedicated channels, which stays with these members even if the membership changes. It
+     * Opens a connection with dedicated channels. It keeps using these members even if the membership changes, and
      * connects during its first polls.
      */
     public static ClientConnection open(
@@ -130,8 +130,8 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Sets the inbox of a subscription. Subscriptions to named logs share a stream, and leave most transport work to
-     * other connections.
+     * Sets the inbox of a subscription. Subscriptions to named logs share a stream, and leave most of the shared work
+     * to other connections.
      */
     void subscribe(final SubscriberCore core)
     {
@@ -208,7 +208,7 @@ public final class ClientConnection implements AutoCloseable
         }
     }
 
-    /** Leaves the work of the transport to another connection that the same thread polls. */
+    /** Makes this connection skip the shared work. The same thread must poll another connection that does that work. */
     public ClientConnection withoutSharedWork()
     {
         skipsSharedWork = true;
@@ -275,7 +275,7 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Does the transport's work, unless another connection does it, and reopens the transport if the media driver has
+     * Does the shared work, unless it is left to another connection. Reopens the transport if the media driver has
      * dropped this client.
      *
      * @throws AgentTerminationException if an external media driver is not running.
@@ -335,7 +335,7 @@ public final class ClientConnection implements AutoCloseable
         shared.backgroundPoller().add(this, poll);
     }
 
-    /** Keeps the background poller away until the given time, because the application's thread is polling. */
+    /** Keeps the background poller off this connection until {@code timeNs}, because the application is polling it. */
     void markPolledUntil(final long timeNs)
     {
         polledUntilNs.setOpaque(timeNs);
@@ -354,7 +354,7 @@ public final class ClientConnection implements AutoCloseable
         return sleeper;
     }
 
-    /** Ends the wait. This thread returns to the application, so another thread must watch the sockets. */
+    /** Ends the wait. Another thread takes over watching the sockets, because this one returns to the application. */
     void endWait()
     {
         sleeper.cancel();
@@ -374,7 +374,7 @@ public final class ClientConnection implements AutoCloseable
         return shared.isWorking();
     }
 
-    /** Sends a closing handle's last requests, and then tells the members that this client is leaving. */
+    /** Sends the last requests before closing, and then notifies the members that this client is leaving. */
     void disconnect(final Members members, final Runnable lastRequests)
     {
         try
@@ -448,7 +448,7 @@ public final class ClientConnection implements AutoCloseable
         }
     }
 
-    /** Called after the channels were reopened. Members associate the old id with the old channels. */
+    /** Picks a new id after the channels were reopened, because members associate the old id with the old channels. */
     void renewId()
     {
         connectionId = newConnectionId();

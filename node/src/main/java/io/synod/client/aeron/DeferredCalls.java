@@ -26,7 +26,7 @@ final class DeferredCalls
     final AnswerHandler answers = new Answers();
 
     private final Queue<BiConsumer<AckHandler, AnswerHandler>> calls = new ArrayDeque<>();
-    /** The buffer that handlers get. It ends with the answer, and is emptied after the call. */
+    /** The view of an answer that is passed to handlers. It ends where the answer ends, and is emptied afterwards. */
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private int outcomeCount;
     private long lastOutcomeId;
@@ -64,7 +64,7 @@ final class DeferredCalls
         return outcomeCount;
     }
 
-    /** Outcomes arrive in the order of their request ids, without gaps. */
+    /** Whether this request's outcome is queued here. Outcomes arrive in the order of request ids, without gaps. */
     boolean hasOutcome(final long requestId)
     {
         return requestId <= lastOutcomeId && requestId > lastOutcomeId - outcomeCount;

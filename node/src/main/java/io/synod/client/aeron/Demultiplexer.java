@@ -92,7 +92,7 @@ final class Demultiplexer
         sharedCommands.close();
     }
 
-    /** Counts the threads that wait for commands: 1 for a new one, -1 when it stops. Any thread may call this. */
+    /** Counts the threads that wait for commands: pass 1 when a wait begins, -1 when it ends. Thread-safe. */
     void onWaiting(final int change)
     {
         waiting.addAndGet(change);
@@ -121,8 +121,8 @@ final class Demultiplexer
     }
 
     /**
-     * Receives for a connection, and for one other in round-robin order. Otherwise connections that are polled
-     * continuously would starve a subscriber that sleeps now and then.
+     * Polls the dedicated stream of this connection, and that of one other connection in round-robin order. Without the
+     * second poll, connections that are polled continuously would starve a subscriber that sleeps now and then.
      */
     private int receiveDedicated(final ClientConnection connection)
     {
@@ -136,7 +136,7 @@ final class Demultiplexer
         return other == connection ? received : received + other.receiveCommands(FRAGMENT_LIMIT);
     }
 
-    /** Receives for all connections whose thread sleeps in a blocking poll, which wakes those that get commands. */
+    /** Polls the streams of all connections whose threads sleep in a blocking poll. New commands wake such a thread. */
     private int receiveForWaiting()
     {
         int received = 0;

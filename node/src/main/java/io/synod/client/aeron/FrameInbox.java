@@ -8,9 +8,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.transport.aeron.ControlledFrameHandler;
 
 /**
- * The frames that were received for one connection and are not yet handled. One thread at a time adds frames, and one
- * at a time handles them, without holding a lock. Two buffers are swapped whenever all frames of one have been handled.
- * Both start empty and grow.
+ * The frames that were received for one connection and are not yet handled. One thread at a time adds frames to one
+ * buffer. One thread at a time handles the frames of a second buffer, without holding a lock. The buffers are swapped
+ * when the second is exhausted. Both start empty and grow.
  */
 final class FrameInbox
 {
@@ -18,7 +18,7 @@ final class FrameInbox
     private static final int HEAD_LENGTH = Long.BYTES;
     private static final int MIN_CAPACITY = 256;
 
-    /** A longer buffer is freed when its frames are handled. */
+    /** A buffer larger than this is freed once its frames have been handled. */
     private static final int KEPT_CAPACITY = 1 << 20;
 
     private final int maxLength;
@@ -92,7 +92,7 @@ final class FrameInbox
         return frames;
     }
 
-    /** Whether the last {@link #poll} stopped at a frame that the handler declined. Only its thread may call this. */
+    /** Whether the last {@link #poll} stopped at a frame that the handler declined. Call on the polling thread. */
     boolean isBlocked()
     {
         return offset < limit;

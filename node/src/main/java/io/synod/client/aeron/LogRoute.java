@@ -10,9 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * Tracks which members have the replicas of a named log, for all connections of a process to that log. Its owner looks
- * them up in the catalog, and the replicas report their own membership changes. Requests wait until the first {@link
- * #update}. Thread-safe.
+ * Tracks which members have the replicas of a named log, for all connections of a process to that log. The route's
+ * owner looks the replicas up in the catalog, and the replicas report their own membership changes. Requests wait until
+ * the first {@link #update}. Thread-safe.
  */
 public final class LogRoute
 {
@@ -29,7 +29,7 @@ public final class LogRoute
     {
     }
 
-    /** What {@link #refuseIfFailed} throws. It is the fault of one log, and not of the client. */
+    /** What {@link #refuseIfFailed} throws. The failure affects only one log, not the whole client. */
     public static final class Failure extends SynodException
     {
         private static final long serialVersionUID = 1;
@@ -46,7 +46,7 @@ public final class LogRoute
     /** Null while the log can be used. */
     private volatile Failure failure;
 
-    /** The log's formation id as first reported, or 0. A restored or recovered log has another one. */
+    /** The log's formation id as first reported, or 0. The id changes when the log is restored or recovered. */
     private final AtomicLong formation = new AtomicLong();
     private volatile long lastFormation;
     /** The value of {@link MemberDirectory#replacedBy} when the log was looked up. */
@@ -74,8 +74,8 @@ public final class LogRoute
     }
 
     /**
-     * Sets the log's id and its replicas. Replicas that the log itself has reported last remain in use too, because the
-     * catalog may lag. Has no effect after {@link #fail}.
+     * Sets the log's id and its replicas. The replicas in the log's own latest membership report also remain in use,
+     * because the catalog may lag. Has no effect after {@link #fail}.
      *
      * @param id       at least 1, and the same in each call.
      * @param replicas member ids, as in {@link MemberSet}.
@@ -110,7 +110,7 @@ public final class LogRoute
         }
     }
 
-    /** Keeps this route in use when another cluster takes over the addresses, because the log has the same id there. */
+    /** Keeps this route usable if the cluster is replaced. Use it for a log whose id is fixed, such as the catalog. */
     public void outliveCluster()
     {
         outlivesCluster = true;
@@ -146,7 +146,7 @@ public final class LogRoute
         return lastFormation;
     }
 
-    /** Fails this route, because the new cluster may have given this id to a log with another name. */
+    /** Fails this route when the cluster or the log was replaced, because the id may then belong to a different log. */
     public void onReplaced()
     {
         if (!outlivesCluster && failure == null)

@@ -15,14 +15,14 @@ import io.synod.transport.client.ClusterMembers;
  */
 final class MemberDirectory
 {
-    /** The recheck interval: a member that has moved seems reachable at its old address for a few seconds. */
+    /** The time between address checks. A member that has moved seems reachable at its old address for some seconds. */
     private static final long RECHECK_NS = 1_000_000_000L;
 
     private final MemberAddresses configured;
     private volatile MemberAddresses members;
     private boolean isFollowing = true;
     private volatile int epoch;
-    /** The formation id, which identifies a cluster, of the last cluster that replaced another; 0 if none has. */
+    /** The formation id of the latest cluster that has replaced another; 0 if there has been no replacement. */
     private volatile long formation;
     /** The newest reported membership; null once it has been applied. */
     private volatile ClusterMembers latest;
@@ -112,8 +112,8 @@ final class MemberDirectory
     }
 
     /**
-     * Compares the reported membership with the addresses in use. A reachable member keeps its address, because its
-     * peers may know it by one that this client cannot use.
+     * Compares the reported membership with the addresses in use. A reachable member keeps its address, because the
+     * reported address is the one that its peers use, which may not work for this client.
      *
      * @return the addresses to use from now on; null if nothing has to change.
      */

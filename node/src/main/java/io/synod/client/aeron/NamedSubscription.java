@@ -33,9 +33,9 @@ public final class NamedSubscription extends WaitingSubscription
     private static final long SAVE_INTERVAL_NS = 1_000_000_000L;
     /** How often the connection is polled while no request is pending. */
     private static final long WORK_INTERVAL_NS = 5_000_000L;
-    /** A blocking poll returns to the connection this often, to keep it alive and to save the position. */
+    /** A blocking poll wakes up this often, to keep the connection alive and to save the position. */
     private static final long WAIT_SLICE_NS = 200_000_000L;
-    /** A name with this position has not handled any command yet. */
+    /** The saved position of a subscription that has not handled any command yet. */
     private static final long FIRST = 1;
 
     private final ClientConnection connection;
@@ -45,7 +45,7 @@ public final class NamedSubscription extends WaitingSubscription
     private final String name;
     private final long fromSequence;
     private final LongFunction<Subscription> reader;
-    /** Opens a subscription that reads from any member; null if the plain reader already does. */
+    /** Opens a subscription that reads from any member; null if {@link #reader} already does that. */
     private final LongFunction<Subscription> peersReader;
     private final Consumer<Handle> onClose;
     /** The fault that has stopped the node of this subscription; null while the node runs. */
@@ -87,7 +87,10 @@ public final class NamedSubscription extends WaitingSubscription
         connection.pollInBackgroundWith(this::pollInBackground);
     }
 
-    /** Makes position 1 mean command 1, not the oldest retained one, so that its truncation is reported. */
+    /**
+     * Makes a subscription at position 1 fail if command 1 is truncated, instead of starting at the oldest retained
+     * command.
+     */
     public void requireFirstCommand()
     {
         needsFirstCommand = true;
@@ -113,7 +116,7 @@ public final class NamedSubscription extends WaitingSubscription
             final boolean isOpening = commands == null;
             if (isOpening)
             {
-                // Only the next poll reads, so that a caller can look at nextSequence() first.
+                // Delay reading until the next poll, so that the caller can check nextSequence() first.
                 open();
             }
             final int delivered = isOpening ? 0 : read(limit);
@@ -133,7 +136,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
     }
 
-    /** Looks up and saves the position between polls. A refusal stays for the next poll to report. */
+    /** Looks up and saves the position between polls. A refusal is left for the next poll to report. */
     private int pollInBackground()
     {
         if (!use.tryVisit())
@@ -256,15 +259,19 @@ public final class NamedSubscription extends WaitingSubscription
             }
             final long next = commands.nextSequence();
             commands.close();
-            // A name that has handled nothing yet starts at the first retained command. Otherwise ask the peers: this
-            // member may have been restored from a peer's snapshot, while their logs still have the command.
+            // A subscription that has handled nothing yet starts at the first retained command. Any other reads from
+            // the peers: this member may have been restored from a peer's snapshot, while their logs still have the
+            // command.
             commands = hasDeliveredNothing ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
             isReadingFromPeers = !hasDeliveredNothing;
             return 0;
         }
     }
 
-    /** The first position is saved immediately, because the log is retained for it only from then on. */
+    /**
+     * Whether to save the position. The first advance is saved at once, because members retain the log for this
+     * subscription only from then on.
+     */
     private boolean isSaveDue(final long nowNs)
     {
         return commands.nextSequence() > position.savedSequence() &&
@@ -356,7 +363,10 @@ public final class NamedSubscription extends WaitingSubscription
             commands, connection, () -> onClose.accept(this));
     }
 
-    /** Saves the position, with a short timeout. Without a leader, the next run starts at the previous position. */
+    /**
+     * Saves the position, with a short timeout. If no leader responds, the subscription later resumes at the position
+     * that was saved before.
+     */
     private void saveAtClose()
     {
         final long startNs = System.nanoTime();

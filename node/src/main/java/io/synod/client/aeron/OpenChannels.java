@@ -41,7 +41,7 @@ final class OpenChannels
     private final PollingThreads threads;
     private final ReentrantLock sending = new ReentrantLock();
     private final SharedLink[] links = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
-    /** The links for named logs, opened with the first connection to one. */
+    /** The links for named logs. They are opened when the first connection to a named log is made. */
     private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     private boolean areNamedWanted;
     private boolean areNamedOpen;
@@ -191,7 +191,7 @@ final class OpenChannels
         }
     }
 
-    /** The next {@link #work} begins to open the links for named logs. */
+    /** Makes the next call of {@link #work} begin to open the links for named logs. */
     void wantNamedLinks()
     {
         areNamedWanted = true;
@@ -232,8 +232,8 @@ final class OpenChannels
     }
 
     /**
-     * Wakes the driver if many fragments were read from a stream: more may be waiting, and the driver notices the freed
-     * space only when it runs. Returns the count.
+     * Wakes the driver if many fragments were read from a stream. More may be waiting for buffer space, and the driver
+     * notices the freed space only when it runs. Returns the count.
      */
     int wakeDriverIfMany(final int count)
     {

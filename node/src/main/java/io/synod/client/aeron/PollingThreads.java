@@ -60,7 +60,8 @@ public final class PollingThreads
     }
 
     /**
-     * Registers a listener that is called when a connection may have work, for a thread that also does other work.
+     * Registers a listener that is called when a connection may have work. It serves a thread that does other work
+     * besides polling.
      *
      * @param listener must neither block nor throw.
      * @return false if it would never be called, because the media driver has dedicated threads or runs elsewhere.
@@ -80,7 +81,7 @@ public final class PollingThreads
         pollers.removeListener(listener);
     }
 
-    /** The threads that take turns at the sockets of the media driver. */
+    /** The polling threads, which take turns watching the sockets of the media driver. */
     Sleepers pollers()
     {
         return pollers;

@@ -105,7 +105,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         catch (final Throwable ex)
         {
-            // The constructor ran out of memory.
+            // Do not leak the connection if the constructor runs out of memory.
             connection.close();
             throw ex;
         }
@@ -184,15 +184,15 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         return add(offered, buffer, offset, length, 0);
     }
 
-    /** As {@link #offer}, and the handler also gets the state machine's answer, once. */
+    /** As {@link #offer}, but the handler also receives the state machine's answer, once. */
     public long submit(final DirectBuffer buffer, final int offset, final int length)
     {
         return add(COMMAND_WITH_REPLY, buffer, offset, length, 0);
     }
 
     /**
-     * As {@link ClientCore#produce} on a producer's connection, and otherwise as {@link ClientCore#offerAll}, which
-     * ignores the number. A handler must not call this.
+     * Appends commands atomically. A producer's connection calls {@link ClientCore#produce}. Any other calls {@link
+     * ClientCore#offerAll}, and ignores {@code firstNumber}. A handler must not call this.
      */
     public long offerAll(final long firstNumber, final DirectBuffer commands, final int count)
     {
@@ -309,13 +309,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
     }
 
-    /** Records whether the polling thread has commands whose wait should be logged if it takes long. */
+    /** Records whether the polling thread has commands waiting to be appended, so that a long wait is logged. */
     public void onCommandsWaiting(final boolean areWaiting)
     {
         areCommandsWaiting = areWaiting;
     }
 
-    /** Marks this as the connection on which {@code subscribe} looks up a start, so that a long wait is logged. */
+    /** Marks this as a connection that looks up where a subscription starts, so that a long wait is logged. */
     public RemoteClient asLookup()
     {
         isLookup = true;
@@ -416,8 +416,8 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     /**
-     * Ends the session without waiting. Call this in place of {@link #poll} until it returns true: {@link #close} then
-     * does not wait either.
+     * Ends the session without waiting. Call this instead of {@link #poll} until it returns true. After that, {@link
+     * #close} does not wait either.
      */
     public boolean tryEndSession()
     {
@@ -449,12 +449,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     /**
-     * Closes the session if the leader responds soon. Otherwise it counts toward {@code limits.maxSessions} until it
-     * expires.
+     * Closes the session if the leader responds soon. Otherwise the session counts toward {@code limits.maxSessions}
+     * until it expires.
      */
     private void closeSession()
     {
-        // Appenders that are closed together share the wait. Without a leader, thousands would otherwise take an hour.
+        // Count the timeout from prepareClose, so that appenders that are closed together wait concurrently. Without a
+        // leader, closing thousands of them would otherwise take an hour.
         final long deadlineNs = preparedNs == 0 ?
             System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;

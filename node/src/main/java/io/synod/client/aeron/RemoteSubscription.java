@@ -25,14 +25,17 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class RemoteSubscription extends WaitingSubscription
 {
-    /** Nothing wakes a thread for the transport's timers, so it sleeps in short naps, which double while it is idle. */
+    /**
+     * The first sleep of a waiting thread. Sleeps double while it is idle, but stay short, because nothing wakes the
+     * thread for the transport's timers.
+     */
     private static final long FIRST_NAP_NS = 1_000_000L;
     private static final long IDLE_NAP_NS = 64_000_000L;
-    /** The longest nap while connecting, and if datagrams do not wake the thread. */
+    /** The longest sleep while connecting, or when arriving datagrams do not wake the thread. */
     private static final long SHORT_NAP_NS = 4_000_000L;
-    /** The media driver counts work in bytes. This exceeds the heartbeats and status messages of one iteration. */
+    /** The largest work count that is taken for mere heartbeats and status messages. The driver counts bytes. */
     private static final int HEARTBEAT_WORK = 256;
-    /** How many times a poll after a pause may refill the inbox to reach its limit. */
+    /** How many times a poll may refill the inbox to reach its limit, after the application has paused polling. */
     private static final int MAX_REFILLS = 256;
 
     /** The timers of an idle subscription to a named log are checked no more often than this. */
@@ -121,7 +124,10 @@ public final class RemoteSubscription extends WaitingSubscription
         return connection.sharesCommands() ? stepShared(nowNs, limit) : stepAlone(nowNs, limit);
     }
 
-    /** Polls a subscription on the shared stream. It is cheap without new frames, as a thread may poll hundreds. */
+    /**
+     * Polls a subscription on the shared stream. This must be cheap when there are no new frames, because a thread may
+     * poll hundreds of subscriptions.
+     */
     private int stepShared(final long nowNs, final int limit)
     {
         connection.workIfOverdue(nowNs);
@@ -167,7 +173,7 @@ public final class RemoteSubscription extends WaitingSubscription
         }
     }
 
-    /** Delivers the rest of what arrived during a pause, because the next poll may be a long time off. */
+    /** Delivers the rest of what arrived while the application did not poll, because its next poll may be far off. */
     private void refill()
     {
         int left = MAX_REFILLS;
@@ -208,7 +214,7 @@ public final class RemoteSubscription extends WaitingSubscription
             return FIRST_NAP_NS;
         }
         connection.unparkOnArrival(Thread.currentThread());
-        // In this order: the background poller sets hasNews before it takes the new commands.
+        // Check in this order, because the background poller sets hasNews before it takes the new commands.
         if (connection.hasNewCommands() || hasNews || connection.hasFailed() || isClosed())
         {
             return 0;
@@ -278,7 +284,8 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         if (connection.isContended())
         {
-            // The working thread may need this core, and the sockets stay readable until it has read them.
+            // Yield to the thread that does the shared work. It may need this core, and the sockets stay readable until
+            // it has read them.
             YieldingIdleStrategy.INSTANCE.idle();
         }
         final long sleepNs = Math.min(napNs, leftNs);

@@ -23,8 +23,8 @@ import io.synod.transport.client.RequestEncoder;
  * <p>
  * Whichever connection is polled does the <i>shared work</i>: it runs the transport, and puts responses into the other
  * connections' inboxes. A connection that finds another one doing that work does not wait. No application code runs
- * during it, so a blocking handler delays only its own connection. The {@link BackgroundPoller} polls the connections
- * that their application neglects.
+ * during the shared work, so a blocking handler delays only its own connection. The {@link BackgroundPoller} polls the
+ * connections that their application neglects.
  * <p>
  * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, and each
  * connection gets a new id, because the members associate the old ids with the old channels.
@@ -95,13 +95,13 @@ public final class SharedChannels
             new ClientChannels(client, config, addresses, own.host(), own.advertised().memberId()));
     }
 
-    /** Probes the members to explain a wait during which none of them responds. */
+    /** Enables probes, which find out why no member responds while a connection waits. */
     public void probeSilentMembers(final String clusterName)
     {
         diagnosis.probeWith(new SilenceProbe(clusterName, config.keys()));
     }
 
-    /** Sets what is called repeatedly while a named log has a replica on a node that this process does not know. */
+    /** Sets the search for nodes. It runs repeatedly while a named log has a replica on a node that is unknown here. */
     public void searchNodesWith(final Runnable search)
     {
         nodeSearch = search;
@@ -113,7 +113,7 @@ public final class SharedChannels
         return newConnection(null);
     }
 
-    /** As {@link #newConnection()}, for the named log with this route, unless the route is null. */
+    /** As {@link #newConnection()}, for the named log with this route. A null route means the main log. */
     public ClientConnection newConnection(final LogRoute route)
     {
         working.lock();
@@ -135,7 +135,7 @@ public final class SharedChannels
         {
             if (connections.count() == 0)
             {
-                // There was no memory for the connection.
+                // Creating the first connection failed, for lack of memory.
                 closeAll();
             }
             working.unlock();
@@ -183,7 +183,7 @@ public final class SharedChannels
         {
             if (connections.count() == 0)
             {
-                // The background poller may come after the last connection was closed.
+                // The background poller may call this after the last connection was closed.
                 return 0;
             }
             if (channels.isOpen() && directory.isCheckDue())
@@ -260,7 +260,7 @@ public final class SharedChannels
         return moved + connections.receive(connection, moved > 0);
     }
 
-    /** A failure caused by an interrupt may have lost a stream, so all streams are reopened. */
+    /** Runs the transport. If an interrupt makes it fail, a stream may be lost, so the caller must reopen all. */
     private int runTransport()
     {
         try

@@ -21,8 +21,8 @@ final class SharedCommands
     static final int MAX_WINDOW = 1 << 20;
 
     /**
-     * The bytes that all subscriptions' windows share. With more than 512 subscriptions, each still gets the minimum
-     * window, so the total is larger.
+     * The bytes that are divided among the flow control windows of all subscriptions. The total is exceeded with more
+     * than 512 subscriptions, because each still gets the minimum window.
      */
     private static final int ALL_WINDOWS = 16 << 20;
     /** The maximum number of polls per {@link #receive}. Each poll reads from only one member. */
@@ -41,7 +41,7 @@ final class SharedCommands
         this.connections = connections;
     }
 
-    /** Counts the subscriptions: 1 for a new one, -1 for one that is closed. */
+    /** Counts the subscriptions: pass 1 when one opens, and -1 when one closes. */
     void count(final int change)
     {
         subscriptions += change;

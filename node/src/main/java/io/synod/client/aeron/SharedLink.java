@@ -9,12 +9,16 @@ import io.synod.transport.client.LinkSink;
 import io.synod.transport.client.RequestOrder;
 
 /**
- * The request streams to one member, shared by all connections: one for commands, and one for requests that must not
- * queue behind them. Any thread may send. The instance survives the reopening of the channels.
+ * The two request streams to one member, shared by all connections. One carries commands. The other, the <i>prompt</i>
+ * stream, carries the requests that must not wait for commands. Any thread may send. The instance survives the
+ * reopening of the channels.
  */
 final class SharedLink implements LinkSink
 {
-    /** Attempts to take the lock: a few microseconds. Other threads hold it for less, unless they are descheduled. */
+    /**
+     * How many times a sender tries to take the lock. That takes a few microseconds, which is longer than other threads
+     * hold the lock unless they are descheduled.
+     */
     private static final int ATTEMPTS = 64;
 
     private final ReentrantLock sending;
@@ -55,8 +59,9 @@ final class SharedLink implements LinkSink
             final boolean isOrdered = RequestOrder.isOrdered(head, 0);
             if (!isOrdered && RequestOrder.isFirst(head, 0))
             {
-                // The member allocates a stream's memory on its first request. Trigger that before the member opens the
-                // response stream: afterward there might be no memory left, and the member would stop.
+                // Send a connection's first request on both streams, because the member allocates a stream's memory
+                // when the first request arrives. If the member opened the response stream before that, there might be
+                // no memory left, and the member would stop.
                 sink.offer(head, headLength, body, bodyOffset, bodyLength);
             }
             isOffered = (isOrdered ? sink : promptSink).offer(head, headLength, body, bodyOffset, bodyLength);

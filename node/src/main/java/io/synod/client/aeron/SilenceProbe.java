@@ -22,7 +22,8 @@ import io.synod.transport.keys.Keys;
 
 /**
  * Finds out why no member responds to a client, by sending a {@link Probe} to each. Members never reply to a client
- * with the wrong credentials, so that cause is inferred: the host is up, and does not report the port as closed.
+ * with the wrong credentials, so wrong credentials are assumed if a silent host is up and does not report the port as
+ * closed.
  *
  * @param clusterName the client's cluster name.
  * @param keyFile     the client's key file; empty if it has none.
@@ -41,7 +42,7 @@ record SilenceProbe(String clusterName, String keyFile)
     {
     }
 
-    /** Probes all members concurrently. Blocks for up to two seconds, and for name resolution. */
+    /** Probes all members concurrently. Blocks for up to two seconds, plus the time to resolve host names. */
     WaitCause find(final MemberAddresses members, final boolean wasServed)
     {
         final Keys keys;

@@ -21,7 +21,10 @@ final class TransportStoppedException extends AgentTerminationException implemen
         super(message);
     }
 
-    /** Without this check a client would wait ten seconds for a stopped node's media driver, and then blame that. */
+    /**
+     * Throws if the node has stopped with a fault. Without this check, a client would wait ten seconds for the node's
+     * media driver, and then report the driver as the cause.
+     */
     static void throwIfFaulted(final Throwable fault)
     {
         if (fault != null)

@@ -7,7 +7,7 @@ import io.synod.failure.Reason;
 /**
  * Why a connection makes no progress.
  *
- * @param text names the cause and the next step.
+ * @param text describes the cause, and what the user should do.
  */
 public record WaitCause(Reason reason, String text)
 {

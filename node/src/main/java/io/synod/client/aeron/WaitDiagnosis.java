@@ -19,8 +19,8 @@ final class WaitDiagnosis
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * When each cause was last logged. The key includes the text, so that a guess after a lost probe does not hide a
-     * later, better finding with the same reason.
+     * When each cause was last logged. The key includes the text, not only the reason. Otherwise a guess made after a
+     * lost probe would suppress a later, more accurate warning.
      */
     private final Map<WaitCause, Long> warnedNs = new HashMap<>();
     /** Null for the connections of a node, whose own log reports the state of its peers. */

@@ -11,9 +11,9 @@ import io.synod.protocol.MemberSet;
 final class WaitWatch
 {
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** Connecting normally takes less than this. */
+    /** The wait after which silent members are probed. Connecting normally takes less time. */
     private static final long PROBE_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
-    /** An election normally takes less than this. */
+    /** The wait after which a warning is logged. An election normally takes less time. */
     private static final long WARN_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final SharedChannels channels;

@@ -3,7 +3,8 @@ package io.synod.client.aeron;
 
 /**
  * Limits how often connections to named logs do the shared work, which is to run the {@link SharedChannels}. A thread
- * that polls many of them in turn then does it once per round, and their requests share datagrams. Thread-safe.
+ * that polls many connections in a loop then does that work once per pass, so their requests share datagrams.
+ * Thread-safe.
  */
 final class WorkTurns
 {
@@ -19,7 +20,10 @@ final class WorkTurns
     /** When {@link #claim} last returned true. */
     private volatile long turnWorkedNs = System.nanoTime() - TURN_NS;
 
-    /** Returns false if another connection has just done the shared work, after this one's last call. */
+    /**
+     * Returns whether this connection should do the shared work. It should not if another connection has done the work
+     * recently, and after this connection's previous call.
+     */
     boolean claim(final ClientConnection connection)
     {
         final long nowNs = System.nanoTime();
@@ -34,7 +38,7 @@ final class WorkTurns
         return true;
     }
 
-    /** Returns false if another subscription has just done the shared work. */
+    /** Returns whether a subscription should do the shared work, which is when none has done it recently. */
     boolean claimForSubscriber(final long nowNs)
     {
         if (nowNs - subscriberWorkedNs < SUBSCRIBER_INTERVAL_NS)

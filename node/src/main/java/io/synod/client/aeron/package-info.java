@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Appenders and subscriptions over Aeron. The thread that polls one does all its work, and also moves the messages of
- * the others that share its channels.
+ * Appenders and subscriptions over Aeron. The thread that polls an appender or subscription does all its work. That
+ * thread also sends and receives for the other connections that share the same channels.
  *
  * <pre>
  *   RemoteClient        ---&gt; ClientCore      \

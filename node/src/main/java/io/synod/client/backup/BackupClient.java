@@ -46,7 +46,7 @@ public final class BackupClient implements AutoCloseable
         connection.receiveWith(core, new Parts());
     }
 
-    /** Makes members wait for {@link #confirm} before they record a copy as their last backup. */
+    /** Makes copies provisional: a member does not record one as its last backup until {@link #confirm} is called. */
     public BackupClient provisional()
     {
         backupId |= RequestInbox.PROVISIONAL_BACKUPS;
@@ -54,8 +54,8 @@ public final class BackupClient implements AutoCloseable
     }
 
     /**
-     * Asks a member to record that a complete backup was written. A member of release 0.1.0 or earlier starts a copy
-     * instead, which {@link #close} ends; it has already recorded the provisional copy.
+     * Asks a member to record that a complete backup was written. A member of release 0.1.0 or earlier has already
+     * recorded the provisional copy. It takes this request for the start of another copy, which {@link #close} ends.
      *
      * @return false if the member has not responded.
      */
@@ -78,7 +78,7 @@ public final class BackupClient implements AutoCloseable
     /**
      * Copies the log of a member.
      *
-     * @param leastSlot the slot that the backup must reach; the member waits until it has decided it.
+     * @param leastSlot the slot that the backup must reach; the member waits until that slot is decided.
      * @param into      an open writer; its contents are discarded first.
      * @param isStopped polled periodically to cancel the copy.
      * @return null if everything was written; the caller then finishes the writer. Otherwise the reason why this member

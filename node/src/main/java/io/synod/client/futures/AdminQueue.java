@@ -56,7 +56,7 @@ final class AdminQueue
                 pending.over.completeExceptionally(fault);
                 continue;
             }
-            // The request may have been sent already.
+            // A retry is unsafe, because the request may have been sent already.
             pending.over.completeExceptionally(fault == null ?
                 SynodException.unsafeToRetry(Reason.CLOSED, "the log was closed", null) :
                 SynodException.unsafeToRetry(

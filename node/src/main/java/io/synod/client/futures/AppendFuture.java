@@ -13,9 +13,9 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.support.Causes;
 
 /**
- * The future of a command's sequence or answer. It completes in two stages, and is <i>settled</i> after the first. The
- * polling thread wakes waiting threads immediately, and another thread then runs the callbacks. So a callback never
- * delays polling, and may wait for another command.
+ * The future of a command's sequence or answer. It completes in two stages. First the polling thread <i>settles</i> it,
+ * which sets the outcome and wakes waiting threads. Then another thread runs the callbacks. So a callback never delays
+ * polling, and may wait for another command.
  *
  * @param <T> the type of the result.
  */
@@ -28,8 +28,8 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     private final Semaphore permits;
 
     /**
-     * {@code permits} gets the request's permit back when the callbacks start, which also bounds the pending callbacks.
-     * {@code waitCause} explains timeouts.
+     * The request's permit is returned to {@code permits} only when the callbacks start, which bounds the number of
+     * pending callbacks. {@code waitCause} explains timeouts.
      */
     AppendFuture(final Semaphore permits, final Supplier<WaitCause> waitCause)
     {
@@ -113,7 +113,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         return outcome.getNow(valueIfAbsent);
     }
 
-    /** Overrides a method added in JDK 19, which would not know the outcome until the callbacks run. */
+    /** Overrides a method added in JDK 19. The inherited version would not see the outcome until the callbacks run. */
     public T resultNow()
     {
         if (!isDone() || isCompletedExceptionally())

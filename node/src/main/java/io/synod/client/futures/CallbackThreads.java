@@ -21,7 +21,10 @@ final class CallbackThreads implements Callbacks
 {
     private static final int MAX_THREADS = 64;
 
-    /** Much longer than scheduling delays on a busy machine, which must not reorder callbacks. */
+    /**
+     * When a callback counts as slow. It is far above the scheduling delays of a busy machine, so that they do not
+     * reorder callbacks.
+     */
     private static final long SLOW_CALLBACK_MS = 100;
 
     /** An idle thread exits after this time. */
@@ -30,10 +33,10 @@ final class CallbackThreads implements Callbacks
     private final Executor timer;
     private final Queue<AppendFuture<?>> settled = new ConcurrentLinkedQueue<>();
     private final Set<Worker> workers = ConcurrentHashMap.newKeySet();
-    /** The worker that takes futures; others exit when their callback returns. Null after a period without futures. */
+    /** The worker that takes new futures; null after an idle period. Any other exits when its callback returns. */
     private final AtomicReference<Worker> current = new AtomicReference<>();
     private final AtomicBoolean isWatched = new AtomicBoolean();
-    /** The state at the last {@link #watch}. Calls of that method never overlap. */
+    /** The worker and its count of futures at the last {@link #watch}. Calls of that method never overlap. */
     private long seenTaken;
     private Worker seenWorker;
 
@@ -126,7 +129,7 @@ final class CallbackThreads implements Callbacks
 
     /**
      * Starts another worker if the current one has taken no future since the last call. Runs on the JDK's timer thread
-     * while futures wait.
+     * while futures are queued.
      */
     private void watch()
     {
@@ -202,7 +205,7 @@ final class CallbackThreads implements Callbacks
                 // callbacks must still run.
                 getUncaughtExceptionHandler().uncaughtException(this, ex);
             }
-            // Clear the interrupt flag, which a callback may have left set, for the next one.
+            // Clear the interrupt flag, so that a callback that left it set does not affect the next callback.
             interrupted();
         }
 

@@ -15,7 +15,7 @@ interface Callbacks
     /** Whether the caller is a callback, or a thread that runs callbacks. It must then not wait for other callbacks. */
     boolean isInside();
 
-    /** Polls and runs callbacks until the request queue has capacity, if that is this thread's job. */
+    /** Polls and runs callbacks until the request queue has capacity. Does nothing if other threads do that work. */
     default void freeCapacity(final BooleanSupplier hasCapacity)
     {
         // By default, other threads poll and run the callbacks.

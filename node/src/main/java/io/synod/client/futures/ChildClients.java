@@ -28,7 +28,8 @@ final class ChildClients
 
     private final Runnable wakeParent;
     /**
-     * The children that are polled, or are about to be. No other child is referenced, so a dropped log leaks nothing.
+     * The children that are polled, or are about to be. Other children are not referenced from here, so a dropped log
+     * leaks no memory.
      */
     private final Set<Child> listed = ConcurrentHashMap.newKeySet();
     private final Queue<Child> arriving = new ConcurrentLinkedQueue<>();
@@ -48,7 +49,7 @@ final class ChildClients
         this.wakeParent = wakeParent;
     }
 
-    /** Polls a client from its first request on. Its connection closes after {@code lingerNs} without a request. */
+    /** Adds a child, which is polled once it has a request. It disconnects after {@code lingerNs} without one. */
     Polled add(final FutureClient client, final long lingerNs)
     {
         return new Child(client, lingerNs);
@@ -60,7 +61,7 @@ final class ChildClients
         return isResting;
     }
 
-    /** Call this before the parent's connection is polled, which sends what the children have offered. */
+    /** Polls the children. Call this before polling the parent's connection, which transmits their requests. */
     int work()
     {
         for (Child child = arriving.poll(); child != null; child = arriving.poll())
@@ -131,7 +132,7 @@ final class ChildClients
         leaving.forEach(RemoteClient::prepareClose);
     }
 
-    /** Closes the connections, which wait for their leaders together. */
+    /** Closes the connections. Their waits for the leaders' replies overlap. */
     void close()
     {
         leaving.forEach(RemoteClient::close);
@@ -144,7 +145,7 @@ final class ChildClients
         private final long lingerNs;
         /** Whether the child is in {@link #listed}; stays true after the child has ended. */
         private final AtomicBoolean isListed = new AtomicBoolean();
-        /** Whether a request was added since it was last polled. */
+        /** Whether a request was added since the child was last polled. */
         private volatile boolean isDue;
         private volatile boolean isClosed;
         private long usedNs;

@@ -11,9 +11,7 @@ import io.synod.runtime.FaultStop;
 import io.synod.support.Daemon;
 import io.synod.transport.aeron.NapIdleStrategy;
 
-/**
- * Polls a {@link FutureClient} on a dedicated thread. There is one thread at a time; the next is started after a fault.
- */
+/** Polls a {@link FutureClient} on a dedicated thread. After a fault, a new client gets a new thread. */
 final class DedicatedThread
 {
     /** The longest sleep without requests. The thread may run the media driver, whose heartbeats are 100 ms apart. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import io.synod.client.aeron.WaitCause;
 
 /**
- * A future whose timeouts name what the client is waiting for. The futures derived from it do so too.
+ * A future whose timeout exceptions explain what the client is waiting for. Derived futures do the same.
  *
  * @param <T> the type of the result.
  */

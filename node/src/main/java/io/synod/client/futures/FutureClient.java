@@ -20,9 +20,9 @@ import io.synod.support.Causes;
 import io.synod.transport.client.StartFound;
 
 /**
- * The connection that a log's commands, queries and administrative calls share, until a fault ends it. Any thread may
- * add requests, and one thread polls. The client of the main log also polls those of named logs and producers, its
- * children.
+ * Serves the future-based API of one log: its commands, queries and administrative calls. They share one connection,
+ * until a fault ends this client. Any thread may add requests, and one thread polls. The client of the main log also
+ * polls its <i>children</i>, which are the clients of named logs and producers.
  */
 public final class FutureClient implements Agent, AutoCloseable
 {
@@ -30,7 +30,7 @@ public final class FutureClient implements Agent, AutoCloseable
 
     private final Supplier<RemoteClient> clients;
     private final Callbacks callbacks;
-    /** Separate queues, because a query may wait for a later command, which must not be blocked by it. */
+    /** Commands and queries have separate queues. A query may wait for a later command, so it must not block it. */
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();
@@ -111,8 +111,8 @@ public final class FutureClient implements Agent, AutoCloseable
     }
 
     /**
-     * Runs a call for the application: the future's callbacks run like those of a command, and not on the polling
-     * thread. Completing the future ends the call.
+     * Runs an administrative call for the application. As with a command, the future's callbacks do not run on the
+     * polling thread. Completing the future ends the call.
      *
      * @param result returns the result when the call is over, or throws.
      */
@@ -184,7 +184,7 @@ public final class FutureClient implements Agent, AutoCloseable
         return !(commands.isResting() && queries.isResting() && adminCalls.isResting());
     }
 
-    /** Whether neither this client nor a child has work pending, and keep-alives can tolerate such a sleep. */
+    /** Whether the thread may sleep this long: no work is pending here or in a child, and keep-alives stay on time. */
     boolean maySleep(final long sleepNs)
     {
         return !hasRequests() && children.isResting() && sleepNs <= client.times().keepAliveIntervalNs() / 4;
@@ -218,7 +218,7 @@ public final class FutureClient implements Agent, AutoCloseable
     {
         failRequests();
         children.prepareClose();
-        // Last, because closing waits briefly for the leaders.
+        // Close the connections last, because that waits briefly for the leaders.
         CloseHelper.closeAll(children::close, client);
     }
 

@@ -58,9 +58,9 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Returns the futures of a named log or a producer, which share this instance's threads and are closed with it.
+     * Creates the instance for a named log or a producer. It shares this instance's threads, and is closed with it.
      *
-     * @param childClients opens a connection that leaves the transport's work to others.
+     * @param childClients opens a connection that leaves the transport's work to other connections.
      * @param lingerNs     how long the connection stays open without a request.
      */
     public LogFutures newChild(final Supplier<RemoteClient> childClients, final long lingerNs)
@@ -110,7 +110,9 @@ public final class LogFutures implements AutoCloseable
         return callbacks.isInside();
     }
 
-    /** Closes the connection, without waiting for callbacks. {@code refuseIfClosed} must already throw. */
+    /**
+     * Closes the connection, without waiting for callbacks. The caller must first make {@code refuseIfClosed} throw.
+     */
     @Override
     public void close()
     {

@@ -20,16 +20,16 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Polls appenders on a thread that also has other work, such as a server's event loop, and runs the callbacks of their
- * futures there, which avoids thread handoffs. It polls when it is woken, and every few milliseconds for deadlines. It
- * works in short tasks ("steps"), so that the loop can do its other work in between.
+ * Polls appenders on a thread that also has other work, such as a server's event loop. The callbacks of their futures
+ * run on the same thread, which avoids handoffs. This class polls when it is woken, and every few milliseconds to check
+ * deadlines. It works in short tasks ("steps"), so that the loop can do its other work in between.
  */
 public final class LoopPolling implements Callbacks, AutoCloseable
 {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     /**
-     * Extra polls after work, because the next response often arrives sooner than a wake-up would take. More would take
-     * CPU time from the writers.
+     * The number of extra polls after one that did work. The next response often arrives sooner than a wake-up would
+     * take. More polls would take CPU time from the threads that write.
      */
     private static final int EXTRA_STEPS = 4;
     private static final int MAX_CALLBACKS = 256;
@@ -88,7 +88,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
             stepsLeft = workCount > 0 ? EXTRA_STEPS : areResting() ? 0 : Math.max(0, stepsLeft - 1);
             if (workCount == 0 && stepsLeft > 0)
             {
-                // The thread that produces the next response may be waiting for this core.
+                // Yield, because the thread that produces the next response may be waiting for this core.
                 YieldingIdleStrategy.INSTANCE.idle();
             }
             if (stepsLeft > 0)
@@ -98,12 +98,12 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         }
         catch (final OutOfMemoryError ex)
         {
-            // If rethrown, it would cancel the timer, and polling would stop.
+            // Not rethrown, because that would cancel the timer and stop all polling.
             stepsLeft = 0;
         }
     }
 
-    /** Whether no response is expected. Extra polls would then only delay the thread that has the next request. */
+    /** Whether no response is expected. Extra polls would then only delay the thread that sends the next request. */
     private boolean areResting()
     {
         for (final Run run : runs)
@@ -134,7 +134,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         }
     }
 
-    /** Polls in place, so that the loop accepts no new requests from its own clients meanwhile. */
+    /** Polls within this call, which blocks the loop, so that it accepts no new requests from its clients meanwhile. */
     @Override
     public void freeCapacity(final BooleanSupplier hasCapacity)
     {
@@ -278,7 +278,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
             }
             catch (final Throwable ex)
             {
-                // Errors too: the loop keeps running, and would call the agent again.
+                // Catch Errors too, because the loop keeps running and would otherwise call the agent again.
                 end(ex);
                 return 1;
             }

@@ -11,7 +11,8 @@ import java.util.function.LongFunction;
  *
  * @param ofAck    derives the result from the command's sequence, without waiting for the state machine's answer.
  * @param ofAnswer derives the result from the state machine's answer.
- * @param next     the application's continuation. It gets the answer or the failure, and null for the other.
+ * @param next the application's continuation. It is passed either the answer or the failure; the other argument is
+ *     null.
  * @param <T>      the type of the result.
  */
 public record Outcome<T>(

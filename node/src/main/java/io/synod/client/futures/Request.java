@@ -24,13 +24,13 @@ public final class Request<T>
 {
     /** The number of a command that has no producer. */
     private static final long NO_NUMBER = 0;
-    /** No configuration allows a longer append, so it is rejected before it is copied. */
+    /** An atomic append of more bytes is rejected before it is copied, because no configuration allows it. */
     private static final long MAX_LENGTH = 1 << 28;
 
     /** A {@link CommandList} if {@link #count} is above 1, and otherwise the command or query. */
     DirectBuffer bytes;
     int count = 1;
-    /** The producer's number of the first command. */
+    /** The number that the producer gave to the first command. */
     long number = NO_NUMBER;
     /** Null for commands. */
     Consistency consistency;
@@ -106,7 +106,7 @@ public final class Request<T>
     }
 
     /** Returns the request id, or a code of {@link io.synod.Appender}. */
-    @SuppressWarnings("ReferenceEquality") // There is only one such outcome.
+    @SuppressWarnings("ReferenceEquality") // Outcome.SEQUENCE is a singleton.
     long send(final RemoteClient client)
     {
         if (consistency != null)

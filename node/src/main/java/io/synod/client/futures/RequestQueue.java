@@ -31,8 +31,9 @@ import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 
 /**
- * Stores the commands, or the queries, of all threads from the call until their futures complete. At most {@link
- * #MAX_WAITING} may wait for their outcome or their callbacks; beyond that, the caller blocks.
+ * Passes requests from any thread to the polling thread, and holds them until their futures complete. A client has one
+ * queue for commands, and one for queries. At most {@link #MAX_WAITING} requests may wait for their outcome or their
+ * callbacks; beyond that, the caller blocks.
  */
 public final class RequestQueue implements AckHandler, AnswerHandler
 {
@@ -88,8 +89,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /**
      * Adds a request. Blocks while the queue is full.
      *
-     * @return completed with the outcome; or fails with {@link UnknownOutcomeException}, with
-     * {@link IllegalArgumentException} if it is too long, or with {@link IllegalStateException} if it was not sent.
+     * @return a future of the outcome. It fails with {@link UnknownOutcomeException} if the outcome is unknown, with
+     *     {@link IllegalArgumentException} if the request is too long, or with {@link IllegalStateException} if the
+     *     request was not sent.
      */
     public <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
     {
@@ -146,7 +148,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         permits.overdraw();
     }
 
-    /** Rejects unsent and future requests. {@code reason} is the fault that caused this, or null; the first is kept. */
+    /**
+     * Rejects unsent and future requests. {@code reason} is the fault that caused this, or null. Only the first fault
+     * is kept.
+     */
     void close(final Throwable reason)
     {
         if (fault == null)
@@ -186,7 +191,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         return unknown;
     }
 
-    /** Fails the requests that wait now, but not those that their callbacks add. */
+    /** Fails the requests that are queued now, but not any new requests that their callbacks add. */
     private void failAdded(final RuntimeException reason)
     {
         for (int left = added.size(); left > 0; left--)
@@ -238,7 +243,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
         rest.whenComplete((value, failure) ->
         {
-            // Wrapped as CompletableFuture wraps the failure of an upstream stage.
+            // Wrap a failure in the way that CompletableFuture wraps the failure of an upstream stage.
             request.future.settle(value, failure == null || failure instanceof CompletionException ?
                 failure : new CompletionException(failure));
             callbacks.add(request.future);
@@ -271,7 +276,10 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         poller = Thread.currentThread();
     }
 
-    /** Call this after each poll: waking a thread for each future would cost more than completing it. */
+    /**
+     * Starts the callbacks of the futures that got their results. Call this once after each poll, because waking a
+     * thread for each future would cost more than completing it.
+     */
     void wakeCallbacks()
     {
         if (hasSettled)
@@ -381,7 +389,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         failAdded(reason);
     }
 
-    /** Fails all requests: nothing is polled any more. */
+    /** Fails all requests. Called when polling has stopped for good. */
     void end()
     {
         isClosed = true;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * {@code OrderedLog.append}, {@code submit} and {@code query}: commands and queries of any thread share a connection.
+ * Implements {@code OrderedLog.append}, {@code submit} and {@code query}. The commands and queries of all threads share
+ * one connection.
  *
  * <pre>
  *   LogFutures ---&gt; FutureClient ---&gt; RequestQueue ---&gt; Request, AppendFuture

@@ -49,7 +49,7 @@ final class CatalogConnection implements CatalogLink
         return send(client -> client.queries().tryAdd(Request.query(query, consistency, Outcome.ANSWER)));
     }
 
-    /** The rights to append and to read do not apply: the catalog checks each request itself. */
+    /** Sends a request without checking the rights to append and read. The catalog checks each request itself. */
     private CompletableFuture<byte[]> send(final Function<FutureClient, CompletableFuture<byte[]>> request)
     {
         try
@@ -64,7 +64,7 @@ final class CatalogConnection implements CatalogLink
         }
     }
 
-    /** Identifies the catalog that has responded last. It changes when another cluster takes over the addresses. */
+    /** The formation id of the catalog that responded last. It changes when another cluster replaces this one. */
     synchronized long formation()
     {
         return log == null ? 0 : log.route().lastFormation();

@@ -68,7 +68,7 @@ public final class ClusterLogs implements NamedLogs
         return catalog.list(prefix);
     }
 
-    /** Opens a listed log without a lookup, and without caching it. */
+    /** Opens the log of a catalog entry without another lookup, and without caching it. */
     public OrderedLog openListed(final CatalogEntry entry)
     {
         final RouteTracker tracker = new RouteTracker(
@@ -136,7 +136,7 @@ public final class ClusterLogs implements NamedLogs
 
     private OrderedLog open(final CatalogEntry entry)
     {
-        // A failed route in the map belongs to a replaced cluster, because dropped logs are removed.
+        // Replace an entry with a failed route. It belongs to a replaced cluster, because dropped logs leave the cache.
         return cache.compute(entry.name(), (name, old) ->
             old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(entry) : old).log;
     }
@@ -179,7 +179,7 @@ public final class ClusterLogs implements NamedLogs
         {
             if (before != null)
             {
-                // Otherwise the caller's next request would still fail on the old handle.
+                // Invalidate the cached log now. Otherwise the caller's next request would use it, and fail.
                 before.route.onReplaced();
             }
             return seen(entry);
@@ -230,7 +230,7 @@ public final class ClusterLogs implements NamedLogs
         return entry.info();
     }
 
-    /** Ids grow, so a log of this name with a lower id has been dropped. */
+    /** Evicts the cached log of this name if its id is below {@code id}. Ids only grow, so that log was dropped. */
     private void forgetBefore(final String name, final int id)
     {
         cache.computeIfPresent(name, (key, log) -> log.forgetIfBefore(id) ? null : log);
@@ -263,7 +263,7 @@ public final class ClusterLogs implements NamedLogs
         }
     }
 
-    /** Initialized only when the first log is created, because seeding takes time. */
+    /** Holds the random generator, so that its slow seeding is deferred until the first log is created. */
     private static final class Tokens
     {
         static final SecureRandom RANDOM = new SecureRandom();

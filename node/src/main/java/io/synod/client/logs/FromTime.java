@@ -9,8 +9,8 @@ import io.synod.DelegatingSubscription;
 import io.synod.Subscription;
 
 /**
- * A subscription that drops the commands before a time. Normally the lookup of the time leaves none to drop, unless the
- * time is in the future or the members that answered were lagging.
+ * A subscription that drops the commands before a given time. Its start was looked up by that time, so normally there
+ * is nothing to drop. There can be if the time is in the future, or the members that answered the lookup were lagging.
  */
 final class FromTime extends DelegatingSubscription
 {

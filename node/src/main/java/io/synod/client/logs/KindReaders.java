@@ -13,12 +13,15 @@ import io.synod.CommandHandler;
 import io.synod.MachineKind;
 import io.synod.OrderedLog;
 
-/** Finds the {@link MachineKind#reader} for a subscription to a named log. */
+/**
+ * Finds the {@link MachineKind#reader} for a subscription to a named log. A reader converts commands from the form in
+ * which that kind of state machine stores them.
+ */
 final class KindReaders
 {
-    /** The kind of an atomic appender's target, which is unreadable without its reader. */
+    /** The machine kind of a log that an atomic appender writes to. Such a log is unreadable without its reader. */
     private static final String ATOMIC_TARGET = "atomic-target";
-    /** Bounds the search, because a loader may fail at the same provider again. */
+    /** Bounds the search, because a {@link ServiceLoader} may keep failing at the same provider. */
     private static final int MAX_FAILURES = 16;
     private static final Map<String, MachineKind> FOUND = new ConcurrentHashMap<>();
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
@@ -28,8 +31,8 @@ final class KindReaders
     }
 
     /**
-     * Wraps a handler in the reader of the log's machine kind, which is null for a log without a state machine. If the
-     * kind is not on the class path, the handler is returned unchanged.
+     * Wraps a handler in the reader of the log's machine kind. {@code kind} is null for a log without a state machine.
+     * If the kind is not on the class path, the handler is returned unchanged.
      */
     static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
     {

@@ -24,8 +24,9 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Opens the appenders, queriers and subscriptions of one log, after checking the rights for them. They are closed with
- * the client or node. This class does so for the main log, and {@link NamedLogAccess} for the others.
+ * Opens the appenders, queriers and subscriptions of one log, after checking that the process has the required rights.
+ * They are closed with the client or node. This class serves the main log, and {@link NamedLogAccess} serves named
+ * logs.
  */
 public sealed class LogAccess permits NamedLogAccess
 {
@@ -96,13 +97,13 @@ public sealed class LogAccess permits NamedLogAccess
             .open();
     }
 
-    /** Opens a connection for futures, which the I/O thread of the main log polls together with its own. */
+    /** Opens a connection for a producer's or named log's futures. The I/O thread of the main log polls it. */
     RemoteClient newChildClient()
     {
         return connector.newClient(connect().withoutSharedWork());
     }
 
-    /** Opens subscriptions on {@code log} whose start has to be looked up. Throws if the log may not be read. */
+    /** Returns a factory for subscriptions whose start must be looked up. Throws if the log may not be read. */
     public Starts starts(final OrderedLog log)
     {
         party().requireLog(Right.READ);

@@ -32,14 +32,14 @@ import io.synod.transport.keys.Party;
 /** The channels, threads and open handles of one client or node, which all of its logs share. Thread-safe. */
 public final class LogConnector
 {
-    /** Opening and closing a session costs two log entries, so a connection is kept across short pauses. */
+    /** How long an idle connection stays open. Closing and reopening its session would cost two log entries. */
     static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     /**
      * The settings of the client or node that owns the connector.
      *
-     * @param name    names it in error messages.
+     * @param name the name of the client or node in error messages.
      * @param nearest the member in this process, or {@link io.synod.client.Members#NOBODY}.
      * @param fault   the fault that has stopped the node; null while it runs, and for a client.
      */
@@ -63,7 +63,7 @@ public final class LogConnector
         this.channels = channels;
         handles = new LogHandles(owner.name());
         futures = new LogFutures(main::newClient, idleStrategies, this::refuseIfEnded);
-        // A status comes with the list of nodes, and the channels then connect to the new ones.
+        // Search by requesting statuses. Each one lists the nodes, and the channels then connect to the new nodes.
         channels.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));
     }
 
@@ -78,8 +78,8 @@ public final class LogConnector
     }
 
     /**
-     * Opens a named log without sending anything. It ends with the client or node, or when its route fails. The
-     * connection of its futures closes after {@code lingerNs} without a request.
+     * Opens a named log without sending anything. The log is usable until the client or node closes, or its route
+     * fails. The connection that serves its futures closes after {@code lingerNs} without a request.
      */
     public NamedLogAccess open(final LogRoute route, final LogOptions options, final long lingerNs)
     {

@@ -38,9 +38,15 @@ final class LogDescriber
     private static final int LANES = 128;
     private static final long REPEAT_NS = 1_000_000_000L;
     private static final long CATALOG_WAIT_NS = 2_000_000_000L;
-    /** The wait ends when no replica of any log has responded for this long, so a busy cluster gets more time. */
+    /**
+     * The wait for statuses ends when no replica of any log has responded for this long. A busy cluster that is still
+     * responding thus gets more time.
+     */
     private static final long SILENCE_NS = 3_000_000_000L;
-    /** A member that is cut off may be the first to respond, so the others always get this long. */
+    /**
+     * The minimum wait for the members that have not responded. The first to respond may be cut off, and wrongly report
+     * the others as down.
+     */
     private static final long LEAST_WAIT_NS = 500_000_000L;
 
     private record Listing(List<CatalogEntry> entries, boolean isCurrent)
@@ -50,7 +56,7 @@ final class LogDescriber
     private final LogConnector connector;
     private final CatalogLink link;
     private final AtomicInteger next = new AtomicInteger();
-    /** The statuses of the main log, which have the zones, and show which members are not worth waiting for. */
+    /** The members' statuses for the main log. They give the zones, and show which members are down. */
     private final Map<Integer, MemberStatus> nodes = new ConcurrentHashMap<>();
     private volatile long respondedNs = System.nanoTime();
 
@@ -79,7 +85,10 @@ final class LogDescriber
             CompletableFuture.completedFuture(List.of()) : askNodes().thenComposeAsync(asked -> askLogs(listing)));
     }
 
-    /** Asks the catalog's leader, and later any member's copy. A copy may lack logs, so its empty result is ignored. */
+    /**
+     * Asks the catalog's leader and, if that takes too long, any replica of the catalog. A replica may lack some logs,
+     * so an empty result from it is ignored.
+     */
     private CompletableFuture<Listing> lookUp(
         final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
     {
@@ -90,7 +99,7 @@ final class LogDescriber
         {
             if (!found.isDone())
             {
-                // The first wait may have been spent on connecting, so the leader gets as long again.
+                // Wait once more before using the replica's result: connecting may have used up the first wait.
                 final CompletableFuture<Boolean> unused = lookup.apply(new CatalogClient(link.local(), () -> 0))
                     .thenApplyAsync(copy -> !copy.isEmpty() && found.complete(new Listing(copy, false)), later);
             }
@@ -122,7 +131,7 @@ final class LogDescriber
             MemberSet.size(members);
     }
 
-    /** Keeps asking all members, because the connection may not know some of them yet. */
+    /** Creates a call that collects statuses. It keeps asking, because the connection may not know all members yet. */
     private AdminCall ask(final Map<Integer, MemberStatus> statuses, final LongPredicate isComplete)
     {
         final AtomicLong startNs = new AtomicLong();
@@ -192,7 +201,7 @@ final class LogDescriber
         }).toList();
     }
 
-    /** A leader that has been replaced may not know it yet. */
+    /** A replica counts as leader only if none reports a higher ballot. A replaced leader may not know it yet. */
     private static ReplicaInfo.Role roleOf(final int id, final MemberStatus status, final Collection<MemberStatus> all)
     {
         if (status.role() == MemberStatus.Role.LEADER &&

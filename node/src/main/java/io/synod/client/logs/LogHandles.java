@@ -18,8 +18,9 @@ import io.synod.handle.OpenHandles;
 public final class LogHandles
 {
     /**
-     * How long dependents have to hand over before the connections close. It is shorter than the timeout of {@code
-     * AtExit}, and must be limited because a handler may wait for a request that only the close ends.
+     * How long {@link Dependent}s have to finish their work before the connections close. It is shorter than the
+     * timeout of {@code AtExit}. A limit is needed because a handler may be waiting for a request that ends only when
+     * the connections close.
      */
     private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
@@ -96,7 +97,7 @@ public final class LogHandles
         }
         else if (!closing.tryLock())
         {
-            // The thread that is closing the log may be waiting for this very handler.
+            // Do not wait for the lock, because the thread that is closing the log may be waiting for this handler.
             return;
         }
         try
@@ -113,7 +114,7 @@ public final class LogHandles
         }
         if (!isHandling)
         {
-            // A handler must not wait here for itself: its own connection closes when it returns.
+            // A handler skips these waits, as it would wait for itself. Its connection closes when it returns.
             open.awaitReleased();
             closeDependents(HANDLERS_NS);
             futures.awaitCallbacks();

@@ -18,13 +18,13 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * The {@link LogAccess} of a named log. It has no thread, and no connection while it is not in use. Subscriptions read
- * from any replica, also on a node.
+ * from any replica, even if this process is a node.
  */
 public final class NamedLogAccess extends LogAccess
 {
     private final LogRoute route;
     private final LogFutures futures;
-    /** The kind of its state machine; null if it has none. */
+    /** The kind of the log's state machine; null if the log has none. */
     private final String machine;
     /** This process's rights on the log; null until they are needed. */
     private volatile Party party;
@@ -65,7 +65,7 @@ public final class NamedLogAccess extends LogAccess
         connector.refuseIfEnded();
         if (route.id() == Catalog.ID)
         {
-            // Its state machine checks the rights of each request.
+            // The catalog's state machine checks the rights of each request.
             super.party().requireNamedLogs();
         }
         else
@@ -83,7 +83,7 @@ public final class NamedLogAccess extends LogAccess
         return connector.channels.newConnection(route);
     }
 
-    /** Only the connection to the main log learns of changes to the nodes, so this opens that one too. */
+    /** Also opens the connection to the main log, because only that connection learns when the nodes change. */
     @Override
     ClientConnection connectHandle()
     {
@@ -118,7 +118,7 @@ public final class NamedLogAccess extends LogAccess
         return KindReaders.of(machine, log, handler);
     }
 
-    /** Opens no session, so it writes nothing to the log and needs no right. */
+    /** Waits until the log has a leader. This opens no session, so it writes nothing to the log and needs no right. */
     public boolean awaitLeader(final Duration timeout) throws InterruptedException
     {
         try (RemoteClient client = newClient())

@@ -20,7 +20,10 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.transport.client.StartFound;
 
-/** The blocking requests of one call to {@code subscribe}. They share a connection and a deadline. */
+/**
+ * Looks up where a subscription starts. The blocking requests of one {@code subscribe} call share a connection and a
+ * deadline.
+ */
 final class StartLookup implements AutoCloseable
 {
     private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
@@ -53,7 +56,7 @@ final class StartLookup implements AutoCloseable
         return awaitResult().sequence();
     }
 
-    /** Saves a position. If the leader refuses, the subscription asks again and reports the refusal. */
+    /** Saves a position. A refusal is ignored here, because the subscription asks again and reports it. */
     void save(final String name, final long sequence)
     {
         final PositionSaver saver = new PositionSaver(client.core());
@@ -117,7 +120,8 @@ final class StartLookup implements AutoCloseable
     private SynodException timedOut()
     {
         final WaitCause cause = client.waitCause();
-        // A leader that was cut off from the other members a moment ago still looks healthy to its clients.
+        // If no cause is known, report NO_LEADER. A leader that was just cut off from the other members still looks
+        // healthy to its clients.
         final Reason reason = cause.reason() == Reason.TIMED_OUT ? Reason.NO_LEADER : cause.reason();
         return failure(reason, "no result within " + timeout.toSeconds() + " s: " + cause.text());
     }

@@ -17,7 +17,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.transport.client.StartFound;
 
 /**
- * Opens the subscriptions of a node or client whose start has to be looked up. The lookup is complete before
+ * Opens subscriptions whose start has to be looked up, on behalf of a node or client. The lookup is complete before
  * {@code subscribe} returns, because nothing else guarantees that {@link Start#now} misses no later command.
  *
  * @param clients  opens a connection that is closed with the log.
@@ -71,8 +71,8 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
     }
 
     /**
-     * Returns where a new name starts, or 0 if the name has a position. A new name is saved here, so that an
-     * application that stops before its first poll does not get a later start the next time.
+     * Returns where a new named subscription starts, or 0 if the name already has a saved position. The start is saved
+     * right away. Otherwise an application that stops before its first poll would get a later start the next time.
      */
     private long firstPosition(final String name, final Start start)
     {
@@ -98,7 +98,7 @@ public record Starts(OrderedLog log, Supplier<RemoteClient> clients, int memberI
         }
     }
 
-    /** The conversion saturates, for times after the year 2262. */
+    /** Converts the start time to nanoseconds since 1970. The result saturates for times after the year 2262. */
     private static long timeNs(final Start start)
     {
         final Instant time = start.time();
