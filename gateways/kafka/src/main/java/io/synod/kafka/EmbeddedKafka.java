@@ -68,8 +68,8 @@ public final class EmbeddedKafka implements AutoCloseable
     {
         final KafkaGatewayConfig config = options.apply(KafkaGatewayConfig.at(ANY_PORT));
         final EmbeddedKafka kafka = new EmbeddedKafka();
-        // Loads Kafka's and Netty's classes while the member starts, which takes about as long. If that fails, it fails
-        // again when the gateway starts.
+        // Load Kafka's and Netty's classes in the background, which takes about as long as starting the member. A
+        // failure can be ignored here, because it recurs when the gateway starts.
         final Future<?> unused =
             CompletableFuture.supplyAsync(() -> List.of(ApiKeys.values().length, ConnectionThreads.channelType()));
         boolean isReady = false;

@@ -46,7 +46,7 @@ import io.synod.transport.keys.Keys;
  */
 public final class KafkaGateway implements AutoCloseable
 {
-    /** The parts to close, in that order. */
+    /** The gateway's components, in the order in which they must be closed. */
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Apis apis = new Apis();
     private final KafkaServer server;
@@ -146,13 +146,13 @@ public final class KafkaGateway implements AutoCloseable
         return (self.host().contains(":") ? "[" + self.host() + "]" : self.host()) + ":" + self.port();
     }
 
-    /** Returns a future that completes when the cluster has a leader and this gateway has registered in it. */
+    /** Returns a future that completes when the cluster has a leader and this gateway has registered as a broker. */
     public CompletableFuture<Void> ready()
     {
         return brokers.registered();
     }
 
-    /** The requests that are served. */
+    /** Returns the table of request types that this gateway serves. */
     Apis apis()
     {
         return apis;

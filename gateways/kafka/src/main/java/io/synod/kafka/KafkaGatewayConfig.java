@@ -67,8 +67,8 @@ public final class KafkaGatewayConfig
     }
 
     /**
-     * Sets the address that clients are told to connect to, as needed behind NAT. By default it is the gateway's own,
-     * with the member's host in place of a wildcard.
+     * Sets the address that clients are told to connect to, as needed behind NAT. The default is the address at which
+     * the gateway listens. If that is a wildcard address, the member's host is advertised instead.
      */
     public KafkaGatewayConfig withAdvertisedAddress(final String host, final int port)
     {
@@ -77,13 +77,16 @@ public final class KafkaGatewayConfig
         return with(copy -> copy.advertised = InetSocketAddress.createUnresolved(host, port));
     }
 
-    /** Sets whether a topic is created when a client that may create it first uses it. The default is true. */
+    /**
+     * Sets whether a missing topic is created on first use, provided that the client is allowed to create it. The
+     * default is true.
+     */
     public KafkaGatewayConfig withAutoCreateTopics(final boolean isEnabled)
     {
         return with(copy -> copy.createsTopics = isEnabled);
     }
 
-    /** Sets the number of partitions of a topic whose creator names none. The default is 1. */
+    /** Sets the number of partitions for topics that are created without specifying it. The default is 1. */
     public KafkaGatewayConfig withDefaultPartitions(final int partitions)
     {
         check(partitions >= 1 && partitions <= Topics.MAX_PARTITIONS,
@@ -99,8 +102,8 @@ public final class KafkaGatewayConfig
     }
 
     /**
-     * Sets how long a partition remembers an unused idempotent producer. The default is one day. A partition remembers
-     * up to 10,000, so shorten it if more are started within that time.
+     * Sets how long a partition remembers an idle idempotent producer. The default is one day. A partition remembers up
+     * to 10,000 producers, so shorten the expiry if more than that are started within it.
      */
     public KafkaGatewayConfig withProducerExpiry(final Duration expiry)
     {
@@ -118,7 +121,7 @@ public final class KafkaGatewayConfig
         return with(copy -> copy.acceptsCompacted = isAccepted);
     }
 
-    /** Enables TLS. Changed files are used from the next connection on. */
+    /** Enables TLS. If the files change, new connections use the new contents. */
     public KafkaGatewayConfig withTls(final PemFiles files)
     {
         Objects.requireNonNull(files, "files must not be null");

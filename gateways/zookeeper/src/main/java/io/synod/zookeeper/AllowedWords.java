@@ -50,7 +50,7 @@ record AllowedWords(Set<String> words)
         return KNOWN.contains(word) && !words.contains(word);
     }
 
-    /** Returns ZooKeeper's refusal of a word. Solr and other tools match this text. */
+    /** Returns ZooKeeper's error message for a word that is not allowed. Solr and other tools match this text. */
     static String refusalOf(final String word)
     {
         return word + " is not executed because it is not in the whitelist.";

@@ -17,19 +17,20 @@ import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
 
 /**
- * The client connections of a gateway, and what they share. Only the connection thread uses this class. A <em>step</em>
- * is the update of the tree by one applied command; see {@link TreeChannel}.
+ * Tracks a gateway's client connections, holds the state that they share, and keeps their sessions alive. Only the
+ * connection thread uses this class. A <em>step</em> is the update of the tree by one applied command; see {@link
+ * TreeChannel}.
  */
 final class Clients implements TreeChannel.Listener
 {
     /** How often the gateway reports its active sessions to the members. */
     static final long TOUCH_MS = 1_000;
     /**
-     * The maximum time without a response from the members. After it, clients should move to another server before
-     * their sessions expire.
+     * How long the members may be silent before the gateway disconnects its clients, so that they can move to another
+     * server before their sessions expire.
      */
     private static final long MAX_SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
-    /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice it. */
+    /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice one. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final TreeChannel treeChannel;
@@ -49,7 +50,7 @@ final class Clients implements TreeChannel.Listener
     /** When a leader was last known, or the gateway started. */
     private long leaderSeenNs;
     private boolean isSweeping;
-    /** When the unconfirmed report of active sessions was sent; 0 if there is none. */
+    /** When the report of active sessions that is in flight was sent; 0 if none is in flight. */
     private long reportedNs;
 
     Clients(final OrderedLog log, final Executor loop, final GatewayConfig config, final ClusterHealth cluster)
@@ -162,7 +163,7 @@ final class Clients implements TreeChannel.Listener
     /** Keeps the active sessions alive, and checks timeouts. Called every {@link #TOUCH_MS}. */
     void touch()
     {
-        // This only keeps the statistics current. Each response also calls catchUp().
+        // Catch up to keep the statistics current. Responses do not rely on this, as they call catchUp() themselves.
         treeChannel.catchUp();
         all().forEach(Connection::onSecond);
         if (isStalled())
@@ -183,7 +184,8 @@ final class Clients implements TreeChannel.Listener
     }
 
     /**
-     * Asks the members to delete emptied containers and expired TTL nodes, if there are any at this wall-clock time.
+     * Asks the members to delete emptied containers and expired TTL nodes, if there are any at the wall-clock time
+     * {@code timeMs}.
      */
     void sweep(final long timeMs)
     {
@@ -241,7 +243,8 @@ final class Clients implements TreeChannel.Listener
     }
 
     /**
-     * Resumes a connection whose socket is writable again. This is deferred, because Netty reports it during a flush.
+     * Resumes a connection whose socket is writable again. This is deferred, because Netty signals writability during a
+     * flush.
      */
     void resumeLater(final Connection connection)
     {

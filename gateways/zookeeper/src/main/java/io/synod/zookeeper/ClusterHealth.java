@@ -9,7 +9,7 @@ import java.util.function.IntSupplier;
  *
  * @param isCurrent whether the local tree includes the changes of the last few seconds.
  * @param hasLeader whether the local member follows a live leader or is one; always true without a local member.
- * @param version   the version that all members support; see {@link io.synod.tree.TreeMachine#clusterVersion}.
+ * @param version the version of the oldest member; see {@link io.synod.tree.TreeMachine#clusterVersion}.
  */
 record ClusterHealth(BooleanSupplier isCurrent, BooleanSupplier hasLeader, IntSupplier version)
 {

@@ -29,9 +29,9 @@ import io.synod.tree.TreeView;
  * requests wait until this gateway has seen its result. That result is a <em>step</em>: the update of the tree by one
  * applied command ({@link Applied}).
  * <p>
- * A started request is answered as soon as all earlier requests are, even if the client is not reading. Otherwise its
- * response would include later writes. Memory is therefore bounded by not starting further requests, which stay in the
- * inbox and in the socket.
+ * A started request is answered as soon as all earlier requests are, even if the client is not reading. A delayed
+ * response would wrongly reflect later writes. To bound memory, the connection instead stops starting requests, which
+ * then wait in its inbox and in the socket.
  */
 final class Connection
 {
@@ -46,7 +46,7 @@ final class Connection
     /** The socket is not read while the inbox uses this much heap. */
     private static final int MAX_INBOX_BYTES = 64 << 10;
     private static final int FRAME_OVERHEAD = 32;
-    /** Events cannot be delayed, so a client that leaves this many bytes unread is disconnected. */
+    /** A client that leaves this many bytes unread is disconnected, because watch events cannot be held back. */
     static final int MAX_UNSENT_BYTES = 64 << 20;
     /**
      * The maximum total length of a client's identities. Every write carries all of them, so they must fit into one
@@ -97,7 +97,10 @@ final class Connection
     private boolean hasBegun;
     /** Null except while a handshake is in progress. */
     private Handshake handshake;
-    /** The number of a step that the members applied after the handshake arrived; 0 until one is known. */
+    /**
+     * The number of a step applied after the handshake arrived, or 0 if none is known yet. Resuming the session fails
+     * if another connection has taken it since that step.
+     */
     private long knownStep;
     private long session;
     /** Identifies this connection's use of the session. It changes when the session moves to another connection. */
@@ -200,7 +203,7 @@ final class Connection
 
     private void start(final byte[] frame)
     {
-        // Starting a request keeps the session alive, because the client's pings may be stuck behind other requests.
+        // Count the start of a request as session activity, because the client's pings may be queued behind it.
         wasActive = true;
         try
         {
@@ -233,8 +236,8 @@ final class Connection
         }
         else if (handshake.isResuming() && knownStep == 0)
         {
-            // Send a request without effect first. A command that resumes the session could get stuck in an isolated
-            // member's queue, and later take the session from the server that the client has moved to.
+            // Send a no-op first, to obtain knownStep. The resume command could get stuck in an isolated member's
+            // queue. Without knownStep, it would later take the session from the server that the client has moved to.
             treeChannel.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
         else
@@ -256,7 +259,8 @@ final class Connection
     }
 
     /**
-     * Queues the handshake again, because its second command must also wait until the {@link TreeChannel} has capacity.
+     * Queues the handshake again, because its second command, which resumes the session, must also wait until the
+     * {@link TreeChannel} has capacity.
      */
     private void onMembersReached(final Applied step, final byte[] frame)
     {

@@ -97,7 +97,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
-        // Stop processing requests, because a late read would leak a watch.
+        // Stop processing requests, because a read that ran after remove() could set a watch that is never removed.
         connection.close();
         clients.remove(connection);
     }

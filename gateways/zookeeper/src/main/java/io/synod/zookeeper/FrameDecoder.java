@@ -8,7 +8,10 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 
-/** Splits a byte stream into length-prefixed requests. A connection may instead start with a four-letter word. */
+/**
+ * Splits a byte stream into length-prefixed requests. A connection may instead start with a four-letter word, which is
+ * a plain-text monitoring command such as {@code ruok}.
+ */
 final class FrameDecoder extends ByteToMessageDecoder
 {
     /** The same limit as ZooKeeper's. */

@@ -6,8 +6,8 @@ import java.util.List;
 import io.synod.tree.RecordReader;
 
 /**
- * The watches that a reconnecting client had on another server, and the last zxid that it has seen. {@code missing}
- * lists the watched nodes that did not exist.
+ * The content of a SetWatches request: the watches that a reconnecting client had on its previous server, and the last
+ * zxid that it has seen. {@code missing} lists the watched nodes that did not exist.
  */
 record MissedWatches(
     long zxid, List<String> data, List<String> missing, List<String> children, List<String> persistent,

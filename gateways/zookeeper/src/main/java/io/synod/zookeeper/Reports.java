@@ -22,12 +22,12 @@ final class Reports
     /** The reported version: the ZooKeeper version that tools check, followed by Synod's version. */
     static final String RELEASE = "3.9.6-synod-" + Release.NAME;
 
-    /** The error of a server that is not serving. Health checks match this text of ZooKeeper's. */
+    /** ZooKeeper's error message for a server that is not serving. Health checks match this exact text. */
     static final String NOT_SERVING = "This ZooKeeper instance is not currently serving requests";
 
     /**
-     * A report may have several names. The first is used in listings, and the last is the four-letter word that must be
-     * on the allow list. The content depends on the caller's identities.
+     * One report, which may have several names. The first name is used in listings, and the last is the four-letter
+     * word that must be on the allow list. The content depends on the caller's identities.
      */
     private record Report(List<String> names, Function<List<Identity>, Map<String, Object>> content)
     {
@@ -250,7 +250,10 @@ final class Reports
         return view == null ? 0 : view.nodeCount();
     }
 
-    /** As in ZooKeeper, this and the next two reports cover data watches, not child watches. */
+    /**
+     * Counts the data watches. As in ZooKeeper, this report, {@link #watchedPaths} and {@link #watchingSessions} omit
+     * child watches.
+     */
     Map<String, Object> watchSummary()
     {
         final WatchTable watches = clients.watches().ofData();
@@ -270,7 +273,7 @@ final class Reports
         return answer;
     }
 
-    /** The sessions that watch each path that the caller may see. */
+    /** The watching sessions, by path. Only paths that the caller may see are included. */
     Map<String, List<Long>> watchingSessions(final List<Identity> caller)
     {
         final Map<String, List<Long>> answer = new TreeMap<>();

@@ -11,7 +11,7 @@ import io.synod.protocol.Ballot;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Facts about the gateway's local member, in ZooKeeper's terms. */
+/** Describes the gateway's local member in ZooKeeper's terms, for the {@link Reports}. */
 final class ServerFacts
 {
     private static final int TICK_MS = 2_000;
@@ -54,7 +54,9 @@ final class ServerFacts
         return node == null ? "observer" : isAlone() ? "standalone" : leads() ? "leader" : "follower";
     }
 
-    /** The {@code mntr} figures that only the servers of an ensemble report. Solr checks the leader's figures. */
+    /**
+     * The {@code mntr} figures that ZooKeeper reports only in a multi-server ensemble. Solr checks those of the leader.
+     */
     Map<String, Object> ensemble()
     {
         final String role = role();
@@ -70,7 +72,7 @@ final class ServerFacts
         }
         if (role.equals("leader"))
         {
-            // Synod's learners count as followers, since their gateways report that mode.
+            // Synod's learners count as followers, because their gateways report the role "follower".
             final long followers = HEARD_PEER.matcher(node.metrics()).results()
                 .filter(peer -> Integer.parseInt(peer.group(1)) != node.config().memberId()).count();
             figures.put("learners", followers);

@@ -11,9 +11,9 @@ import io.synod.support.MessageDigests;
  * SHA-256 hash of the password, which they store and compare as opaque bytes. If a client presents a verifier as its
  * password, the gateway hashes it again, so a stolen verifier is useless.
  * <p>
- * Gateways of release 0.0.3 pass passwords through unchanged, and their sessions must stay usable. A password therefore
- * starts with a fixed tag if it is to be hashed. Only the remaining 96 bits are random, because ZooKeeper's C client
- * stores exactly 16 bytes.
+ * Gateways of release 0.0.3 pass passwords through unchanged, and their sessions must stay usable. A fixed tag at the
+ * start therefore marks the passwords that are to be hashed. Only the remaining 96 bits are random, because ZooKeeper's
+ * C client stores exactly 16 bytes.
  */
 final class SessionPasswords
 {
@@ -50,7 +50,7 @@ final class SessionPasswords
         if (password != null && password.length == LENGTH &&
             !Arrays.equals(password, 0, TAG.length, TAG, 0, TAG.length))
         {
-            // No hash has this length, so this cannot be the verifier of another password.
+            // Pass an untagged password through. It is shorter than a hash, so it cannot be a stolen verifier.
             return password;
         }
         return MessageDigests.sha256().digest(password == null ? new byte[0] : password);

@@ -32,7 +32,7 @@ final class TreeChannel implements TreeFollower
         /** Called for each step, before the callback of the step's command. */
         void onStep(Applied step);
 
-        /** Called when steps were missed, because the tree was replaced, as by a snapshot. */
+        /** Called when steps were missed, because the tree was replaced, for example by a snapshot. */
         void onReplaced();
 
         /** Called when all available steps have been delivered. */
@@ -42,7 +42,10 @@ final class TreeChannel implements TreeFollower
         void onCapacity();
     }
 
-    /** The connection thread is woken after this many steps, because each retains an old version of the tree. */
+    /**
+     * The connection thread is woken once this many steps are queued, because each queued step retains an old version
+     * of the tree.
+     */
     private static final int MAX_UNSEEN = 64;
     /**
      * The limit on undecided commands. The log blocks its caller at 4,096; the margin is for the few commands that
@@ -115,7 +118,10 @@ final class TreeChannel implements TreeFollower
         submit(command.apply(new Origin(sender, ++number)), isKnown -> done.run());
     }
 
-    /** Submits a command, and passes true to {@code onEnd} if it was decided. After false, it may still be applied. */
+    /**
+     * Submits a command, and passes true to {@code onEnd} if it was decided. False means that the outcome is unknown:
+     * the command may still be applied.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // The callback handles both outcomes.
     private void submit(final byte[] command, final Consumer<Boolean> onEnd)
     {
@@ -199,7 +205,7 @@ final class TreeChannel implements TreeFollower
         isWatching = isWatchingNow;
         if (isWatchingNow)
         {
-            // Steps that were queued just before may not have woken the thread.
+            // Process any steps that were queued just before the flag was set, and so did not wake the thread.
             execute(this::work);
         }
     }
@@ -224,7 +230,8 @@ final class TreeChannel implements TreeFollower
     }
 
     /**
-     * Processes all queued steps. Call this before responding to a client, which may have seen them on another server.
+     * Processes all queued steps. Call this before responding to a client, because the client may already have seen
+     * their effects on another server.
      */
     void catchUp()
     {

@@ -12,8 +12,8 @@ import java.util.function.BiConsumer;
 import io.synod.tree.Acl;
 
 /**
- * The watchers of each path, which are client connections. A watcher may watch one path in several modes, which are
- * bits of a mask.
+ * Maps each path to its watchers, which are client connections. A watcher may watch one path in several modes, which
+ * are stored as a bit mask.
  */
 final class WatchTable
 {
@@ -87,7 +87,7 @@ final class WatchTable
         }
     }
 
-    /** Notifies the watchers of a path that are not in {@code notified} yet, and adds them to it. */
+    /** Notifies each watcher of the path, unless it is already in {@code notified}, and adds it to that set. */
     void trigger(final int type, final String path, final long zxid, final List<Acl> acl,
         final Set<Connection> notified)
     {

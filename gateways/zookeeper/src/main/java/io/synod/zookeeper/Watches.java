@@ -45,7 +45,10 @@ final class Watches
         children.add(path, watcher, WatchTable.PERSISTENT);
     }
 
-    /** Adds a recursive watch. It gets each descendant's own events, and no child events. */
+    /**
+     * Adds a recursive watch. It fires when the node or a descendant is created, changed or deleted, but never with
+     * {@code CHILDREN_CHANGED}.
+     */
     void watchRecursively(final String path, final Connection watcher)
     {
         data.add(path, watcher, WatchTable.RECURSIVE);

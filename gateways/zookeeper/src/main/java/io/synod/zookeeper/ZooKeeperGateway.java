@@ -48,8 +48,9 @@ import io.synod.tree.TreeView;
  *     ...
  * }
  * }</pre>
- * Run a gateway on each member. In other processes, {@link #start(GatewayConfig, SynodClient)} replicates the tree from
- * the members. All gateways serve the same tree, and a session can resume on any of them.
+ * Run a gateway on each member. To run a gateway in a process that has no member, use
+ * {@link #start(GatewayConfig, SynodClient)}, which replicates the tree from the members. All gateways serve the same
+ * tree, and a session can resume on any of them.
  */
 public final class ZooKeeperGateway implements AutoCloseable
 {
@@ -140,8 +141,9 @@ public final class ZooKeeperGateway implements AutoCloseable
      * Starts a gateway that keeps a replica of the tree. While its replica is not current, it closes all connections,
      * so that clients move to another gateway.
      *
-     * @param members a client of members that run the state machine from {@link #host}. With credentials, it needs the
-     *                rights {@code read} and {@code append}, and no prefix. It stays open when the gateway is closed.
+     * @param members a client of a cluster that runs the state machine from {@link #host}. If it has credentials, they
+     *     must grant {@code read} and {@code append}, not restricted to a prefix. It stays open when the gateway is
+     *     closed.
      * @throws IOException if the address cannot be bound.
      */
     public static ZooKeeperGateway start(final GatewayConfig config, final SynodClient members) throws IOException

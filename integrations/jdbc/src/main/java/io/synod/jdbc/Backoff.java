@@ -3,7 +3,7 @@ package io.synod.jdbc;
 
 import java.time.Duration;
 
-/** Pauses that double from 100 ms to 5 seconds. */
+/** An exponential backoff between retries. The pause doubles from 100 ms up to 5 seconds. */
 final class Backoff
 {
     private static final Duration FIRST = Duration.ofMillis(100);

@@ -10,16 +10,16 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 
 /**
- * Confirms that a record is written. It is not enough that the offset is past the record's sequence, because the record
- * may be in a new or restored log that the sink has not noticed yet. So the offset is checked against the log, with a
- * check that starts after the caller's request.
+ * Confirms to a waiting caller that the sink has written a given record to the database. It is not enough that the
+ * sink's stored offset is past the record's sequence, because the record may be in a new or restored log that the sink
+ * has not noticed yet. So the offset is also validated against the log, in a check that starts after the caller asked.
  */
 final class Confirmations
 {
     private static final long MIN_CHECK_NS = TimeUnit.SECONDS.toNanos(1);
     /**
-     * The cluster cannot be replaced this soon after a check, because a restore must stop it, write new directories and
-     * elect a new leader.
+     * For this long after a check, the cluster cannot have been replaced by a restore. A restore takes longer, because
+     * it must stop the cluster, write new directories and elect a new leader.
      */
     private static final long SAME_CLUSTER_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -42,7 +42,10 @@ final class Confirmations
         this.source = source;
     }
 
-    /** Returns false if the offset is invalid, or the log cannot be read now. The sink's thread reports the cause. */
+    /**
+     * Validates the offset against the log. Returns false if it is invalid or the log cannot be read; the sink's thread
+     * then reports the cause.
+     */
     boolean confirm(final int partition, final long sequence, final Offset offset, final long timeoutNs)
         throws InterruptedException
     {

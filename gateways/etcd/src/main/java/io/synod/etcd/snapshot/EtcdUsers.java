@@ -19,7 +19,7 @@ import io.etcd.jetcd.api.User;
  *
  * @param isEnabled whether authentication is enabled.
  * @param revision  etcd's count of changes to users and roles.
- * @param users     the users with their password hashes, which are empty for users without a password.
+ * @param users     the users with their password hashes. The hash is empty if the user has no password.
  */
 public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List<Role> roles)
 {
@@ -30,7 +30,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
     private static final String USERS = "authUsers";
     private static final String ENABLED = "authEnabled";
     private static final String REVISION = "authRevision";
-    /** The number of a user field that the generated message lacks. */
+    /** The protobuf field number of a user's {@code options}. The generated {@code User} class lacks this field. */
     private static final int OPTIONS_FIELD = 4;
     private static final int NO_PASSWORD_FIELD = 1;
     private static final int BCRYPT_LENGTH = 60;
@@ -39,7 +39,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
     /**
      * Reads the users and roles from a snapshot, without checking its hash.
      *
-     * @throws IOException if it cannot be read, or is damaged.
+     * @throws IOException if the snapshot cannot be read, or is damaged.
      */
     public static EtcdUsers read(final Path path) throws IOException
     {
@@ -86,7 +86,7 @@ public record EtcdUsers(boolean isEnabled, long revision, List<User> users, List
             .map(user -> user.getName().toStringUtf8()).toList();
     }
 
-    /** Writes the auth buckets. Their names sort before all other buckets. */
+    /** Writes the auth buckets. Call this first, because buckets are written in name order and these sort first. */
     void write(final BoltWriter writer) throws IOException
     {
         if (isEmpty())

@@ -59,9 +59,9 @@ public final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Adds an event. It is either a change after the oldest revision, with the key's previous lease in {@code prev_kv},
-     * or a key as of the oldest revision, which may be added twice. Thread-safe. The changes of one revision must be
-     * added in order.
+     * Adds a change made after the oldest revision, or a key as it was at the oldest revision. A change must have the
+     * key's previous lease in {@code prev_kv}, and the changes of one revision must be added in order. A key of the
+     * oldest revision may be added twice. Thread-safe.
      *
      * @throws IOException if the temporary file cannot be written.
      */
@@ -85,7 +85,8 @@ public final class SnapshotFile implements AutoCloseable
     /**
      * Completes the snapshot at a revision, and omits any later changes.
      *
-     * @param newLeases each lease's TTL in seconds, by id. A missing lease that still has keys gets one second.
+     * @param newLeases each lease's TTL in seconds, by id. A lease that has keys but is not in this map gets a TTL of
+     *     one second.
      * @param newIndex  the log index to record as etcd's {@code consistent_index}.
      * @throws IOException if the temporary file cannot be read.
      */
@@ -132,7 +133,8 @@ public final class SnapshotFile implements AutoCloseable
         writer.begin("key");
         writeKeys(writer).forEach((id, keys) ->
         {
-            // The lease expired during the copy. After a restore, etcd will expire it and delete its keys too.
+            // Add any lease that has keys but expired while the snapshot was being taken. After a restore, etcd will
+            // expire it and delete its keys too.
             if (id != 0 && keys > 0)
             {
                 all.putIfAbsent(id, 1L);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Reads and writes etcd snapshots: {@code EtcdSnapshot --> BoltFile} and
- * {@code SnapshotFile --> SortedEvents, BoltWriter}.
+ * Reads and writes etcd snapshots. {@code EtcdSnapshot} reads one, using {@code BoltFile}. {@code SnapshotFile} writes
+ * one, using {@code SortedEvents} and {@code BoltWriter}.
  *
  * <p>May import: etcd's messages, nothing of Synod.
  */

@@ -127,7 +127,7 @@ public final class ConfigsApi
             .setConfigSource(source.id()).setConfigType(ConfigType.valueOf(type.name()).id()).setDocumentation(null);
     }
 
-    /** The empty name asks for the dynamic defaults of all brokers, and there are none. */
+    /** Returns this broker's configs. An empty name requests the dynamic defaults of all brokers; there are none. */
     private List<DescribeConfigsResourceResult> describeBroker(final String name)
     {
         final int id = brokers.self().id();
@@ -154,7 +154,7 @@ public final class ConfigsApi
         return entry(name, type, value, ConfigSource.STATIC_BROKER_CONFIG).setReadOnly(true);
     }
 
-    /** This request resets the configs that it does not name. */
+    /** Serves AlterConfigs, which resets every config that the request omits. */
     private CompletableFuture<AlterConfigsResponseData> replaceConfigs(final Request<AlterConfigsRequestData> request)
     {
         return Outcome.ofEach(request.data().resources(),
@@ -206,7 +206,8 @@ public final class ConfigsApi
         }
         if (operation == OpType.DELETE && TopicConfig.find(name) == null)
         {
-            // MirrorMaker deletes every config that has its default in the source, including those that only Kafka has.
+            // Ignore the deletion of an unknown config. MirrorMaker deletes every config that has its default value in
+            // the source cluster, including configs that only Kafka has.
             return;
         }
         final TopicConfig config = TopicConfig.named(name);
@@ -234,7 +235,10 @@ public final class ConfigsApi
         return list.isEmpty() ? List.of() : List.of(list.split(","));
     }
 
-    /** Like {@link Topics#alter}, this needs only the catalog, so a client can shorten a topic on a full disk. */
+    /**
+     * Changes a topic's configs. Like {@link Topics#alter}, this needs only the catalog of logs, so a client can reduce
+     * a topic's retention even when the disk is full.
+     */
     private CompletableFuture<LogOptions> alter(
         final Request<?> request,
         final byte resourceType,

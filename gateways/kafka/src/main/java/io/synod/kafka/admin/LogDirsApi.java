@@ -49,7 +49,7 @@ public final class LogDirsApi
     private CompletableFuture<DescribeLogDirsResponseData> describe(final Request<DescribeLogDirsRequestData> request)
     {
         final BiPredicate<String, Integer> isWanted = filterOf(request.data());
-        // This continues on another thread, because the disk may stall while it is asked for its size.
+        // Build the response on another thread, because querying the disk's size may block.
         return cache.listAll().thenCombineAsync(node.logs().describeAll(""), (topics, logs) ->
         {
             final Map<Integer, LogDescription> byId =

@@ -25,16 +25,19 @@ import io.synod.kafka.protocol.KafkaErrors;
 record Outcome<I, V>(I item, V value, short errorCode, String message)
 {
     /**
-     * The timeout of requests that have none, or that ask not to wait. They wait anyway, because a client could not use
-     * the topic before it is complete.
+     * The timeout for a request that specifies none, or that asks not to wait. Such a request waits anyway, because a
+     * client cannot use a topic until all its logs exist.
      */
     static final int DEFAULT_TIMEOUT_MS = 25_000;
 
     private static final int MAX_ITEMS = NamedLogs.MAX_LOGS;
-    /** Longer messages are cut. They quote the client's text, and a string on the wire must be shorter than 32 KiB. */
+    /** Longer error messages are truncated. They can quote client input, and Kafka limits strings to under 32 KiB. */
     private static final int MAX_MESSAGE_LENGTH = 1000;
 
-    /** Runs an action for each item. As in Kafka, items with the same key get one error, and the action is not run. */
+    /**
+     * Runs an action for each item. As in Kafka, items that share a key are not processed, and get a single error
+     * between them.
+     */
     static <I, V> CompletableFuture<List<Outcome<I, V>>> ofEach(
         final Collection<I> items,
         final Function<I, ?> key,
@@ -64,7 +67,8 @@ record Outcome<I, V>(I item, V value, short errorCode, String message)
     private static <I, V> Outcome<I, V> of(final I item, final V value, final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
-        // Any gateway can administer, so there is no other leader for the client to find.
+        // Report leader errors as timeouts. Any gateway can serve admin requests, so the client has no other leader to
+        // look for.
         final boolean isTransient = error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.LEADER_NOT_AVAILABLE;
         final String message = KafkaErrors.messageOf(failure);
         return new Outcome<>(item, value, (isTransient ? Errors.REQUEST_TIMED_OUT : error).code(),

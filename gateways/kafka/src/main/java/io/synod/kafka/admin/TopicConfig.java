@@ -15,7 +15,8 @@ import org.apache.kafka.common.protocol.Errors;
 
 /**
  * The topic configs that the gateway knows, with their types and the values that Kafka allows. {@link TopicConfigs}
- * decides which values the gateway can honor. The configs that it does not mention have no effect.
+ * decides which values the gateway can honor. A config that {@code TopicConfigs} does not refer to is stored, but has
+ * no effect.
  */
 enum TopicConfig
 {
@@ -58,7 +59,7 @@ enum TopicConfig
     final ConfigDef.Type type;
     final String defaultValue;
     private final long minimum;
-    /** Separated by commas; empty if any value of the type is allowed. */
+    /** The allowed values, separated by commas. Empty if any value of the type is allowed. */
     private final String choices;
 
     TopicConfig(final ConfigDef.Type type, final long defaultValue, final long minimum)
@@ -83,7 +84,7 @@ enum TopicConfig
         return BY_KEY.get(key);
     }
 
-    /** Like {@link #find}, but throws an exception with the code {@code INVALID_CONFIG}. */
+    /** Like {@link #find}, but throws an exception with the code {@code INVALID_CONFIG} if the name is unknown. */
     static TopicConfig named(final String key)
     {
         final TopicConfig config = find(key);
@@ -94,7 +95,7 @@ enum TopicConfig
         return config;
     }
 
-    /** Validates a client's text, and returns it in its shortest form. */
+    /** Validates a value from a client, and returns it in canonical form. */
     String normalize(final String text)
     {
         if (text == null)

@@ -22,20 +22,24 @@ import static io.synod.kafka.admin.TopicConfig.RETENTION_MS;
 /**
  * The configs that are set on one topic, and their translation from and to its {@link LogOptions}. The retention is
  * read from the options themselves, so Kafka's tools show what {@code synod topic alter} has set. Other configs are
- * only stored with the topic, because tools check that they read back what they have written.
+ * only stored with the topic, because some tools read them back to verify a change.
  */
 final class TopicConfigs
 {
     /**
      * Added to {@code retention.bytes} to get the log's maximum size. Kafka keeps at least {@code retention.bytes},
-     * whereas a log at its maximum may have two segments less. No log has a smaller maximum.
+     * whereas a log may keep up to two segments less than its maximum size. This is also the smallest maximum size that
+     * a log accepts.
      */
     private static final long CAP_MARGIN = 16L << 20;
-    /** Below the real limit, because a topic gets further properties when it is created and when it grows. */
+    /**
+     * The maximum length of a topic's options as text. It is below the limit of {@link LogOptions}, to leave space for
+     * the properties that are added when the topic is created or gains partitions.
+     */
     private static final int MAX_OPTIONS_LENGTH = LogOptions.MAX_TEXT_LENGTH - 200;
     /**
-     * {@code max.message.bytes} may differ from our limit by a twentieth. Applications set it to Kafka's defaults,
-     * which are that close.
+     * {@code max.message.bytes} may differ from the gateway's record size limit by 1/20 of that limit. Applications
+     * often set it to one of Kafka's defaults, which are within this tolerance.
      */
     private static final int SIZE_TOLERANCE_PARTS = 20;
     private static final long MAX_AGE_MS = Duration.ofNanos(Long.MAX_VALUE).toMillis();
@@ -43,7 +47,7 @@ final class TopicConfigs
     private final TopicPolicy policy;
     private final LogOptions options;
     private final Map<TopicConfig, String> values = new EnumMap<>(TopicConfig.class);
-    /** Configs that a later release has stored. */
+    /** Stored configs that this release does not know, because a newer release wrote them. They are preserved. */
     private final Map<String, String> unknown = new TreeMap<>();
     private final Retention retentionAtStart;
 
@@ -83,7 +87,10 @@ final class TopicConfigs
         }
     }
 
-    /** Translates a log's retention into Kafka's terms. A minimum size without an age is {@code retention.bytes}. */
+    /**
+     * Translates a log's retention into Kafka's terms. If the log has no retention age, its minimum retained size also
+     * counts as {@code retention.bytes}.
+     */
     private static Retention retentionOf(final LogOptions options)
     {
         final Optional<Duration> age = options.retentionAge();
@@ -95,7 +102,7 @@ final class TopicConfigs
             Math.min(capped, least));
     }
 
-    /** As in Kafka, the limits apply only with the policy {@code delete}. */
+    /** Returns the retention that the configs specify. As in Kafka, it applies only with the policy {@code delete}. */
     private Retention retention()
     {
         final boolean deletes = hasPolicy("delete");
@@ -131,7 +138,9 @@ final class TopicConfigs
             Integer.toString(policy.maxRecordBytes()) : config.defaultValue;
     }
 
-    /** Throws an exception with the code {@code INVALID_CONFIG} if the gateway cannot honor the value. */
+    /**
+     * Sets a config. Throws an exception with the code {@code INVALID_CONFIG} if the gateway cannot honor the value.
+     */
     void set(final TopicConfig config, final String text)
     {
         final String value = config.normalize(text);

@@ -4,10 +4,10 @@ package io.synod.kafka.admin;
 /**
  * The gateway's options for topics.
  *
- * @param partitions       for a topic that is created without a number.
+ * @param partitions the default number of partitions for a new topic.
  * @param createsTopics    whether a Metadata request creates a missing topic.
- * @param acceptsCompacted whether a topic may ask for compaction, and then keeps all its records.
- * @param maxRecordBytes   the size of the largest record.
+ * @param acceptsCompacted whether a topic may ask for compaction. It is never actually compacted.
+ * @param maxRecordBytes the maximum size of a record.
  */
 public record TopicPolicy(int partitions, boolean createsTopics, boolean acceptsCompacted, int maxRecordBytes)
 {

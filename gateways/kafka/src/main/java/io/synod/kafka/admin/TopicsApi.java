@@ -63,7 +63,7 @@ public final class TopicsApi
         apis.add(ApiKeys.CREATE_PARTITIONS, 0, 3, CreatePartitionsRequestData.class, this::createPartitions);
     }
 
-    /** Returns a topic's name in Synod, if the client may change the topic. */
+    /** Returns a topic's name in Synod. Throws an exception unless the client may administer the topic. */
     static String administered(final Request<?> request, final String kafkaName)
     {
         final String name = TopicNames.toSynod(kafkaName);
@@ -209,7 +209,8 @@ public final class TopicsApi
         final Access access = request.session().access();
         if (!access.mayProduce(name) || !access.mayConsume(name))
         {
-            // As for native clients: adding partitions also writes the offsets of the topic's groups.
+            // Require the same grants as from native clients, because adding partitions also writes the offsets of the
+            // topic's consumer groups.
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                 "the client needs the grant append,read,administer=" + name + "/");
         }

@@ -12,7 +12,7 @@ public record Broker(int id, String host, int port)
         return (host + ":" + port).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Empty if the text is no address. */
+    /** Parses a broker id and a {@code host:port} address. Returns empty if either is malformed. */
     static Optional<Broker> parse(final String id, final String address)
     {
         final int colon = address.lastIndexOf(':');

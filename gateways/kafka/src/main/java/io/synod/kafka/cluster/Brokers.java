@@ -27,8 +27,9 @@ import io.synod.store.Watch;
 import io.synod.support.Daemon;
 
 /**
- * Registers this gateway in the shared store under a lease, and follows the registrations of the others. Its thread
- * registers and subscribes again after any failure, and keeps the last known list meanwhile.
+ * Maintains the list of running gateways, which Kafka clients see as brokers. A background thread registers this
+ * gateway in the {@link GatewayStore} under a lease, and watches the other gateways' registrations. After any failure
+ * the thread starts over, and the last known list stays in use meanwhile.
  */
 public final class Brokers implements AutoCloseable
 {
@@ -62,7 +63,7 @@ public final class Brokers implements AutoCloseable
         return self;
     }
 
-    /** The running gateways by id, always with this one. One that has crashed stays until its lease expires. */
+    /** Returns the running gateways by id, including this one. A crashed gateway is listed until its lease expires. */
     public NavigableMap<Integer, Broker> all()
     {
         return Collections.unmodifiableNavigableMap(brokers);
@@ -74,7 +75,7 @@ public final class Brokers implements AutoCloseable
         return registered.copy();
     }
 
-    /** Returns the current store. While the gateway starts, the future waits for it, for up to ten seconds. */
+    /** Returns the current store. During startup, the future waits up to ten seconds for this gateway to register. */
     public CompletableFuture<GatewayStore> store()
     {
         return registered.isDone() ? CompletableFuture.completedFuture(store) :

@@ -21,8 +21,8 @@ import io.synod.store.StoreKind;
 import io.synod.store.Txn;
 
 /**
- * The store that all gateways of a cluster share. An instance is valid until its log is replaced: after a drop or a
- * restore, {@link Brokers} opens another.
+ * The key-value store in which the gateways of a cluster keep their registrations and consumer groups. An instance is
+ * valid until its log is replaced: after a drop or a restore, {@link Brokers} opens a new instance.
  *
  * @param info      the log, as it was when the store was opened.
  * @param clusterId the id that Kafka clients see.
@@ -35,7 +35,7 @@ public record GatewayStore(LogInfo info, OrderedLog log, Store store, Uuid clust
     /** The size of the store's history. It is small, because only the gateways' watches read old versions. */
     private static final long HISTORY_BYTES = 1 << 20;
 
-    /** Creates the log unless it exists. Waits for as long as the cluster has no leader. */
+    /** Opens the store, creating its log if necessary. Waits for as long as the cluster has no leader. */
     static GatewayStore open(final NamedLogs logs) throws InterruptedException, ExecutionException
     {
         final LogInfo info = logs

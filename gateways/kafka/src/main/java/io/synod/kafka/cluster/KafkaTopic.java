@@ -12,14 +12,14 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * A complete topic, as the catalog has listed it.
+ * A topic whose logs all exist, as listed by the catalog of logs.
  *
  * @param name       its name in Synod.
- * @param partitions their logs, in order.
+ * @param partitions the log of each partition, in partition order.
  */
 public record KafkaTopic(String name, List<LogInfo> partitions)
 {
-    /** Empty while a log is missing or is being created. */
+    /** Returns empty if one of the topic's logs is missing or is still being created. */
     static Optional<KafkaTopic> of(final TopicParts parts)
     {
         if (!parts.missing().isEmpty())
@@ -32,7 +32,7 @@ public record KafkaTopic(String name, List<LogInfo> partitions)
             Optional.empty() : Optional.of(new KafkaTopic(parts.names().topic(), logs));
     }
 
-    /** The id that Kafka clients see. A topic that is created again gets another. */
+    /** Returns the topic id that Kafka clients see. A topic that is deleted and recreated gets a new id. */
     public Uuid id(final Uuid clusterId)
     {
         return new Uuid(clusterId.getMostSignificantBits(), Long.parseLong(TopicLogs.topicIdOf(partitions.get(0))));

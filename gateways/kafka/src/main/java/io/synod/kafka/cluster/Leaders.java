@@ -19,7 +19,7 @@ import io.synod.node.SynodNode;
  */
 public final class Leaders
 {
-    /** In place of a broker's id while a log has no leader. */
+    /** The broker id that is returned for a log without a leader. */
     public static final int NONE = -1;
 
     private static final long DESCRIBE_SECONDS = 10;
@@ -39,7 +39,7 @@ public final class Leaders
         return node.localReplica(log.id());
     }
 
-    /** Whether this gateway serves the log now. It asks no other member. */
+    /** Whether this gateway serves the log, judging only from this member's local state. */
     public boolean isServedHere(final LogInfo log)
     {
         final int self = brokers.self().id();
@@ -53,7 +53,10 @@ public final class Leaders
         return brokersOf(log.name(), List.of(log)).thenApply(ids -> ids.get(0));
     }
 
-    /** Like {@link #brokerOf}, for logs with a common prefix. Asks the replicas only if this member lacks one. */
+    /**
+     * Like {@link #brokerOf}, for logs with a common prefix. Contacts other members only if one of the logs has no
+     * local replica.
+     */
     CompletableFuture<List<Integer>> brokersOf(final String prefix, final List<LogInfo> logs)
     {
         final CompletableFuture<List<LogDescription>> described =

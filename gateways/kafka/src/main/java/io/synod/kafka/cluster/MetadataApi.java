@@ -30,7 +30,10 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
-/** Serves Metadata and DescribeCluster. Every gateway names itself as the controller, because each can administer. */
+/**
+ * Serves Metadata and DescribeCluster. Every gateway names itself as the controller, because any gateway can serve
+ * admin requests.
+ */
 public final class MetadataApi
 {
     private static final int MAX_VERSION = 13;
@@ -42,7 +45,7 @@ public final class MetadataApi
     private final TopicCache topics;
     private final Function<String, CompletableFuture<?>> creator;
 
-    /** {@code creator} creates a topic that a client has asked for; it is null if topics are not created that way. */
+    /** {@code creator} creates a missing topic that a client asks about. It is null if auto-creation is disabled. */
     public MetadataApi(
         final Brokers brokers, final Leaders leaders, final TopicCache topics,
         final Function<String, CompletableFuture<?>> creator)
@@ -154,7 +157,10 @@ public final class MetadataApi
             .mapToObj(index -> describe(index, topic.partitions().get(index), ids.get(index))).toList()));
     }
 
-    /** Lists the replicas that have a gateway as in sync, because clients expect each such replica to be a broker. */
+    /**
+     * Describes a partition. Only replicas whose member runs a gateway are listed as in sync, because clients expect
+     * every in-sync replica to be a broker.
+     */
     private MetadataResponsePartition describe(final int index, final LogInfo log, final int broker)
     {
         final Map<Boolean, List<Integer>> byGateway =

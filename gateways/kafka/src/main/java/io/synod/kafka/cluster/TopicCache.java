@@ -49,8 +49,8 @@ public final class TopicCache
     /**
      * Asks the catalog for a topic, and completes its creation if that was interrupted.
      *
-     * @return a future that fails with {@code UNKNOWN_TOPIC_OR_PARTITION} if there is no such topic, and with
-     *         {@code LEADER_NOT_AVAILABLE} if it lacks a log.
+     * @return a future that fails with {@code UNKNOWN_TOPIC_OR_PARTITION} if there is no such topic, and with {@code
+     *     LEADER_NOT_AVAILABLE} if one of the topic's logs is missing.
      */
     public CompletableFuture<KafkaTopic> lookUp(final String name)
     {
@@ -60,7 +60,7 @@ public final class TopicCache
             .thenApply(this::remember).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Like {@link #lookUp}, but settles for the remembered topic if the catalog is slow. */
+    /** Like {@link #lookUp}, but returns the cached topic if the catalog is slow. */
     CompletableFuture<KafkaTopic> refresh(final String name)
     {
         final Entry known = entries.get(name);
@@ -68,7 +68,7 @@ public final class TopicCache
             lookUp(name).copy().completeOnTimeout(known.topic, FALLBACK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** Lists the complete topics that Kafka clients can name. */
+    /** Lists the topics whose logs all exist and whose names are valid in Kafka. */
     public CompletableFuture<List<KafkaTopic>> listAll()
     {
         return logs.list("").thenApply(all -> TopicParts.allIn(all).stream()
@@ -98,7 +98,7 @@ public final class TopicCache
         return topic;
     }
 
-    /** Shares a lookup that is in flight, because one request may name all partitions of a topic. */
+    /** Like {@link #lookUp}, but reuses a lookup in flight, because one request may name all partitions of a topic. */
     private CompletableFuture<KafkaTopic> lookUpOnce(final String name)
     {
         final CompletableFuture<KafkaTopic> lookup = new CompletableFuture<>();
@@ -115,7 +115,7 @@ public final class TopicCache
         return lookup;
     }
 
-    /** Opens a partition. The future is already complete if it has been opened before. */
+    /** Opens a partition. The future is already complete if the partition has been opened before. */
     public CompletableFuture<Partition> partition(final String topic, final int index)
     {
         final Entry known = entries.get(topic);
@@ -148,8 +148,8 @@ public final class TopicCache
     }
 
     /**
-     * Opens the log. If the node returns a dropped log of the same name, this sends it a request, whose failure removes
-     * it from the node's cache.
+     * Opens the log. The node's cache may still hold a dropped log of the same name. In that case, this method evicts
+     * the dropped log by sending it a request, which fails, and then opens the name again.
      */
     private CompletableFuture<OrderedLog> openLog(final LogInfo info)
     {
@@ -164,7 +164,10 @@ public final class TopicCache
         entries.remove(topic);
     }
 
-    /** Returns the error code for a failed request to a partition, and forgets its topic if it may have changed. */
+    /**
+     * Returns the error code for a failed request to a partition, and looks its topic up again if the error suggests
+     * that the topic has changed.
+     */
     public Errors onFailure(final Partition partition, final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
@@ -173,7 +176,7 @@ public final class TopicCache
             final Entry known = entries.get(partition.topic());
             if (known != null && known.open.values().remove(partition))
             {
-                // The listing stays for now, as the fallback of refresh.
+                // Keep the cached entry during the lookup, because refresh() falls back on it.
                 final Future<?> unused = lookUpOnce(partition.topic());
             }
         }

@@ -7,8 +7,9 @@ import java.util.regex.Pattern;
 import org.apache.kafka.common.protocol.Errors;
 
 /**
- * Maps topic names between Kafka and Synod. Most are the same. Synod's names cannot start with punctuation, so such a
- * name gets the prefix {@code kafka/x}. Kafka's names cannot have a slash, so other names with one are not visible.
+ * Maps topic names between Kafka and Synod. Most are the same. Synod's names cannot start with punctuation, so a Kafka
+ * name that does gets the prefix {@code kafka/x}. Kafka's names cannot have a slash, so any other Synod topic with a
+ * slash in its name is invisible to Kafka clients.
  */
 public final class TopicNames
 {

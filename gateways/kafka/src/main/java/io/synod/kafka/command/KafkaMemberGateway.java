@@ -21,7 +21,7 @@ import io.synod.tools.cli.GatewayOptions;
 import io.synod.tools.cluster.GatewayKind;
 import io.synod.tools.cluster.MemberGateway;
 
-/** The Kafka gateway of {@code synod node}. */
+/** The adapter through which the {@code synod node} command configures and starts a {@link KafkaGateway}. */
 public final class KafkaMemberGateway implements MemberGateway
 {
     private KafkaGatewayConfig config;
@@ -58,7 +58,7 @@ public final class KafkaMemberGateway implements MemberGateway
         }
     }
 
-    /** The gateway needs nothing of the main log. */
+    /** Returns null, because this gateway uses only named logs and needs no state machine on the main log. */
     @Override
     public ReplicatedStateMachine newMachine()
     {

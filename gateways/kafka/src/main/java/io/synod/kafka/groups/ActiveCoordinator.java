@@ -9,12 +9,15 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The state, the request handlers and the timers of one {@link Term}. */
+/**
+ * The consumer group coordinator for the duration of one {@link Term}: its state, request handlers and timers. {@link
+ * Coordinator} creates a new instance each time this gateway takes over as coordinator.
+ */
 final class ActiveCoordinator
 {
     /**
-     * How long the {@link Announcements} remain after the term ends, so that no native consumer joins a group before
-     * the next term renews them.
+     * How long the {@link Announcements} of group members remain after the term ends. They keep native consumers from
+     * joining a group until the next term has renewed them.
      */
     private static final long HANDOVER_SECONDS = 5;
 
@@ -54,7 +57,7 @@ final class ActiveCoordinator
         });
         repeat(Duration.ofMillis(200), members::expire);
         repeat(Duration.ofSeconds(1), announcements::repair);
-        // Heartbeats write nothing, so they would not reveal that another gateway has taken over.
+        // Check whether another gateway has taken over. Serving heartbeats writes nothing, so would not reveal it.
         repeatAsync(Duration.ofSeconds(1), term::confirm);
         repeat(Duration.ofSeconds(30), () -> stores.closeUnused(announcements.topics()));
         repeatAsync(Duration.ofMinutes(1), () -> table.deleteUnused(term.nowNs()));

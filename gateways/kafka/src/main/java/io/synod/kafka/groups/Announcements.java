@@ -24,13 +24,14 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.KafkaMembers;
 
 /**
- * Keeps the {@link KafkaMembers} of each group in the stores of the topics that it consumes. Synod's tools show them,
- * and native consumers and resets are rejected while they exist. They are stored under a lease, so they expire if no
- * coordinator is left.
+ * Announces each Kafka group's members to the rest of Synod, by writing a {@link KafkaMembers} value to the store of
+ * each topic that the group consumes. Synod's tools display these values. While a value exists, native (non-Kafka)
+ * consumers cannot join the group, and its offsets cannot be reset. The values are stored under a lease, so they expire
+ * if no coordinator is left.
  */
 final class Announcements
 {
-    /** A topic whose store is unavailable delays a rebalance by no more than this. */
+    /** How long a rebalance waits for a topic's store, which may be unavailable. */
     private static final Duration MAX_DELAY = Duration.ofSeconds(2);
 
     private final Term term;
@@ -44,7 +45,10 @@ final class Announcements
     private final class Announcer
     {
         final Flusher flusher = new Flusher(this::announce);
-        /** What was last written, by topic. Empty if that write failed, so that the stored value is unknown. */
+        /**
+         * What was last written, by topic. A value is empty if the write failed and the stored value is therefore
+         * unknown.
+         */
         final Map<String, Optional<Written>> written = new TreeMap<>();
         Group group;
         long version = -1;
@@ -113,7 +117,8 @@ final class Announcements
             final Map<String, List<Integer>> assigned = ConsumerPayloads.partitionsOf(member.assignment);
             for (final String topic : profile.topics())
             {
-                // Only the first owner of a partition is shown, which bounds the size whatever the leader assigns.
+                // List each partition under its first owner only. This bounds the size of the value, even if the
+                // group's leader assigns a partition more than once.
                 final Set<Integer> taken = owned.computeIfAbsent(topic, absent -> new HashSet<>());
                 lists.computeIfAbsent(topic, absent -> new ArrayList<>()).add(new KafkaMembers.Member("kafka:" + name,
                     assigned.getOrDefault(topic, List.of()).stream().filter(taken::add).toList()));
@@ -124,7 +129,9 @@ final class Announcements
         return members;
     }
 
-    /** Completes when the group's current members are announced, or that has failed or takes long. */
+    /**
+     * Announces the group's current members. The future completes on success, on failure, or after {@link #MAX_DELAY}.
+     */
     CompletableFuture<Void> update(final Group group)
     {
         final Announcer announcer = announcers.computeIfAbsent(group.keys, keys -> new Announcer());

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads the subscriptions and assignments of the protocol type {@code consumer}. All their versions begin with the
- * same fields. The coordinator only passes them on, so one that cannot be read is no error: it names no topics.
+ * Parses the subscriptions and assignments of Kafka's protocol type {@code consumer}. Only the leading fields are read,
+ * which are the same in all versions. A malformed payload is treated as naming no topics. It is not an error, because
+ * the coordinator only relays payloads between clients.
  */
 final class ConsumerPayloads
 {

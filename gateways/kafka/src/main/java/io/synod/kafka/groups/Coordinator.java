@@ -8,7 +8,10 @@ import java.util.function.Function;
 
 import org.apache.kafka.common.protocol.Errors;
 
-/** Begins a term while its gateway is chosen to coordinate, and ends it when it is not. */
+/**
+ * Starts and stops this gateway's work as coordinator of all consumer groups. It begins a {@link Term} when the gateway
+ * is chosen as coordinator, and ends the term when the gateway is no longer chosen.
+ */
 final class Coordinator
 {
     private static final long CHECK_MS = 200;
@@ -34,9 +37,10 @@ final class Coordinator
     }
 
     /**
-     * Handles a request on the executor, once the groups are loaded. Any thread may call it.
+     * Handles a request on the executor, once the groups are loaded. Thread-safe.
      *
-     * @return a future that fails with {@code NOT_COORDINATOR} if there is no term, or if it ends first.
+     * @return a future that fails with {@code NOT_COORDINATOR} if there is no term, or if the term ends before the
+     *     request is answered.
      */
     <T> CompletableFuture<T> serve(final Function<ActiveCoordinator, CompletableFuture<T>> handler)
     {

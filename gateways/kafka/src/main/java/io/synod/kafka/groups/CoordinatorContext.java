@@ -11,10 +11,10 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.NamedLogs;
 import io.synod.store.Store;
 
-/** What a coordinator needs from its process, which is a gateway or a simulated one. No method blocks. */
+/** The environment of a group coordinator, provided by a real gateway or by the simulator. No method blocks. */
 interface CoordinatorContext
 {
-    /** Runs one task at a time. All state of the coordinator belongs to it. */
+    /** The executor to which all coordinator state is confined. It runs one task at a time. */
     ScheduledExecutorService executor();
 
     NanoClock clock();
@@ -26,10 +26,10 @@ interface CoordinatorContext
     /** The store that all gateways share. */
     CompletableFuture<Store> store();
 
-    /** Whether this gateway should coordinate. Several may think so at once. */
+    /** Whether this gateway should coordinate. This can be true on several gateways at once. */
     boolean isChosen();
 
-    /** The oldest retained sequence of each log that has this prefix and a leader, by the log's name. */
+    /** Returns the oldest retained sequence of each log with this prefix, by log name. Omits logs without a leader. */
     CompletableFuture<Map<String, Long>> firstSequences(String prefix);
 
     void warn(String message);

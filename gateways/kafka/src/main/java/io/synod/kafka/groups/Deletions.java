@@ -23,7 +23,7 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.store.Op;
 
-/** Deletes groups and offsets: for DeleteGroups and OffsetDelete, and after their topics were dropped. */
+/** Serves DeleteGroups and OffsetDelete, and removes dropped topics from the groups that used them. */
 record Deletions(GroupTable table, TopicStores stores, Term term)
 {
     CompletableFuture<DeleteGroupsResponseData> deleteGroups(final Request<DeleteGroupsRequestData> request)
@@ -40,7 +40,8 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Deletes the offsets before the group, so that a retry after an interruption still finds the remaining offsets.
+     * Deletes a group's offsets, and then the group. In this order, a retry after an interruption still finds the
+     * remaining offsets.
      */
     private CompletableFuture<Void> deleteGroup(final Request<?> request, final String id)
     {

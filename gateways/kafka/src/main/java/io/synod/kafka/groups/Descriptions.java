@@ -18,7 +18,10 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.protocol.Request;
 
-/** Serves ListGroups and DescribeGroups. It confirms the term first, so that the groups are current. */
+/**
+ * Serves ListGroups and DescribeGroups. Each request first confirms that this gateway is still the coordinator, so that
+ * the response is not stale.
+ */
 record Descriptions(GroupTable table, Term term)
 {
     private static final String GROUP_TYPE = "classic";

@@ -16,7 +16,10 @@ import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.protocol.Request;
 
-/** Serves FindCoordinator. The broker that serves the gateways' store coordinates all groups. */
+/**
+ * Serves FindCoordinator. All groups have the same coordinator: the broker that serves the log of the {@link
+ * GatewayStore}.
+ */
 record FindCoordinatorApi(Brokers brokers, Leaders leaders)
 {
     private static final byte GROUP = 0;
@@ -25,7 +28,7 @@ record FindCoordinatorApi(Brokers brokers, Leaders leaders)
     private static final int NEWEST_OF_LIBRDKAFKA = 2;
     private static final long LOOKUP_SECONDS = 5;
 
-    /** Empty while the store has no leader. */
+    /** Returns the coordinator, or empty while the log of the {@link GatewayStore} has no leader. */
     CompletableFuture<Optional<Broker>> coordinator()
     {
         return brokers.store().thenApply(GatewayStore::info).thenCompose(leaders::brokerOf)
@@ -54,8 +57,8 @@ record FindCoordinatorApi(Brokers brokers, Leaders leaders)
     {
         if (request.data().keyType() == TRANSACTION)
         {
-            // librdkafka stops only at the authorization error. The Java client shows our message with the version
-            // error.
+            // Choose the error by client. librdkafka stops retrying only on an authorization error. The Java client
+            // displays our message if the error is UNSUPPORTED_VERSION.
             return failure(key, request.version() <= NEWEST_OF_LIBRDKAFKA ?
                 Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED : Errors.UNSUPPORTED_VERSION,
                 "Synod does not support Kafka's transactions: remove transactional.id");

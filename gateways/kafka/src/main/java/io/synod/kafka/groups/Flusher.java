@@ -7,12 +7,15 @@ import java.util.function.Supplier;
 
 import io.synod.kafka.protocol.Futures;
 
-/** Runs an action that writes the newest state somewhere, one run at a time. Requests that wait share a run. */
+/**
+ * Runs an asynchronous action, such as storing the latest state, one run at a time. All calls to {@link #flush} during
+ * a run are served by a single further run.
+ */
 final class Flusher
 {
     private final Supplier<CompletableFuture<Void>> action;
     private boolean isRunning;
-    /** Null unless a further run is due. */
+    /** The result of the next run, or null if none has been requested. */
     private CompletableFuture<Void> next;
 
     Flusher(final Supplier<CompletableFuture<Void>> action)

@@ -23,7 +23,7 @@ import io.synod.kafka.cluster.Leaders;
 import io.synod.store.Store;
 import io.synod.support.Daemon;
 
-/** Runs the coordinator of a real gateway, on one thread. */
+/** The {@link CoordinatorContext} of a real gateway. It runs the coordinator on a dedicated thread. */
 final class GatewayContext implements CoordinatorContext
 {
     private static final long QUIET_NS = TimeUnit.MINUTES.toNanos(1);
@@ -96,7 +96,7 @@ final class GatewayContext implements CoordinatorContext
         });
     }
 
-    /** Clients retry quickly, so each message is logged once a minute. */
+    /** Logs each distinct message at most once a minute, because clients retry quickly. */
     @Override
     public void warn(final String message)
     {

@@ -22,12 +22,12 @@ import io.synod.topics.format.GroupKeys;
 /**
  * The state machine of one group in Kafka's classic protocol. It rejects a request by throwing Kafka's exception.
  * <p>
- * It responds as soon as its memory has changed. The caller must delay each response to a join or a sync until the
- * {@link #version} at that time is stored.
+ * This class changes only in-memory state, and produces its responses immediately. The caller must hold back each join
+ * or sync response until the {@link #version} that produced it has been stored.
  */
 final class Group
 {
-    /** The order is part of the stored format. */
+    /** The order of the constants is part of the stored format. */
     enum State
     {
         EMPTY("Empty"),
@@ -43,12 +43,12 @@ final class Group
         }
     }
 
-    /** What the members of a generation have agreed on. The texts are empty if there are no members. */
+    /** What the members of a generation have agreed on. The strings are empty if there are no members. */
     record Generation(int number, String protocol, String leader)
     {
     }
 
-    /** How many more members and bytes the limits allow a group. */
+    /** How many more members and bytes a group may gain before it reaches the {@link GroupLimits}. */
     record Space(int members, long bytes)
     {
     }
@@ -58,14 +58,14 @@ final class Group
     final String id;
     final GroupKeys keys;
     final Roster roster = new Roster();
-    /** The topics in which the group may have offsets, by their Kafka names, with the versions that added them. */
+    /** The topics in which the group may have offsets. Maps each Kafka name to the {@link #version} that added it. */
     private final Map<String, Long> topics = new TreeMap<>();
 
     private State state = State.EMPTY;
     private String protocolType = "";
     private Generation generation = new Generation(0, "", "");
     private long version;
-    /** When the members that have not joined, or not synced, are removed. */
+    /** The deadline of the current join or sync phase. Members that miss it are removed. */
     private long phaseDeadlineNs;
 
     Group(final String id)
@@ -116,7 +116,7 @@ final class Group
         return topics.containsKey(topic);
     }
 
-    /** The first version that has the topic; {@link Long#MAX_VALUE} if the current one lacks it. */
+    /** Returns the {@link #version} that added the topic, or {@link Long#MAX_VALUE} if the group does not have it. */
     long versionOf(final String topic)
     {
         return topics.getOrDefault(topic, Long.MAX_VALUE);
@@ -139,7 +139,10 @@ final class Group
             Profile.bytesOf(generation.protocol) + topics.keySet().stream().mapToLong(Profile::bytesOf).sum();
     }
 
-    /** Gives a client the id with which it must repeat its join, so that a lost response leaves no member behind. */
+    /**
+     * Issues a member id, with which the client must repeat its join. The client does not become a member yet, so a
+     * lost response leaves no orphaned member.
+     */
     JoinGroupResponseData issueId(
         final String newId, final String type, final Profile profile, final Space space, final long nowNs)
     {
@@ -180,7 +183,8 @@ final class Group
         {
             return awaitGeneration(member, nowNs);
         }
-        // An older client must not learn that it leads, because it would compute an assignment that nobody receives.
+        // Do not reveal to a client that cannot skip the assignment that it is the leader. It would compute an
+        // assignment that nobody receives.
         final JoinGroupResponseData response = generationFor(member);
         return CompletableFuture.completedFuture(canSkipAssignment ?
             response.setSkipAssignment(member.id.equals(generation.leader)) :
@@ -210,7 +214,7 @@ final class Group
 
     /**
      * Throws Kafka's exception unless the candidate fits the limits and the group's protocol. {@code replaced} is the
-     * member that it replaces, or null.
+     * member that the candidate replaces, or null.
      */
     private void admit(final String type, final Member candidate, final Member replaced, final Space space)
     {
@@ -354,7 +358,10 @@ final class Group
         return state == State.JOINING ? Errors.REBALANCE_IN_PROGRESS : Errors.NONE;
     }
 
-    /** Members may commit until the next generation begins. Other clients may commit while there are no members. */
+    /**
+     * Throws Kafka's exception unless the client may commit offsets. A member may commit until the next generation
+     * begins. A non-member may commit only while the group is empty.
+     */
     void checkCommit(final String memberId, final String instanceId, final int memberGeneration, final long nowNs)
     {
         if (memberGeneration >= 0 || state != State.EMPTY)
@@ -379,7 +386,7 @@ final class Group
         }
     }
 
-    /** Removes the members whose time has run out. Returns whether anything has changed. */
+    /** Removes the members whose session or rebalance timeout has expired. Returns whether anything has changed. */
     boolean expire(final long nowNs)
     {
         final long before = version;

@@ -9,7 +9,7 @@ import io.synod.kafka.protocol.Request;
 /**
  * A client's rights in one group.
  *
- * @param group the group's name in Synod, which is the one that grants have.
+ * @param group the group's name in Synod, by which access grants refer to it.
  */
 record GroupAccess(Access access, String group)
 {
@@ -24,7 +24,10 @@ record GroupAccess(Access access, String group)
         return checked;
     }
 
-    /** Whether the client may consume the topic with this Kafka name. True for an illegal name, which cannot exist. */
+    /**
+     * Whether the client may consume the topic with this Kafka name. Returns true for an illegal name, because no such
+     * topic can exist.
+     */
     boolean mayConsume(final String topic)
     {
         return TopicStores.synodName(topic).map(name -> access.mayConsume(name, group)).orElse(true);

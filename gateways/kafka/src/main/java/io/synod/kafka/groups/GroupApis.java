@@ -43,7 +43,10 @@ public final class GroupApis implements AutoCloseable
         coordinator = new Coordinator(context, GroupLimits.DEFAULTS);
     }
 
-    /** Omits version 10 of the offset requests, which names topics by id: only the newer consumer protocol needs it. */
+    /**
+     * Registers the handlers. Version 10 of the offset requests, which names topics by id, is omitted because only
+     * Kafka's newer consumer protocol needs it.
+     */
     public void addTo(final Apis apis)
     {
         apis.add(ApiKeys.FIND_COORDINATOR, 0, 6, FindCoordinatorRequestData.class, finder::find);
@@ -68,7 +71,10 @@ public final class GroupApis implements AutoCloseable
             request -> coordinator.serve(active -> active.deletions.deleteOffsets(request)));
     }
 
-    /** Clients ask every broker and merge the results. So a broker may list nothing only if another coordinates. */
+    /**
+     * Serves ListGroups. Clients ask every broker and merge the results, so this broker returns an empty list only if
+     * it knows that another broker is the coordinator.
+     */
     private CompletableFuture<ListGroupsResponseData> list(final Request<ListGroupsRequestData> request)
     {
         return finder.coordinator().thenCompose(broker ->

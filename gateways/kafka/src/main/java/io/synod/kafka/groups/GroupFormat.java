@@ -8,7 +8,7 @@ import java.util.Map;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
-/** The stored form of a group. Later releases may append fields, which this one ignores. */
+/** The stored form of a group. Later releases may append fields, which this release ignores. */
 final class GroupFormat
 {
     private static final int FORMAT = 1;

@@ -4,11 +4,11 @@ package io.synod.kafka.groups;
 import java.time.Duration;
 
 /**
- * Bounds the coordinator's memory.
+ * The limits that bound the group coordinator's memory use.
  *
  * @param groups     the number of groups, including those that only have offsets.
  * @param members    the number of members of one group.
- * @param groupBytes the size of one group with its subscriptions and assignments. It is stored as one value.
+ * @param groupBytes the size of one group with its subscriptions and assignments. A group is stored as one value.
  * @param totalBytes the size of all groups.
  * @param minSession the shortest session timeout that a member may request.
  */
@@ -16,7 +16,7 @@ record GroupLimits(int groups, int members, int groupBytes, long totalBytes, Dur
 {
     static final GroupLimits DEFAULTS = new GroupLimits(10_000, 1_000, 960 << 10, 64 << 20, Duration.ofSeconds(6));
     static final Duration MAX_SESSION = Duration.ofMinutes(30);
-    /** The number of characters that a client may commit with an offset. */
+    /** The maximum length, in characters, of the metadata that a client commits with an offset. */
     static final int MAX_METADATA_LENGTH = 4096;
 
     boolean allowsSession(final int timeoutMs)

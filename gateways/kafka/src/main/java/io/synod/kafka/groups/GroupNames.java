@@ -21,8 +21,9 @@ public final class GroupNames
     }
 
     /**
-     * Returns the id if it is a valid name, and otherwise {@code k-BEGINNING-HASH}. An id of that form is replaced too,
-     * so that two ids never share a name. Offsets are stored under the name, so the mapping must not change.
+     * Returns the id unchanged if it is a valid Synod name, and otherwise {@code k-PREFIX-HASH}, derived from the id.
+     * An id that already has that form is also replaced, so that two ids never share a name. Offsets are stored under
+     * the name, so the mapping must not change.
      */
     public static String toSynod(final String groupId)
     {

@@ -14,11 +14,14 @@ import io.synod.Consistency;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
 
-/** The groups of one term. It loads and stores them, and keeps their size within the limits. */
+/**
+ * The consumer groups that the coordinator holds in memory during one {@link Term}. The table loads and stores them,
+ * and keeps their size within the limits.
+ */
 final class GroupTable
 {
     private static final String PREFIX = "groups/state/";
-    /** How long a group without members and offsets is kept. */
+    /** How long a group with neither members nor offsets is kept. */
     private static final long UNUSED_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final Term term;
@@ -72,7 +75,7 @@ final class GroupTable
         this.limits = limits;
     }
 
-    /** No other term can write while this one reads, so the pages are consistent. */
+    /** Loads all groups, page by page. The pages are consistent, because no other term can write meanwhile. */
     CompletableFuture<Void> load()
     {
         return term.orEnd(load(KeyRange.prefix(PREFIX)));
@@ -94,7 +97,7 @@ final class GroupTable
         return entries.values().stream().filter(each -> !each.isLocked).map(each -> each.group).toList();
     }
 
-    /** While the group is being deleted, throws an error after which clients try again. */
+    /** Looks up a group. Throws a retriable error if the group is being deleted. */
     Optional<Group> find(final String id)
     {
         final Entry entry = entries.get(id);
@@ -139,7 +142,7 @@ final class GroupTable
         return entry.flusher.flush();
     }
 
-    /** Whether the group names the topic, and will still do so after a failover. */
+    /** Whether the topic is in the group's stored list of topics, and so will survive a failover. */
     boolean hasStoredTopic(final Group group, final String topic)
     {
         return group.versionOf(topic) <= entries.get(group.id).storedVersion;
@@ -164,7 +167,7 @@ final class GroupTable
         return entry.flusher.flush();
     }
 
-    /** Forgets a group that a rejected request has created. */
+    /** Removes the group if it was only just created, for a request that was then rejected. */
     void forgetIfNew(final Group group)
     {
         if (group.version() == 0 && group.generation().number() == 0 && group.roster.size() == 0)

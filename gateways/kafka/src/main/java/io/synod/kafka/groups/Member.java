@@ -16,7 +16,7 @@ final class Member
 
     final String id;
     byte[] assignment = NO_ASSIGNMENT;
-    /** Whether it has asked for its assignment in the current generation. */
+    /** Whether the member has asked for its assignment in the current generation. */
     boolean hasSynced;
 
     private Profile profile;
@@ -53,7 +53,10 @@ final class Member
         deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(profile.sessionTimeoutMs());
     }
 
-    /** A client sends no heartbeats while it waits for a response. */
+    /**
+     * Whether the session has expired. It never expires while the member awaits a response, because the client sends no
+     * heartbeats then.
+     */
     boolean hasExpired(final long nowNs)
     {
         return join == null && sync == null && nowNs - deadlineNs >= 0;
@@ -98,7 +101,7 @@ final class Member
         }
     }
 
-    /** Ends the request that it waits for, if any. */
+    /** Fails the member's pending join or sync request, if any. */
     void reject(final Errors error)
     {
         if (join != null)

@@ -103,7 +103,8 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     private String newId(final Profile profile)
     {
         final String name = profile.instanceId() == null ? profile.clientId() : profile.instanceId();
-        // A long name is replaced and not cut, because half of a surrogate pair cannot be encoded for the client.
+        // Replace a long name instead of truncating it. Truncation could split a surrogate pair, which then could not
+        // be encoded for the client.
         return (name.length() <= MAX_ID_PREFIX ? name : "member") + "-" + term.context.randomId();
     }
 
@@ -116,8 +117,8 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     }
 
     /**
-     * Delays a response until the group is stored. The group completes responses in the middle of a change, so the
-     * write runs in a later task.
+     * Delays a response until the group is stored. The write runs in a separate task, because {@link Group} completes
+     * responses while its state is only partly updated.
      */
     private <T> CompletableFuture<T> whenStored(final Group group, final CompletableFuture<T> response)
     {
@@ -170,7 +171,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
         return table.onChanged(group).thenCompose(stored -> announcements.update(group));
     }
 
-    /** Removes the members whose time has run out. */
+    /** Removes the members whose session or rebalance timeout has expired. */
     void expire()
     {
         for (final Group group : table.all())

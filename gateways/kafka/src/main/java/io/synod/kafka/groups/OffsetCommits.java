@@ -22,7 +22,7 @@ import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
-/** Serves OffsetCommit. It stores the offsets as those of the native group with the same name. */
+/** Serves OffsetCommit. The offsets are stored where a native Synod consumer group of that name keeps its own. */
 record OffsetCommits(GroupTable table, TopicStores stores, Term term)
 {
     /** An upper bound for the encoded size of the store operations for one offset. */
@@ -147,8 +147,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Checks the sender and queues its offsets in one task. So the commit takes effect before any read or commit by the
-     * members of a later generation.
+     * Checks that the sender may commit, and queues its offsets. Both happen in the same executor task, so the commit
+     * takes effect before any read or commit by the members of a later generation.
      */
     private CompletableFuture<Void> write(final OffsetCommitRequestData data, final List<Chunk> chunks)
     {
@@ -157,7 +157,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             table.find(data.groupId()).orElseThrow(Errors.ILLEGAL_GENERATION::exception);
         group.checkCommit(data.memberId(), data.groupInstanceId(), generation, term.nowNs());
 
-        // The group must name a topic durably before it has offsets there, or its deletion could miss them.
+        // Store each topic in the group's topic list before writing offsets to it. Deleting the group could otherwise
+        // miss those offsets.
         final List<String> added = chunks.stream().map(each -> each.topic).distinct().toList();
         if (!added.stream().allMatch(topic -> table.hasStoredTopic(group, topic)))
         {

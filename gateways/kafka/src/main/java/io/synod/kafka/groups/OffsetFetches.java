@@ -34,14 +34,18 @@ import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * Serves OffsetFetch. It also returns offsets that native consumers, a reset or an increase of partitions have stored.
+ * Serves OffsetFetch. Besides the commits of Kafka clients, it returns offsets that were stored by native consumers, by
+ * an offset reset, or when partitions were added.
  */
 record OffsetFetches(GroupTable table, TopicStores stores, Term term)
 {
     private static final int IN_BATCHES = 8;
     private static final long NO_OFFSET = -1;
 
-    /** Confirms the term first: a deposed coordinator could return offsets that its successor has overwritten. */
+    /**
+     * Serves a request, after confirming that this gateway is still the coordinator. A deposed coordinator could return
+     * offsets that its successor has overwritten.
+     */
     CompletableFuture<OffsetFetchResponseData> fetch(final Request<OffsetFetchRequestData> request)
     {
         return term.confirm().thenCompose(confirmed -> fetchGroups(request));
@@ -56,7 +60,7 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
                 new OffsetFetchRequestTopics().setName(each.name()).setPartitionIndexes(each.partitionIndexes()))
                 .toList()).thenApply(OffsetFetches::unbatched);
         }
-        // Repetitions are dropped here and below, so that a small request cannot cause a huge response.
+        // Drop duplicate groups (and, below, topics and partitions), so a small request cannot cause a huge response.
         final Map<String, OffsetFetchRequestGroup> groups = new LinkedHashMap<>();
         data.groups().forEach(each -> groups.putIfAbsent(each.groupId(), each));
         return Futures.all(groups.values().stream().map(each ->
@@ -73,7 +77,7 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
             .setCommittedOffset(each.committedOffset()).setMetadata(each.metadata())).toList())).toList());
     }
 
-    /** The topics are null if the client asks for all offsets. */
+    /** Fetches one group's offsets. {@code topics} is null if the client asks for all of them. */
     private CompletableFuture<List<OffsetFetchResponseTopics>> fetch(
         final Request<?> request, final String groupId, final List<OffsetFetchRequestTopics> topics)
     {
@@ -126,8 +130,8 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Converts stored offsets to Kafka's. The catalog is read only if an offset has a log id, which those committed by
-     * Kafka clients lack.
+     * Converts stored offsets to Kafka's. The catalog is read only if an offset has a log id. Offsets committed by
+     * Kafka clients have none.
      */
     private CompletableFuture<List<OffsetFetchResponsePartitions>> translate(
         final String topic, final StoredGroups stored)
@@ -152,8 +156,9 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Whether the group continues at the oldest retained record, as it does in a log that has replaced a lost one. The
-     * client must then get that record's offset: without a valid offset, it would by default skip to the end.
+     * Whether the group resumes at the oldest retained record. It does after a reset to the beginning, or if the offset
+     * belongs to a lost log that has been replaced. The client must then get that record's offset, because without a
+     * valid offset it would by default skip to the end.
      */
     private static boolean isAtStart(final GroupOffset offset, final int logId)
     {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 
 /**
- * What a member has sent when it last joined.
+ * The details that a group member sent in its latest JoinGroup request.
  *
  * @param instanceId null unless the member is static.
  * @param protocols  the metadata for each protocol that the member supports, in the order of its preference.
@@ -22,7 +22,7 @@ record Profile(
     String instanceId, String clientId, String host, int sessionTimeoutMs, int rebalanceTimeoutMs,
     Map<String, byte[]> protocols, List<String> topics)
 {
-    /** An estimate of the heap for one entry of a collection, which also covers its length fields in the store. */
+    /** The estimated heap overhead of one collection entry. It also covers the entry's length fields when stored. */
     private static final int ENTRY_BYTES = 48;
 
     static Profile of(
@@ -54,7 +54,7 @@ record Profile(
             topics.stream().mapToLong(Profile::bytesOf).sum();
     }
 
-    /** The size of a text for the {@link GroupLimits}. The text may be null. */
+    /** Returns the bytes that a string counts against the {@link GroupLimits}. The string may be null. */
     static long bytesOf(final String text)
     {
         return ENTRY_BYTES + (text == null ? 0L : text.getBytes(StandardCharsets.UTF_8).length);

@@ -58,7 +58,10 @@ final class Roster
         return Optional.ofNullable(byInstance.get(instanceId));
     }
 
-    /** Returns the sender of a request, or throws the error for it. The instance id may be null. */
+    /**
+     * Returns the sender of a request, or throws Kafka's exception if it is unknown or fenced. The instance id may be
+     * null.
+     */
     Member identify(final String id, final String instanceId)
     {
         final Member member = instanceId == null ? members.get(id) : byInstance.get(instanceId);
@@ -112,14 +115,17 @@ final class Roster
         return issued.values().removeIf(deadlineNs -> nowNs - deadlineNs >= 0);
     }
 
-    /** Whether the profile shares a protocol with all members, except the one that it replaces, which may be null. */
+    /** Whether the profile has a protocol that all members support, ignoring {@code replaced}, which may be null. */
     boolean sharesProtocol(final Profile profile, final Member replaced)
     {
         return profile.protocols().keySet().stream().anyMatch(protocol ->
             stream().allMatch(each -> each == replaced || each.profile().protocols().containsKey(protocol)));
     }
 
-    /** Each member votes for its first protocol that all support. There is at least one member. */
+    /**
+     * Elects the group's protocol. Each member votes for its preferred protocol among those that all members support.
+     * The roster must not be empty.
+     */
     String electProtocol()
     {
         final List<String> common = stream().findFirst().orElseThrow().profile().protocols().keySet().stream()

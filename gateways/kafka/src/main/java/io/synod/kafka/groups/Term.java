@@ -22,10 +22,11 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * The period during which one gateway is the group coordinator. It begins with a write to a key in the shared store,
- * and each later write is conditional on that key's revision. So the beginning of a term fences all earlier ones.
+ * The period during which one gateway is the group coordinator. A term begins with a write to a fence key in the store
+ * that all gateways share. Each later write is conditional on that key's revision, so a new term fences all earlier
+ * ones.
  * <p>
- * Any failure of the shared store ends the term, and the next one loads the groups again. A coordinator therefore
+ * Any failure of the shared store ends the term, and the next term loads the groups again. A coordinator therefore
  * never has to undo a change in memory, or to find out whether a write has taken effect.
  */
 final class Term
@@ -34,7 +35,7 @@ final class Term
     private static final long TIMEOUT_S = 5;
 
     final CoordinatorContext context;
-    /** The responses that clients are waiting for, by the number of the request. */
+    /** The responses that clients are waiting for, by request number. */
     private final Map<Long, CompletableFuture<?>> open = new LinkedHashMap<>();
     private long requests;
     private Store store;
@@ -65,7 +66,9 @@ final class Term
         return isOver;
     }
 
-    /** Fails all waiting requests with {@code NOT_COORDINATOR}. No future of this term completes afterwards. */
+    /**
+     * Fails all waiting requests with {@code NOT_COORDINATOR}. Any other pending future of this term never completes.
+     */
     void end()
     {
         isOver = true;
@@ -83,14 +86,19 @@ final class Term
         return result.whenComplete((value, ex) -> open.remove(number));
     }
 
-    /** Completes when the operation is durable, and only if no later term had begun before it. */
+    /**
+     * Writes to the shared store, and completes when the write is durable. If a later term has begun, this term ends
+     * instead, and the future never completes.
+     */
     CompletableFuture<Void> write(final Op step)
     {
         return withStore(shared -> shared.commit(Txn.when(Condition.isUnchanged(KEY, revision)).then(step)))
             .thenCompose(result -> continueIf(result.succeeded()));
     }
 
-    /** Completes only if no later term had begun before this call. */
+    /**
+     * Checks that no later term had begun before this call. If one had, this term ends and the future never completes.
+     */
     CompletableFuture<Void> confirm()
     {
         return withStore(shared -> shared.get(KEY))

@@ -23,21 +23,22 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.StoredGroups;
 
 /**
- * The coordinator's access to the store {@code TOPIC/groups}. Requests take effect in the order of the calls. Queued
- * requests ("steps") are combined into one transaction.
+ * The group coordinator's access to the store {@code TOPIC/groups}, which holds the consumer offsets of one topic.
+ * Requests take effect in the order of the calls. Queued requests ("steps") are combined into one transaction.
  * <p>
- * Each transaction is conditional on the revision of a fence key. The coordinator writes that key, and then confirms
- * its term, so a deposed coordinator can overwrite the key, but never commits with it. After a failure it writes the
- * key again, so that a transaction with an unknown outcome cannot take effect after later requests.
+ * Each transaction is conditional on the revision of a fence key. The coordinator first writes that key and then
+ * confirms its {@link Term}. A deposed coordinator can therefore overwrite the key, but never commits a transaction
+ * with the new revision. After a failure, the coordinator writes the key again, so that a transaction with an unknown
+ * outcome cannot take effect after later requests.
  */
 final class TopicStore
 {
-    /** The most that one step may add to a transaction. */
+    /** The maximum number of bytes that one step may add to a transaction. */
     static final int MAX_STEP_BYTES = 256 << 10;
 
     private static final String FENCE = "kafka/coordinator";
     private static final long NO_FENCE = -1;
-    /** A transaction may have 128 key ranges, and a step has at most 2. */
+    /** The maximum steps per transaction. A transaction may have 128 key ranges, and a step has at most 2. */
     private static final int MAX_STEPS = 64;
 
     /** The topic's name in Synod. */
@@ -49,7 +50,7 @@ final class TopicStore
     private boolean isBusy;
     private int partitions;
 
-    /** A queued request. The operation is null if it only waits for the requests before it. */
+    /** A queued request. A step with a null {@code op} is a barrier: it only waits for the steps before it. */
     private record Step(Op op, long bytes, CompletableFuture<Boolean> result)
     {
     }
@@ -77,7 +78,7 @@ final class TopicStore
      * Changes a group's keys, unless native consumers are using the group.
      *
      * @param bytes an upper bound for the encoded size of the steps.
-     * @return whether the steps have run.
+     * @return true if the steps ran, or false if native consumers are using the group.
      */
     CompletableFuture<Boolean> write(final GroupKeys keys, final long bytes, final List<Op> steps)
     {
@@ -92,7 +93,7 @@ final class TopicStore
             .thenApply(StoredGroups::of);
     }
 
-    /** Sends a request that needs neither the fence nor a place in the order. */
+    /** Sends a request directly to the store, bypassing the queue and the fence. */
     <T> CompletableFuture<T> call(final Function<Store, CompletableFuture<T>> request)
     {
         return term.call(() -> request.apply(store)).exceptionally(ex ->
@@ -148,7 +149,7 @@ final class TopicStore
             .thenCompose(revision -> term.confirm().thenRun(() -> fence = revision));
     }
 
-    /** The steps stay in the queue until they have run. */
+    /** Returns the steps for the next transaction. They stay in the queue until they have run. */
     private List<Step> nextRound()
     {
         final List<Step> round = new ArrayList<>();
@@ -197,7 +198,7 @@ final class TopicStore
         return store.isClosed();
     }
 
-    /** Also ends the lease of the announcements. */
+    /** Closes the store, which also ends the lease under which {@link Announcements} are stored in it. */
     void close()
     {
         store.close();

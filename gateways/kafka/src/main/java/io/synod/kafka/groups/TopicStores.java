@@ -29,7 +29,7 @@ final class TopicStores
         this.term = term;
     }
 
-    /** Empty if no topic can have this Kafka name. */
+    /** Converts a Kafka topic name to its Synod name. Returns empty if the name is illegal. */
     static Optional<String> synodName(final String topic)
     {
         try
@@ -48,7 +48,10 @@ final class TopicStores
         return open(topic, 0);
     }
 
-    /** Asks the catalog only if the topic is not known to have this partition. */
+    /**
+     * Like {@link #open(String)}, but refreshes the partition count from the catalog if the cached count does not
+     * include this partition.
+     */
     CompletableFuture<Optional<TopicStore>> open(final String topic, final int partition)
     {
         final Optional<TopicStore> known = known(topic).filter(store -> partition < store.partitions());
@@ -63,7 +66,7 @@ final class TopicStores
             .exceptionallyCompose(ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
     }
 
-    /** Asks the catalog. The result is 0 if there is no such topic. */
+    /** Looks up a topic's partition count in the catalog. Returns 0 if there is no such topic. */
     CompletableFuture<Integer> partitionsOf(final String topic)
     {
         return synodName(topic).map(name -> term.call(() -> term.context.logs().find(new TopicLogs(name).partition(0)))
@@ -87,7 +90,7 @@ final class TopicStores
         return store;
     }
 
-    /** Closes the stores that were not used since the last call, so that their logs can sleep. */
+    /** Closes the stores that were not used since the last call, so that their logs can go idle. */
     void closeUnused(final Set<String> except)
     {
         for (final String topic : List.copyOf(stores.keySet()))

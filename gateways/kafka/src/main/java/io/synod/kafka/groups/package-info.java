@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Kafka's consumer groups: the coordinator, and the requests for members and offsets. Only {@code GatewayContext} has a
- * thread and a clock; everything else runs on the executor of a {@code CoordinatorContext}, also in the simulator.
+ * Kafka's consumer groups: the coordinator, and the requests for members and offsets. All code runs on the executor of
+ * a {@code CoordinatorContext}, so the simulator can run it too. Only {@code GatewayContext} uses a real thread and
+ * clock.
  *
  * <p>May import {@code protocol} and {@code cluster}.
  */

@@ -13,7 +13,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.protocol.Apis;
 
-/** Tells clients which requests and versions the gateway serves. */
+/** Serves ApiVersions, which lists the requests and versions that the gateway supports. */
 final class ApiVersions
 {
     private static final int MAX_VERSION = 4;
@@ -28,7 +28,10 @@ final class ApiVersions
             request -> CompletableFuture.completedFuture(responseOf(apis.all())));
     }
 
-    /** The response to a version that is too new. It is sent in version 0, and the client then asks again. */
+    /**
+     * The response to an ApiVersions request whose own version is too new. It is sent in version 0, and the client then
+     * retries with a supported version.
+     */
     static ApiVersionsResponseData unsupported(final Apis.Api apiVersions)
     {
         return responseOf(List.of(apiVersions)).setErrorCode(Errors.UNSUPPORTED_VERSION.code());
@@ -39,7 +42,8 @@ final class ApiVersions
         final ApiVersionsResponseData response = new ApiVersionsResponseData();
         for (final Apis.Api api : apis)
         {
-            // librdkafka compresses only if Produce is listed from version 0 (KAFKA-18659). It never sends that.
+            // Advertise Produce from version 0, or librdkafka does not compress (KAFKA-18659). It never actually sends
+            // version 0.
             response.apiKeys().add(new ApiVersion().setApiKey(api.key().id).setMaxVersion(api.maxVersion())
                 .setMinVersion(api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion()));
         }

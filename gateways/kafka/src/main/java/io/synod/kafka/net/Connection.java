@@ -45,7 +45,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final FrameReader frames;
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private final Future<?> watchdog;
-    /** When the gateway began to wait for the rest of a request, or else when it started the last one. */
+    /** When the gateway began to wait for the rest of a partial request, or else when it started the latest request. */
     private long readNs = System.nanoTime();
     /** When the gateway began to send the oldest unsent response. */
     private long writeNs;
@@ -101,7 +101,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         advance();
     }
 
-    /** Requests that have arrived still run, because a producer with acks=0 does not wait before it closes. */
+    /** Still runs the requests already received, because a producer with acks=0 may close right after sending. */
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
@@ -120,7 +120,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     {
         if (isAdvancing)
         {
-            // A write has changed the channel's state, which the loop below reads again.
+            // A write to the channel has caused this reentrant call. The outer call's loop will see the new state.
             return;
         }
         isAdvancing = true;

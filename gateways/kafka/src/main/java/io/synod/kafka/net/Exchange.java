@@ -64,7 +64,10 @@ final class Exchange
         }
     }
 
-    /** Produce requests overlap, so that they share fsyncs. Any other request has the connection to itself. */
+    /**
+     * Whether this request may run concurrently with others on its connection. Only Produce requests may, so that they
+     * share fsyncs.
+     */
     boolean mayOverlap()
     {
         return api.key() == ApiKeys.PRODUCE;
@@ -92,7 +95,7 @@ final class Exchange
         {
             final byte[] token = new byte[requestLength];
             frame.get(token);
-            // Such a client learns of a failure only because its connection is closed.
+            // A client that sends bare tokens gets no error response. On failure, its connection is closed.
             response = api.handler().handle(
                 new Request<>(new SaslAuthenticateRequestData().setAuthBytes(token), version, "", session));
             return response;
@@ -115,14 +118,15 @@ final class Exchange
     {
         if (request instanceof MetadataRequest metadata && metadata.isAllTopics())
         {
-            // Clients would read the error response as an empty list. They retry if the connection is closed.
+            // Close the connection, which makes clients retry. They would take an error response for an empty list of
+            // topics.
             throw new CompletionException(failure);
         }
         final AbstractResponse error =
             request.getErrorResponse(KafkaErrors.of(failure).exception(KafkaErrors.messageOf(failure)));
         if (error == null)
         {
-            // A producer with acks=0 notices only that its connection is closed, and then looks the leaders up again.
+            // A producer with acks=0 gets no response. Close its connection, which makes it look the leaders up again.
             throw new CompletionException(failure);
         }
         return error.data();
@@ -133,7 +137,7 @@ final class Exchange
         return response.isDone();
     }
 
-    /** Returns the response with its length and header; null if the request has none. */
+    /** Returns the response with its length and header; null if no response is to be sent. */
     ByteBuf serialize()
     {
         final ApiMessage body = response.join();

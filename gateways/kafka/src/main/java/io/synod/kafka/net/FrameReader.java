@@ -10,13 +10,16 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 import io.synod.kafka.protocol.MemoryBudget;
 
-/** Cuts a connection's bytes into requests. It reserves a request's memory before it accepts the body. */
+/** Splits a connection's bytes into requests. It reserves a request's memory before it accepts the body. */
 final class FrameReader
 {
     static final int MAX_PRODUCE_LENGTH = 8 << 20;
-    /** Parsing multiplies the size of these requests, so their limit is lower. */
+    /** The limit for requests other than Produce. It is lower, because they take many times their size once parsed. */
     static final int MAX_OTHER_LENGTH = 2 << 20;
-    /** An idle connection may exceed the budget by this much, so that large requests cannot starve heartbeats. */
+    /**
+     * On an idle connection, a request up to this length is accepted even if the memory budget is used up. Large
+     * requests therefore cannot starve heartbeats.
+     */
     private static final int SMALL_LENGTH = 16 << 10;
     private static final int MIN_LENGTH = 2 * Short.BYTES + Integer.BYTES;
 
@@ -43,7 +46,8 @@ final class FrameReader
      * Returns the next request without removing it, or null if it is incomplete.
      *
      * @param isIdle     whether the connection has no request in flight.
-     * @param isAdmitted false until the client has authenticated, so that it cannot take the memory of others.
+     * @param isAdmitted whether the client has authenticated. Until then it may send only small requests, so that it
+     *     cannot use up the shared memory budget.
      * @throws InvalidRequestException if the request announces an illegal length.
      */
     ByteBuffer peek(final boolean isIdle, final boolean isAdmitted)
@@ -102,7 +106,7 @@ final class FrameReader
         }
     }
 
-    /** Whether the last {@link #peek} found the budget used up. */
+    /** Whether the last {@link #peek} found the memory budget used up. */
     boolean lacksMemory()
     {
         return lacksMemory;
@@ -121,7 +125,7 @@ final class FrameReader
         return input.readableBytes() < SMALL_LENGTH;
     }
 
-    /** Drops everything that has not been removed. */
+    /** Drops the current request and all buffered input. */
     void discard()
     {
         if (frame != null)

@@ -44,7 +44,7 @@ public final class KafkaServer implements AutoCloseable
     /**
      * Binds the address, but accepts no connection before {@link #start}.
      *
-     * @param responseMemory is charged for responses that clients have not read yet.
+     * @param responseMemory the budget that is charged for responses that clients have not read yet.
      * @param tls            returns the context for a new connection; null for plain text.
      * @param onConnect      gives a new connection its rights, before its first request.
      * @throws IOException if the address cannot be bound.
@@ -108,7 +108,7 @@ public final class KafkaServer implements AutoCloseable
         @Override
         protected void initChannel(final Channel channel)
         {
-            // The group also has the listener.
+            // The test is > rather than >=, because the channel group also contains the listener.
             if (channels.size() > maxConnections)
             {
                 traffic.onDrop();

@@ -16,7 +16,7 @@ import org.apache.kafka.common.requests.ResponseHeader;
 
 import io.synod.kafka.protocol.Traffic;
 
-/** Adds the error codes and the records of a response to the metrics. */
+/** Counts the error codes and fetched records of each response in the gateway's {@link Traffic} metrics. */
 final class ResponseCounts
 {
     private ResponseCounts()
@@ -39,7 +39,8 @@ final class ResponseCounts
         }
         else
         {
-            // Kafka's AbstractResponse can count the error codes of any response, but only its parser creates one.
+            // Parse the response again to get an AbstractResponse, which can count the error codes of any response
+            // type. Only Kafka's parser can create one.
             final ByteBuffer copy = bytes.duplicate();
             ResponseHeader.parse(copy, key.responseHeaderVersion(version));
             AbstractResponse.parseResponse(key, new ByteBufferAccessor(copy), version).errorCounts()
@@ -47,7 +48,7 @@ final class ResponseCounts
         }
     }
 
-    /** The gateway sends at most one batch for each partition. */
+    /** Counts one partition of a Fetch response. It reads only one batch header, as the gateway sends no more. */
     private static void add(final Traffic traffic, final FetchResponseData.PartitionData partition)
     {
         addError(traffic, ApiKeys.FETCH, partition.errorCode());

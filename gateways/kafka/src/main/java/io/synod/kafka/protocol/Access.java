@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.protocol;
 
-/** The rights of a client. Topics have their Synod names. */
+/** The rights of a client. Topic parameters are Synod names, not Kafka names. */
 public interface Access
 {
-    /** For clusters without credentials. */
+    /** Allows everything. Used in clusters without credentials. */
     Access ALL = new Uniform(true);
 
-    /** For clients that have yet to authenticate. */
+    /** Allows nothing. Used until a client has authenticated. */
     Access NONE = new Uniform(false);
 
     boolean mayProduce(String topic);

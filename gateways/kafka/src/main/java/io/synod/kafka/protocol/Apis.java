@@ -10,7 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/** The requests that a gateway serves. The table is complete before the first connection is accepted. */
+/**
+ * The table of request types that a gateway serves, with their versions and handlers. It is filled before the first
+ * connection is accepted.
+ */
 public final class Apis
 {
     /** Handles one kind of request. */
@@ -26,7 +29,7 @@ public final class Apis
         CompletableFuture<? extends ApiMessage> handle(Request<T> request);
     }
 
-    /** A request, and the versions of it that are served. */
+    /** A request type, with the versions that are served and their handler. */
     public record Api(ApiKeys key, short minVersion, short maxVersion, Handler<ApiMessage> handler)
     {
         public boolean serves(final short version)

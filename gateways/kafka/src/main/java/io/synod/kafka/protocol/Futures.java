@@ -12,7 +12,7 @@ public final class Futures
     {
     }
 
-    /** Completes when all have, with their results in the same order. */
+    /** Completes when all the futures have completed, with their results in the same order. */
     public static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
     {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))

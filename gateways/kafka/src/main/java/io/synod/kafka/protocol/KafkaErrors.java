@@ -12,14 +12,17 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 
-/** Translates exceptions into Kafka's error codes. Handlers report a code of their choice with an ApiException. */
+/**
+ * Translates exceptions into Kafka's error codes. To report a specific code, a handler throws Kafka's {@link
+ * ApiException} for that code.
+ */
 public final class KafkaErrors
 {
     private KafkaErrors()
     {
     }
 
-    /** Returns {@link Errors#NONE} for null. Logs an exception that no client could have caused. */
+    /** Returns the error code for a failure, or {@link Errors#NONE} for null. Logs unexpected types of exception. */
     public static Errors of(final Throwable failure)
     {
         if (failure == null)

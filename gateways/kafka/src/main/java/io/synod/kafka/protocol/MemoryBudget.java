@@ -3,7 +3,7 @@ package io.synod.kafka.protocol;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the bytes that all connections together use for one purpose. Thread-safe. */
+/** Limits the memory that all connections together use for one purpose, such as buffering requests. Thread-safe. */
 public final class MemoryBudget
 {
     private static final long MAX_CAPACITY = 64 << 20;
@@ -12,7 +12,10 @@ public final class MemoryBudget
     private final long capacity = Math.min(MAX_CAPACITY, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
     private final AtomicLong used = new AtomicLong();
 
-    /** Takes the bytes, unless the budget is already used up. So it is exceeded by at most one amount per thread. */
+    /**
+     * Takes the bytes, unless the budget is already used up. The budget can therefore be exceeded, by at most one
+     * call's bytes per thread.
+     */
     public boolean tryTake(final long bytes)
     {
         final boolean isAvailable = used.get() < capacity;
@@ -34,7 +37,7 @@ public final class MemoryBudget
         used.addAndGet(-bytes);
     }
 
-    /** The share that is in use: 1 or more if the budget is used up. */
+    /** The fraction of the budget that is in use: 1 or more if the budget is used up. */
     public double load()
     {
         return (double)used.get() / capacity;

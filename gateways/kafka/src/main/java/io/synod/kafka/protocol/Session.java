@@ -40,7 +40,7 @@ public final class Session
         access = authenticated;
     }
 
-    /** Whether requests other than ApiVersions and those of SASL are served. */
+    /** Whether the client may send any request. Until then, only ApiVersions and SASL requests are served. */
     public boolean isAdmitted()
     {
         return !Access.NONE.equals(access);
@@ -64,7 +64,7 @@ public final class Session
         closer.accept(reason);
     }
 
-    /** Completes when the connection has closed. Its callbacks stay in memory until then. */
+    /** Completes when the connection has closed. Callbacks added to this future stay in memory until then. */
     public CompletableFuture<Void> closed()
     {
         return closed;

@@ -4,7 +4,7 @@ package io.synod.kafka.records;
 import java.util.List;
 
 /**
- * A validated batch of a Produce request, as commands.
+ * A validated record batch from a Produce request, with each record converted to a log command.
  *
  * @param producerId    negative unless the producer is idempotent.
  * @param firstSequence Kafka's sequence number of the first record.

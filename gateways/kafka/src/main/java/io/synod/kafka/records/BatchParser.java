@@ -26,7 +26,7 @@ final class BatchParser
 {
     static final int MAX_EXPANDED_LENGTH = 16 << 20;
     static final int MAX_RECORDS = 250_000;
-    /** Kafka's default for {@code message.timestamp.after.max.ms}. Searches by time rely on it. */
+    /** Kafka's default for {@code message.timestamp.after.max.ms}. {@link TimeSearch} relies on this bound. */
     static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
 
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
@@ -38,7 +38,7 @@ final class BatchParser
         this.maxCommandLength = maxCommandLength;
     }
 
-    /** Throws an {@link ApiException} with the error code for the producer. */
+    /** Parses a batch. If it is invalid, throws an {@link ApiException} with the error code for the producer. */
     Batch parse(final BaseRecords records, final short version, final long nowMs)
     {
         try
@@ -91,7 +91,7 @@ final class BatchParser
 
     /**
      * Converts the records to commands, grouped by log entry. A batch always splits in the same places, so each entry
-     * of a resent batch is a complete duplicate.
+     * of a resent batch exactly matches an entry of the first attempt.
      */
     private Batch convert(final DefaultRecordBatch batch, final ByteBuffer body, final long nowMs)
     {

@@ -24,22 +24,22 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 
 /**
- * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. It serves either one
- * epoch of an idempotent producer, or all other producers together. The non-idempotent producers share one producer
- * name in all gateways, so a gateway that takes a partition over fences the previous one, whose late appends would
- * otherwise follow newer records.
+ * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. A writer serves either
+ * one epoch of an idempotent Kafka producer, or all non-idempotent producers together. For the latter, every gateway
+ * uses the same log producer name. A gateway that takes over a partition thus fences the previous gateway, whose late
+ * appends could otherwise land after newer records.
  * <p>
  * After any failure of the log producer, the writer ends, and the caller needs a new one. Thread-safe.
  */
 @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
 final class BatchWriter
 {
-    /** The result for a batch that is stored, but at no single known offset. */
+    /** The result for a batch that is stored, but whose offsets are unknown or not contiguous. */
     static final long UNKNOWN_OFFSET = -1;
 
     private static final String NAME = "kafka";
     private static final long OPEN_SECONDS = 30;
-    /** Far below the log producer's own limit, so that it never rejects an append. */
+    /** Far below the log producer's own limit, so that the log producer never rejects an append. */
     private static final int MAX_APPENDS_IN_FLIGHT = 64;
 
     private record Write(Batch batch, CompletableFuture<Long> offset)
@@ -56,7 +56,7 @@ final class BatchWriter
     private long progressNs = System.nanoTime();
     private Throwable end;
 
-    /** {@code leaderBallot} is the partition's current one. */
+    /** {@code leaderBallot} is the ballot of the partition's current leader. */
     BatchWriter(final short epoch, final long leaderBallot)
     {
         this.epoch = epoch;
@@ -66,7 +66,8 @@ final class BatchWriter
     /**
      * Opens the log producer for the Kafka producer that sent the first batch.
      *
-     * @param isServedHere is checked again once the name is taken, in case this process has been paused.
+     * @param isServedHere whether this gateway still serves the partition. It is checked once the log producer is open,
+     *     in case this process was paused meanwhile.
      */
     void open(final OrderedLog log, final Batch first, final Duration expiry, final BooleanSupplier isServedHere)
     {
@@ -109,8 +110,8 @@ final class BatchWriter
 
     /**
      * Whether this writer can be used for the batch. An idle writer may have been fenced without noticing, so it is not
-     * used if the leader has changed, or if the batch's sequence number leaves a gap, which another gateway may have
-     * filled.
+     * reused after a sign that another gateway has written: a change of leader, or a gap before the batch's sequence
+     * number.
      */
     synchronized boolean isUsable(final long currentBallot, final Batch batch)
     {
@@ -156,8 +157,8 @@ final class BatchWriter
                 numberOf(write.batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) : nextNumber;
             if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
-                // An unknown producer must start at sequence 0. Otherwise its earlier batches would look like
-                // duplicates.
+                // Reject a batch that is out of sequence. Even an unknown producer must start at sequence 0, or its
+                // earlier batches would look like duplicates if they arrived later.
                 unfinished.remove(write.offset);
                 write.offset.completeExceptionally(
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
@@ -170,8 +171,8 @@ final class BatchWriter
     }
 
     /**
-     * The log producer's number for Kafka's sequence number, which starts at 0 in each epoch and wraps around at 2^31.
-     * Of the possible numbers, it is the one closest to the next.
+     * Converts Kafka's sequence number to the log producer's record number. Kafka's starts at 0 in each epoch and wraps
+     * around at 2^31, so several record numbers match. This returns the one closest to {@code nextNumber}.
      */
     static long numberOf(final int sequence, final long nextNumber, final long lastNumberBeforeEpoch)
     {
@@ -229,8 +230,8 @@ final class BatchWriter
     }
 
     /**
-     * Maps a failure to Kafka's error. Fencing and expiry become retriable errors: the retry opens a new log producer,
-     * and only that shows whether the Kafka producer's epoch or numbers are stale.
+     * Maps a failure to Kafka's error. Fencing and expiry become retriable errors. The retry opens a new log producer,
+     * which is the only way to find out whether the Kafka producer's epoch or numbers are stale.
      */
     private static Throwable retriable(final Throwable failure)
     {
@@ -241,7 +242,8 @@ final class BatchWriter
         }
         if (reason == Reason.UNSUPPORTED)
         {
-            // A member is not upgraded yet, or has not been heard from. Both are temporary, so producers must retry.
+            // Some member is not known to support log producers: it is not upgraded yet, or has not been heard from.
+            // Both are temporary, so return a retriable error.
             return Errors.NOT_ENOUGH_REPLICAS.exception(KafkaErrors.messageOf(failure));
         }
         return reason == Reason.PRODUCER_FENCED || reason == Reason.PRODUCER_EXPIRED ?

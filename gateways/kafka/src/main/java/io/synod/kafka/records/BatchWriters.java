@@ -21,7 +21,7 @@ import io.synod.logs.LocalReplica;
 /** The open {@link BatchWriter} of each producer and partition. Thread-safe. */
 final class BatchWriters implements AutoCloseable
 {
-    /** Producers give up on a request after 30 seconds by default. */
+    /** How long a writer may make no progress before it is ended. This is Kafka producers' default request timeout. */
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long SWEEP_SECONDS = 5;
     private static final int MAX_WRITERS = 65_536;
@@ -71,7 +71,8 @@ final class BatchWriters implements AutoCloseable
             {
                 if (old != null)
                 {
-                    // Another connection may just have given it a batch of the same epoch, which must be retried.
+                    // Another connection may just have given the old writer a batch. If the epoch is unchanged, fail
+                    // that batch with a retriable error.
                     old.end((old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER)
                         .exception());
                 }

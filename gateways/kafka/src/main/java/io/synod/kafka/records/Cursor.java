@@ -62,13 +62,16 @@ final class Cursor implements CommandHandler, AutoCloseable
         return subscription.nextSequence() - 1;
     }
 
-    /** The offset after the last command that was read, which the local replica may not show yet; 0 if none was. */
+    /**
+     * Returns the offset after the last command that this cursor has read, or 0 if it has read none. This can be ahead
+     * of the end that the local replica reports.
+     */
     long deliveredEnd()
     {
         return nextOffset() > startOffset ? nextOffset() : 0;
     }
 
-    /** The offset of the record that the sink is being given. */
+    /** The offset of the record that {@link #read} is passing to its sink. */
     long currentOffset()
     {
         return currentOffset;
@@ -88,7 +91,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     }
 
     /**
-     * Passes on the records that have arrived, until the sink declines one.
+     * Passes the records that have arrived to the sink {@code to}, until it declines one by returning false.
      *
      * @return false if the sink has declined a record.
      */

@@ -13,10 +13,13 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.OrderedLog;
 import io.synod.kafka.cluster.Partition;
 
-/** Keeps cursors between fetches, so that the next fetch finds its records already on their way. Not thread-safe. */
+/**
+ * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch finds its records already
+ * received or in transit. Not thread-safe.
+ */
 final class Cursors implements AutoCloseable
 {
-    /** Longer than a consumer usually takes to process one response. */
+    /** How long an unused cursor is kept. This is longer than a consumer usually takes to process one response. */
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(15);
     private static final int MAX_OPEN = 8192;
 

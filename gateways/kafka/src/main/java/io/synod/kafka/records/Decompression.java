@@ -17,12 +17,12 @@ import org.apache.kafka.common.utils.internals.ByteBufferInputStream;
 import org.xerial.snappy.Snappy;
 
 /**
- * Decompresses the records of a batch up to a limit. Kafka's iterators would allocate whatever length the data
- * announces, and so would the Snappy and Zstandard libraries.
+ * Decompresses the records of a batch with a limit on the output size. Kafka's iterators and the Snappy and Zstandard
+ * libraries, used directly, would allocate whatever length the data announces.
  */
 final class Decompression
 {
-    /** The first four bytes of the framing that Java clients put around Snappy blocks. Others send one bare block. */
+    /** The first four bytes of the framing that Java clients put around Snappy blocks. Other clients omit it. */
     private static final int SNAPPY_MAGIC = 0x82534E41;
     private static final int SNAPPY_HEADER_LENGTH = 16;
     /** A window of 32 MiB, which covers compression levels up to 20. */

@@ -21,20 +21,24 @@ import io.synod.kafka.protocol.Request;
 /** A Fetch request that waits for records. Only the fetch thread calls its methods. */
 final class Fetch
 {
-    /** A response is this long at most, or as long as its first record. */
+    /** The maximum size of a response. Only a response's first record may exceed it. */
     private static final int MAX_BYTES = 4 << 20;
     /**
-     * Replaces {@link #MAX_BYTES} while the budget for responses is used up, so that slow consumers do not stop others.
+     * Replaces {@link #MAX_BYTES} while the memory budget for responses is used up, so that slow consumers do not block
+     * other consumers.
      */
     private static final int SCARCE_BYTES = 16 << 10;
     private static final int MAX_WAIT_MS = 30_000;
-    /** A request waits at least this long for records that are known to exist, or for the end of a partition. */
+    /**
+     * How long a request may wait, even beyond the client's maximum wait, for records that are known to exist, or to
+     * learn a partition's end offset.
+     */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     /**
      * What the fetches of a gateway share.
      *
-     * @param wake      makes the fetch thread look at its requests again.
+     * @param wake makes the fetch thread poll its waiting requests again.
      * @param onCorrupt receives the description of a command that is not a record.
      */
     record Context(
@@ -112,7 +116,7 @@ final class Fetch
             (bytes > 0 || parts.stream().noneMatch(part -> part.isBehind(context))));
     }
 
-    /** Adds the subscriptions that this request waits for, and returns how long it can wait for them. */
+    /** Adds the subscriptions that this request waits for to the list, and returns how long it can wait for them. */
     long await(final List<Subscription> subscriptions, final long nowNs)
     {
         for (final PartitionFetch part : parts)

@@ -33,8 +33,8 @@ import io.synod.kafka.protocol.Request;
 import io.synod.support.Daemon;
 
 /**
- * Serves Fetch on one thread, which sleeps until a subscription of a waiting request has records. It opens no fetch
- * sessions, so clients name all their partitions in each request.
+ * Serves Fetch on one thread, which sleeps until a subscription of a waiting request has records. It does not support
+ * Kafka's incremental fetch sessions, so clients name all their partitions in each request.
  */
 public final class FetchApi implements AutoCloseable
 {
@@ -59,7 +59,7 @@ public final class FetchApi implements AutoCloseable
             leaders, topics, new Cursors(), memory, () -> LockSupport.unpark(thread), this::onCorrupt);
     }
 
-    /** Also starts the thread. */
+    /** Registers the handler, and starts the fetch thread. */
     public void addTo(final Apis apis)
     {
         apis.add(ApiKeys.FETCH, MIN_VERSION, MAX_VERSION, FetchRequestData.class, this::fetch);
@@ -79,7 +79,7 @@ public final class FetchApi implements AutoCloseable
         {
             for (final FetchPartition partition : topic.partitions())
             {
-                // Each part takes a cursor, so repetitions could use them all up.
+                // Skip duplicate partitions. Each would take a cursor, and could exhaust the pool.
                 if (named.add(new TopicPartition(topic.topic(), partition.partition())))
                 {
                     parts.add(new PartitionFetch(topic.topic(), partition,
@@ -140,7 +140,8 @@ public final class FetchApi implements AutoCloseable
         {
             waitNs = Math.min(waitNs, fetch.await(awaited, nowNs));
         }
-        // Check again before parking: opening a subscription may have consumed the unpark of a new request.
+        // Check again before parking: opening a subscription may have consumed the unpark() that signaled a new
+        // request.
         if (!arrived.isEmpty() || isClosed)
         {
             return;
@@ -161,7 +162,10 @@ public final class FetchApi implements AutoCloseable
         waiting.clear();
     }
 
-    /** Logs the cause, which a fetch response cannot carry. The consumer's retries are not logged. */
+    /**
+     * Logs a command that is not a valid record, because a fetch response cannot carry the details. Repeats caused by
+     * the consumer's retries are not logged.
+     */
     private void onCorrupt(final String description)
     {
         if (!description.equals(lastCorruption))

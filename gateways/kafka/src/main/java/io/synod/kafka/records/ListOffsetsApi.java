@@ -26,7 +26,8 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
 /**
- * Serves ListOffsets: the start of a partition, its end, or the first record from a time on. Any gateway can respond.
+ * Serves ListOffsets: the start of a partition, its end, or the first record at or after a given time. Any gateway can
+ * respond.
  */
 public final class ListOffsetsApi implements AutoCloseable
 {
@@ -85,7 +86,10 @@ public final class ListOffsetsApi implements AutoCloseable
         return error == Errors.REQUEST_TIMED_OUT ? Errors.LEADER_NOT_AVAILABLE : error;
     }
 
-    /** Always asks for the end of the partition first, because that request fails if the partition was dropped. */
+    /**
+     * Finds the offset for a timestamp. It always requests the end of the partition first, because that request detects
+     * a dropped partition.
+     */
     private CompletableFuture<TimeSearch.Found> find(final Partition partition, final long timestampMs)
     {
         if (timestampMs < ListOffsetsRequest.EARLIEST_TIMESTAMP)

@@ -37,7 +37,7 @@ final class PartitionFetch
     private boolean isFull;
     private Errors error = Errors.NONE;
 
-    /** {@code topic} is Kafka's name. */
+    /** {@code topic} is the topic's Kafka name. */
     PartitionFetch(final String topic, final FetchPartition request, final CompletableFuture<Partition> found)
     {
         this.topic = topic;
@@ -70,8 +70,8 @@ final class PartitionFetch
                 throw Errors.OFFSET_OUT_OF_RANGE.exception();
             }
             cursor = context.cursors().take(partition, request.fetchOffset());
-            // The leader is asked once per cursor. Later fetches read the end from the local replica, if there is one,
-            // which does not wake an idle log.
+            // Ask the leader for the partition's end once per cursor. Later fetches take the end from the local
+            // replica, if there is one, to avoid waking an idle log.
             if (cursor.endSequence() == null || (knowsEnd() && localReplica(context).isEmpty()))
             {
                 cursor.askForEnd(context.wake());
@@ -128,7 +128,7 @@ final class PartitionFetch
         final ByteBuffer buffer = batch.buffer();
         if (buffer.remaining() < length + DefaultRecord.MAX_RECORD_OVERHEAD)
         {
-            // The builder's own growth is too slow for responses of a megabyte.
+            // Double the buffer, because the builder itself grows it too slowly for megabyte responses.
             batch.bufferStream().ensureRemaining(Math.max(buffer.position(), 2 * length));
         }
         batch.appendWithOffset(cursor.currentOffset(), record);
@@ -136,13 +136,16 @@ final class PartitionFetch
         return true;
     }
 
-    /** Records that were read before a failure are still sent. The next fetch then meets the failure first. */
+    /**
+     * Handles a failure. If records were already read, they are sent without an error, and the next fetch reports the
+     * failure.
+     */
     private void fail(final Fetch.Context context, final RuntimeException failure)
     {
         final Errors code = context.topics().onFailure(partition, failure);
         if (batch == null)
         {
-            // Consumers treat the other transient codes as fatal in a fetch.
+            // Report transient errors as NOT_LEADER_OR_FOLLOWER. Consumers treat these two codes as fatal in a fetch.
             error = code == Errors.REQUEST_TIMED_OUT || code == Errors.LEADER_NOT_AVAILABLE ?
                 Errors.NOT_LEADER_OR_FOLLOWER : code;
             if (code == Errors.CORRUPT_MESSAGE)
@@ -176,8 +179,8 @@ final class PartitionFetch
     }
 
     /**
-     * Whether the request for the partition's end has completed. The response must wait for it, because consumers that
-     * stop at the high watermark would otherwise miss records.
+     * Whether the request for the partition's end has completed. The response must wait for it, or its high watermark
+     * could be too low, and consumers that stop there would miss records.
      */
     boolean knowsEnd()
     {
@@ -226,8 +229,8 @@ final class PartitionFetch
     }
 
     /**
-     * Builds the batch. Its offset range includes commands that readers skip, such as an atomic appender's duplicates,
-     * as after Kafka's compaction.
+     * Builds the batch. Its offset range includes commands that readers skip, such as an atomic appender's duplicates.
+     * Consumers see these as gaps, like those in a compacted topic.
      */
     private MemoryRecords records()
     {

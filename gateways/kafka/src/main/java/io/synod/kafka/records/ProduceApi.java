@@ -49,7 +49,10 @@ public final class ProduceApi implements AutoCloseable
     private static final int MIN_VERSION = 3;
     private static final int MAX_INIT_VERSION = 5;
 
-    /** A connection's state. Its requests overlap, so each waits until the previous one has reached the writers. */
+    /**
+     * The Produce state of one connection. Its requests run concurrently, so to preserve their order, each waits until
+     * the previous one has been handed to the {@link BatchWriters}.
+     */
     private static final class Pipeline
     {
         CompletableFuture<?> submitted = CompletableFuture.completedFuture(null);
@@ -94,15 +97,18 @@ public final class ProduceApi implements AutoCloseable
     }
 
     /**
-     * The error for transactional requests. Clients stop immediately at this code, whereas they would retry for a
-     * minute or more after a more fitting one.
+     * The error for transactional requests. It uses an authorization code, on which clients fail immediately. With a
+     * more accurate code, they would retry for a minute or more.
      */
     static ApiException noTransactions()
     {
         return Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception("Synod does not support Kafka's transactions");
     }
 
-    /** A random id needs no counter, is not reused after a restore, and cannot be guessed by another client. */
+    /**
+     * Assigns a random producer id. Unlike a counter, it needs no stored state, is not reused after a restore, and
+     * cannot be guessed by another client.
+     */
     private CompletableFuture<InitProducerIdResponseData> initProducerId(
         final Request<InitProducerIdRequestData> request)
     {
@@ -233,7 +239,7 @@ public final class ProduceApi implements AutoCloseable
             final Errors error = KafkaErrors.of(ex);
             if (partition != null)
             {
-                // The Java producer retries UNKNOWN_PRODUCER_ID forever if this is missing.
+                // The Java producer retries UNKNOWN_PRODUCER_ID forever without the log start offset.
                 response.setLogStartOffset(
                     leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
             }
@@ -241,7 +247,8 @@ public final class ProduceApi implements AutoCloseable
             {
                 return response.setBaseOffset(offset);
             }
-            // librdkafka stops at UNKNOWN_PRODUCER_ID if it has an earlier batch to resend.
+            // Report an out-of-order sequence if an earlier batch awaits a retry. In that state, librdkafka treats
+            // UNKNOWN_PRODUCER_ID as fatal.
             final boolean isGap = error == Errors.UNKNOWN_PRODUCER_ID && pipeline.interrupted.contains(partition);
             return response.setErrorCode((isGap ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error).code())
                 .setErrorMessage(KafkaErrors.messageOf(ex));

@@ -21,16 +21,16 @@ import io.synod.Start;
 import io.synod.Subscription;
 
 /**
- * Finds the first record whose timestamp is at least a given one. The log is indexed by the time of storage, not by the
- * producers' timestamps. But a timestamp is at most an hour ahead of the time of storage, so the search starts an hour
- * earlier and scans forward.
+ * Finds the first record whose timestamp is at or after a given time. The log is indexed by the time of storage, not by
+ * the producers' timestamps. But a timestamp is at most an hour ahead of the time of storage, so the search starts an
+ * hour before the given time and scans forward.
  */
 final class TimeSearch implements AutoCloseable
 {
-    /** No record matches. */
+    /** The result if no record matches. */
     static final Found NOTHING = new Found(-1, -1);
 
-    /** Below the 30 seconds after which clients give up on a request. Their retry continues the search. */
+    /** The time limit of a search, below clients' 30-second request timeout. A retry resumes the search. */
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(20);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
     private static final int POLL_LIMIT = 256;
@@ -42,12 +42,12 @@ final class TimeSearch implements AutoCloseable
     {
     }
 
-    /** No record before this sequence has this timestamp or a later one. */
+    /** The progress of a search: every record before {@code sequence} has a timestamp below {@code timestampMs}. */
     private record Bound(long timestampMs, long sequence)
     {
     }
 
-    /** What the last search of each log has learned. */
+    /** The progress of the last search in each log, from which a later search can resume. */
     private final Map<OrderedLog, Bound> bounds = new ConcurrentHashMap<>();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.MINUTES,
         new LinkedBlockingQueue<>(MAX_QUEUED), new DefaultThreadFactory("synod-kafka-search", true));
@@ -98,7 +98,7 @@ final class TimeSearch implements AutoCloseable
 
     private Subscription subscribe(final OrderedLog log, final Scan scan)
     {
-        // A start in the future would wait for commands, so the search never begins later than an hour ago.
+        // Start no later than an hour ago, because a subscription from a future time would wait for new commands.
         final long fromMs = Math.min(scan.timestampMs, System.currentTimeMillis()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
         final Subscription byTime = log.subscribe(Start.time(Instant.ofEpochMilli(Math.max(0, fromMs))), scan);
         final Bound bound = bounds.get(log);

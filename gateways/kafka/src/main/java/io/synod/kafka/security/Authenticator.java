@@ -41,7 +41,10 @@ public final class Authenticator implements AutoCloseable
 {
     private static final List<String> MECHANISMS = List.of(
         ScramMechanism.SCRAM_SHA_256.mechanismName(), ScramMechanism.SCRAM_SHA_512.mechanismName(), Plain.NAME);
-    /** Limits a token, because Kafka's SCRAM parser needs stack space for each character. */
+    /**
+     * The maximum length of a SASL token. It is limited because Kafka's SCRAM parser needs stack space for each
+     * character.
+     */
     private static final int MAX_TOKEN_LENGTH = 2 * SaslLogin.MAX_USER_LENGTH + 512;
     private static final long STACK_BYTES = 8 << 20;
     private static final long CHECK_MS = 250;
@@ -49,12 +52,12 @@ public final class Authenticator implements AutoCloseable
     /** A rejected client keeps its connection this long, so that it can read the error. */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The progress of one connection. Its requests do not overlap. */
+    /** The authentication state of one connection. A connection's requests do not overlap. */
     private static final class Client
     {
         volatile Mechanism mechanism;
         volatile boolean hasBegun;
-        /** When the connection is closed if it is still not admitted. */
+        /** The time at which the connection is closed, unless the client has been admitted by then. */
         volatile long deadlineNs = System.nanoTime() + LOGIN_NS;
         /** Null until the client has authenticated. */
         volatile SaslLogin login;
@@ -65,7 +68,10 @@ public final class Authenticator implements AutoCloseable
     private final Supplier<Optional<Keys>> keys;
     private final Access anonymous;
     private final Map<Session, Client> clients = new ConcurrentHashMap<>();
-    /** SCRAM takes milliseconds of CPU for each attempt, which must delay neither requests nor revocations. */
+    /**
+     * Runs the SASL exchanges. SCRAM takes milliseconds of CPU per attempt, and must not delay other requests or the
+     * check for revoked credentials.
+     */
     private final ExecutorService hashing = Executors.newSingleThreadExecutor(task ->
     {
         final Thread thread = new Thread(null, task, "synod-kafka-sasl", STACK_BYTES);
@@ -76,7 +82,7 @@ public final class Authenticator implements AutoCloseable
         Executors.newSingleThreadScheduledExecutor(new Daemon("synod-kafka-logins"));
 
     /**
-     * Starts no thread yet.
+     * Creates an authenticator. No thread is started until {@link #addTo} is called.
      *
      * @param keys      returns the member's current keys, without blocking.
      * @param anonymous the grants of clients that do not authenticate; null for the default.
@@ -87,7 +93,7 @@ public final class Authenticator implements AutoCloseable
         this.anonymous = anonymous == null ? null : new GrantedAccess(anonymous);
     }
 
-    /** Also starts checking connections, if the member has a key file. */
+    /** Registers the SASL handlers. If the member has a key file, also starts the periodic check of connections. */
     public void addTo(final Apis apis)
     {
         if (keys.get().isPresent())
@@ -127,7 +133,7 @@ public final class Authenticator implements AutoCloseable
         final SaslHandshakeResponseData response = new SaslHandshakeResponseData();
         if (client == null || client.hasBegun)
         {
-            // Kafka's response at a listener without SASL, and after a handshake.
+            // Respond as Kafka does on a listener without SASL, or to a second handshake.
             return response.setErrorCode(Errors.ILLEGAL_SASL_STATE.code());
         }
         client.hasBegun = true;
@@ -173,7 +179,7 @@ public final class Authenticator implements AutoCloseable
         catch (final SaslException | RuntimeException ex)
         {
             client.mechanism = null;
-            // The exception's message may quote the token, and so the password.
+            // Do not log the exception. Its message may quote the token, which can contain the password.
             System.getLogger("io.synod").log(Level.WARNING,
                 "audit: the Kafka gateway rejected the user name or password from " + session.remote());
             client.deadlineNs = System.nanoTime() + LINGER_NS;
@@ -182,7 +188,10 @@ public final class Authenticator implements AutoCloseable
         }
     }
 
-    /** The key file may have changed during the exchange, so the next check looks at this login in any case. */
+    /**
+     * Gives an authenticated client its rights. The next periodic check validates the login again, because the key file
+     * may have changed during the exchange.
+     */
     private static void admit(final Session session, final Client client, final SaslLogin login)
     {
         synchronized (client)

@@ -9,8 +9,8 @@ import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Answers a handler's questions from a client's grants. A right must cover the whole topic: the grant {@code
- * read=orders/1} gives a Kafka client nothing. The checks of topics do not allocate.
+ * The {@link Access} that a client's Synod grants give it. A grant must cover the whole topic: {@code read=orders/1},
+ * for a single partition, gives a Kafka client nothing. The topic checks do not allocate.
  */
 record GrantedAccess(Grants grants) implements Access
 {
@@ -46,8 +46,8 @@ record GrantedAccess(Grants grants) implements Access
     }
 
     /**
-     * A Kafka group belongs to no topic, so a prefix grant is matched against the group's name. Otherwise a client with
-     * any prefix could join the groups of every other application.
+     * Matches a prefix grant against the group's name, because a Kafka group belongs to no single topic. Without this
+     * match, a client with any prefix grant could join the groups of every other application.
      */
     @Override
     public boolean mayUseGroup(final String group)

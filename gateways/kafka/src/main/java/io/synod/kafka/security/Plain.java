@@ -9,7 +9,10 @@ import javax.security.sasl.SaslException;
 
 import io.synod.transport.keys.SaslLogin;
 
-/** The mechanism PLAIN of RFC 4616. Its one token is: the user to act as, NUL, the user, NUL, the password. */
+/**
+ * The mechanism PLAIN of RFC 4616. The client sends a single token with three NUL-separated fields: the user to act as,
+ * the user who logs in, and the password.
+ */
 final class Plain implements Mechanism
 {
     static final String NAME = "PLAIN";

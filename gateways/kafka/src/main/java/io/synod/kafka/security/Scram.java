@@ -19,8 +19,9 @@ import org.apache.kafka.common.security.scram.internals.ScramMessages.ServerFirs
 import io.synod.transport.keys.SaslLogin;
 
 /**
- * SCRAM (RFC 5802), with Kafka's parsers and arithmetic. Kafka's own server is not used, because it rejects older
- * versions of librdkafka, such as Debian 12's. The password is known from the user name, so nothing is stored.
+ * SCRAM (RFC 5802), using Kafka's message parsers and hash functions. Kafka's own SCRAM server class is not used,
+ * because it rejects older versions of librdkafka, such as Debian 12's. No credentials are stored, because {@link
+ * SaslLogin} derives the password from the user name and the key file.
  */
 final class Scram implements Mechanism
 {
@@ -71,7 +72,8 @@ final class Scram implements Mechanism
     private byte[] verify(final ClientFinalMessage answer) throws SaslException, GeneralSecurityException
     {
         final byte[] signature = formatter.clientSignature(salted.storedKey(), greeting, challenge, answer);
-        // Old librdkafka repeats its own nonce in front, so only the end is compared. The proof covers the challenge.
+        // Compare only the end of the nonce, because old librdkafka prepends its own nonce a second time. This is safe,
+        // because the proof covers the challenge.
         isProven = answer.nonce().endsWith(challenge.nonce()) && answer.proof().length == signature.length &&
             MessageDigest.isEqual(formatter.storedKey(signature, answer.proof()), salted.storedKey());
         if (!isProven)

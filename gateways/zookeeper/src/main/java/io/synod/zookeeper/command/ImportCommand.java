@@ -32,7 +32,7 @@ import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.snapshot.ImportOmissions;
 import io.synod.zookeeper.snapshot.ZooKeeperData;
 
-/** The command {@code synod zookeeper import}. */
+/** The command {@code synod zookeeper import}, which copies a stopped ZooKeeper's nodes into a Synod cluster. */
 @Command(
     name = "import",
     description = {
@@ -104,7 +104,8 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
                 return printError("no leader of " + config.members() + " answers; run 'synod doctor'",
                     Exit.UNREACHABLE);
             }
-            // Report before the client is closed, because a process that is being stopped may exit first.
+            // Report before the client is closed, because after a stop signal the process may exit before the close
+            // returns.
             try
             {
                 new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::printError, stop::isRequested).run();

@@ -77,7 +77,7 @@ final class ImportRun
     /**
      * Sends all nodes that the members do not have yet.
      *
-     * @throws ConfigException if the members have other nodes.
+     * @throws ConfigException if the tree already has nodes that are not from this import.
      * @throws IncompleteException if the import is incomplete; the message says what to do.
      */
     void run() throws IncompleteException, InterruptedException
@@ -105,8 +105,8 @@ final class ImportRun
     }
 
     /**
-     * Finds out whether the members accept the longest command of this import, before it changes anything. It sends a
-     * command of that length that has no effect.
+     * Finds out whether the members accept the longest command of this import, by sending a no-op of that length. This
+     * runs before the import changes anything.
      */
     private void checkLongestNode() throws IncompleteException, InterruptedException
     {
@@ -126,8 +126,8 @@ final class ImportRun
     }
 
     /**
-     * Sends only the first node, because its response shows the members' progress. Returns the number of nodes that are
-     * already imported.
+     * Sends the first node alone, because the response shows how far an earlier run of this import got. Returns the
+     * number of nodes that are already imported.
      */
     private int begin() throws IncompleteException, InterruptedException
     {

@@ -12,7 +12,7 @@ import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.GatewayFlags;
 import io.synod.tools.cluster.GatewayKind;
 
-/** The flags of {@code synod zookeeper}. */
+/** The command {@code synod zookeeper}, which runs a ZooKeeper gateway, with or without a member. */
 @Command(
     name = "synod zookeeper",
     subcommands = ImportCommand.class,
@@ -71,8 +71,9 @@ public final class ZooKeeperCommand extends GatewayCommand
     }
 
     /**
-     * Runs the command, and exits with its code. The arguments are its options, optionally after its name; or
-     * {@code node} and that command's options, which here may include {@code --zookeeper}.
+     * Runs the command, and exits with its exit code. The arguments are the command's options, optionally preceded by
+     * {@code zookeeper}. If the first argument is {@code node}, runs {@code synod node} instead, with support for
+     * {@code --zookeeper}.
      */
     public static void main(final String[] args)
     {

@@ -22,7 +22,7 @@ import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.GatewayConfig;
 import io.synod.zookeeper.ZooKeeperGateway;
 
-/** The ZooKeeper gateway of {@code synod node} and {@code synod zookeeper}. */
+/** The adapter through which {@code synod node} and {@code synod zookeeper} start a {@link ZooKeeperGateway}. */
 public final class ZooKeeperMemberGateway implements MemberGateway
 {
     private TreeMachine tree;

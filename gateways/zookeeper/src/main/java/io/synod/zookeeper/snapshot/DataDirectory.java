@@ -14,14 +14,15 @@ import java.util.stream.Stream;
 
 import io.synod.tree.MalformedRecordException;
 
-/** Reads the directories with a ZooKeeper server's snapshots and transaction logs. */
+/** Rebuilds a ZooKeeper server's tree from its newest readable snapshot and its transaction logs. */
 final class DataDirectory
 {
     private static final Pattern NAME = Pattern.compile("(snapshot|log)\\.([0-9a-f]{1,16})(\\.gz|\\.snappy)?");
     private static final int EPOCH_BITS = 32;
 
     /**
-     * A file with a zxid in its name: for a snapshot, the last transaction before it; for a log, its first transaction.
+     * A snapshot or log file, and the zxid in its name. That is the last transaction before a snapshot began, or the
+     * first transaction in a log.
      */
     private record DataFile(Path path, long zxid)
     {
@@ -125,7 +126,8 @@ final class DataDirectory
                 replay(logs.get(i).path, tree);
             }
         }
-        // Counter 0 marks the start of an epoch, and is not a transaction.
+        // The logs must reach the newest zxid in the snapshot. A zxid whose lower 32 bits are 0 is exempt: it marks the
+        // start of an epoch, and is not a transaction.
         if (tree.zxid() < lastZxid && (int)lastZxid != 0)
         {
             throw missing(tree.zxid(), lastZxid + 1);
@@ -155,7 +157,10 @@ final class DataDirectory
         }
     }
 
-    /** The upper 32 bits of a zxid are the leader's epoch. In each new epoch, the lower bits count from 1. */
+    /**
+     * Whether {@code zxid} directly follows {@code last}. The upper 32 bits of a zxid are the leader's epoch. In each
+     * new epoch, the lower bits count from 1.
+     */
     private static boolean follows(final long zxid, final long last)
     {
         return zxid == last + 1 || zxid >>> EPOCH_BITS > last >>> EPOCH_BITS && (int)zxid == 1;

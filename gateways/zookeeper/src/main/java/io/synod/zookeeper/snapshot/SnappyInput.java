@@ -19,7 +19,10 @@ final class SnappyInput extends InputStream
     private static final int LITERAL = 0;
     private static final int NEAR = 1;
     private static final int FAR = 2;
-    /** From this value on, a literal's tag gives the number of following bytes that contain its length. */
+    /**
+     * If the size in a literal's tag is at least this value, it encodes how many following bytes hold the literal's
+     * length.
+     */
     private static final int LONG_LITERAL = 60;
 
     private final DataInputStream in;

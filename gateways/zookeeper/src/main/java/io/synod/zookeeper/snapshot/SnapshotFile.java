@@ -30,9 +30,9 @@ import io.synod.zookeeper.snapshot.SourceTree.Node;
  *   number of sessions, and for each its id and timeout
  *   number of ACLs, and for each its id, and its entries with their permissions, scheme and identity
  *   nodes, each after its parent: path, data, ACL id, stat; "/" is the end
- *   checksum of all before, "/"
- *   since 3.6: zxid, version and digest of the tree; checksum of all before, "/"
- *   since 3.9: the last transaction that may be in the nodes; checksum of all before, "/"
+ *   checksum of all preceding bytes, "/"
+ *   since 3.6: zxid, version and digest of the tree; checksum of all preceding bytes, "/"
+ *   since 3.9: zxid of the last transaction that the nodes may reflect; checksum of all preceding bytes, "/"
  * </pre>
  */
 final class SnapshotFile implements AutoCloseable
@@ -58,8 +58,8 @@ final class SnapshotFile implements AutoCloseable
     }
 
     /**
-     * Reads the nodes, which may have changed while the snapshot was written. Returns the zxid of the last transaction
-     * that the snapshot may include, or 0 if the file does not record it.
+     * Reads a snapshot into {@code tree}. The snapshot is fuzzy: the server kept applying transactions while writing
+     * it. Returns the zxid of the last transaction that it may include, or 0 if the file does not record that.
      *
      * @throws IOException if the file is damaged, or is not a snapshot.
      */

@@ -18,8 +18,8 @@ import io.synod.tree.TreeRequest.ForeignNode;
 
 /**
  * A ZooKeeper server's tree, rebuilt from its files. Snapshots are fuzzy: they may include the effects of later
- * transactions. Those transactions are replayed anyway, and each sets its node to the state of that time, so all nodes
- * are correct after the last one.
+ * transactions. Those transactions are replayed anyway, and each sets its node to the state that it had right after
+ * that transaction. So all nodes are correct once the last transaction has been replayed.
  */
 final class SourceTree
 {
@@ -83,8 +83,9 @@ final class SourceTree
     }
 
     /**
-     * Inserts a node without children, replacing any node at that path, which must come from a later transaction. The
-     * root has the empty path. Returns the parent, or null without inserting if the parent is missing.
+     * Inserts a node without children, replacing any node at that path. A replaced node can only stem from a later
+     * transaction in the fuzzy snapshot. The root has the empty path. Returns the parent, or null without inserting if
+     * the parent is missing.
      */
     Node put(final String path, final Node node)
     {
@@ -113,8 +114,8 @@ final class SourceTree
     }
 
     /**
-     * Whether an owner is a session. The sign does not show this, because servers with ids of 128 or more create
-     * negative session ids.
+     * Whether a node's owner is a session id, rather than a marker for a persistent, container or TTL node. Testing the
+     * sign is not enough, because servers with ids of 128 or more create negative session ids.
      */
     private static boolean isSession(final long owner)
     {
@@ -163,7 +164,10 @@ final class SourceTree
         }
     }
 
-    /** Deletes all ephemeral nodes in one more transaction, and removes ZooKeeper's quota and config nodes. */
+    /**
+     * Removes what is not imported: ZooKeeper's quota and config nodes, and all ephemeral nodes. The removal of the
+     * ephemeral nodes counts as one more transaction.
+     */
     ImportOmissions removeOmitted()
     {
         zxid++;

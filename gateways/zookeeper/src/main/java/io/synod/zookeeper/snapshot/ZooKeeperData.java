@@ -15,8 +15,8 @@ import io.synod.tree.TreeRequest.ForeignNode;
  * The data of a stopped ZooKeeper, without its sessions and their ephemeral nodes.
  *
  * @param lastZxid the zxid of its last transaction.
- * @param endZxid  a zxid that is greater than any that its clients have seen, and not less than any node's.
- * @param nodes    parents before their children, always in the same order.
+ * @param endZxid a zxid above every zxid that its clients have seen, and at least as high as every node's zxids.
+ * @param nodes the nodes in a deterministic order, with parents before their children.
  */
 public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes, ImportOmissions leftOut)
 {
@@ -47,7 +47,7 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
         return new ZooKeeperData(lastZxid, tree.zxid(), nodes, leftOut);
     }
 
-    /** Identifies this data, so that an import is resumed only with the same data. */
+    /** Returns a string that identifies this data, so that an import is resumed only with the same data. */
     public String name()
     {
         final CRC32C checksum = new CRC32C();
