@@ -30,7 +30,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
     private static final int REMEMBERED = 1 << 12;
     private static final MachineName NAME = MachineName.of("sum");
 
-    /** Whether the state machine is registered under a name, as one of several would be. */
+    /** Whether the state machine is registered under a name, as is needed when a log has several state machines. */
     @Param({"false", "true"})
     private boolean isNamed;
 
@@ -92,7 +92,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
         return true;
     }
 
-    /** One command of a batch of ten. */
+    /** Applies a batch of ten commands. The score is per command. */
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
     public int command()

@@ -22,8 +22,8 @@ import io.synod.node.SynodNode;
 import io.synod.testkit.LoopbackPorts;
 
 /**
- * A temporary directory for one iteration. It is created in {@code -Dsynod.bench.dir}, or else in the system's
- * temporary directory, which may be in memory rather than on a disk.
+ * A temporary directory for one benchmark iteration. It is created in {@code -Dsynod.bench.dir}, or else in the
+ * system's temporary directory, which may be in memory rather than on a disk.
  */
 record BenchDirectory(Path path)
 {
@@ -46,7 +46,10 @@ record BenchDirectory(Path path)
             new Incarnation(1, 2));
     }
 
-    /** Creates a fully allocated file of zeros. With {@link #PIECE_LENGTH}, it is written like a journal segment. */
+    /**
+     * Creates a fully allocated file of zeros. If {@code pieceLength} is {@link #PIECE_LENGTH}, the file is written
+     * like a journal segment.
+     */
     FileChannel makeFilled(final String name, final int length, final int pieceLength) throws IOException
     {
         final FileChannel channel = open(name);
@@ -76,7 +79,7 @@ record BenchDirectory(Path path)
         IoUtil.delete(path.toFile(), false);
     }
 
-    /** Starts a one-member cluster without fsync, whose threads never sleep. The state machine may be null. */
+    /** Starts a one-member cluster that does not fsync and whose threads never sleep. The state machine may be null. */
     SynodNode launchNode(final ReplicatedStateMachine machine)
     {
         return SynodNode.launch(NodeConfig.defaults(0, "0=127.0.0.1:" + LoopbackPorts.find(1)[0], path)

@@ -19,8 +19,8 @@ import io.synod.node.SynodNode;
 
 /**
  * Measures the time from offering a command on an embedded member to its acknowledgement. The cluster has one member,
- * no fsync and a replica thread that never sleeps, so only the handoffs between threads remain. An appender polls on
- * the caller's thread; a future involves one more thread.
+ * no fsync and a replica thread that never sleeps, so only the handoffs between threads remain. With an {@link
+ * Appender}, the caller's thread polls for the acknowledgement. With a future, one more thread is involved.
  */
 @Warmup(iterations = 5, time = 1)
 @Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)

@@ -21,8 +21,8 @@ import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 
 /**
- * Measures the codec's cost per slot. The leader encodes an accept, it is copied once as into a datagram, and a
- * follower decodes it and verifies both checksums. The response is measured separately.
+ * Measures the codec's cost per slot. The leader encodes an accept message. The message is copied once, as it would be
+ * into a datagram. A follower then decodes it and verifies both checksums. The response is measured separately.
  */
 @Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
 public class CodecBenchmark extends AverageTimeBenchmark

@@ -8,8 +8,9 @@ import org.openjdk.jmh.annotations.Setup;
 import io.synod.transport.keys.SessionPair;
 
 /**
- * The cost of credentials for one datagram, from a direct buffer to a direct buffer: session lookup, AES-GCM and replay
- * protection. A datagram can be opened only once, so the cost of opening is the difference between the two results.
+ * Measures the cost of encrypting (sealing) and decrypting (opening) one datagram between direct buffers. That includes
+ * the session lookup, AES-GCM and replay protection. A datagram can be opened only once, so opening cannot be measured
+ * alone. Its cost is the difference between the two results.
  */
 public class EncryptionBenchmark extends AverageTimeBenchmark
 {

@@ -27,8 +27,8 @@ import io.synod.journal.MappedJournal;
 
 /**
  * Measures group commit at durability FLUSHED, with appenders that each wait until their command is durable. Because
- * disk speed fluctuates, it alternates with a baseline in which one thread writes and syncs the same bytes to a plain
- * file. Read the auxiliary counters: JMH's own score only counts rounds.
+ * disk speed fluctuates, the measurement alternates with a baseline in which one thread writes and syncs the same bytes
+ * to a plain file. Read the auxiliary counters: JMH's own score only counts rounds.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)
@@ -147,7 +147,7 @@ public class GroupCommitBenchmark
         done.commands += commands;
         if (syncer != null)
         {
-            // Otherwise the syncer would keep polling while the plain file is measured.
+            // Stop the syncer, so that it does not keep polling while the plain file is measured.
             syncer.close();
         }
         forcePlain((int)(RECORD_LENGTH * commands / FORCES_PER_ROUND), done);

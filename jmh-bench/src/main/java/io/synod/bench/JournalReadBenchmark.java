@@ -14,7 +14,7 @@ import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 
-/** Measures reading the entry of a random slot, from a journal of 1.5 MB, which fits a core's cache, or of 150 MB. */
+/** Measures reading the entry of a random slot. The journal has either 1.5 MB, which fits a core's cache, or 150 MB. */
 @Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)
 public class JournalReadBenchmark extends AverageTimeBenchmark
 {

@@ -22,8 +22,8 @@ import io.synod.ReplicatedStateMachine.Query;
 import io.synod.node.SynodNode;
 
 /**
- * Measures the latency of a linearizable query to an embedded member, in a cluster of one as in
- * {@link ClientRoundBenchmark}. Only the handoffs between the polling, replica and state machine threads remain.
+ * Measures the latency of a linearizable query to an embedded member, in a one-member cluster as in {@link
+ * ClientRoundBenchmark}. The result is the cost of the handoffs between the polling, replica and state machine threads.
  */
 @Warmup(iterations = 5, time = 1)
 @Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)

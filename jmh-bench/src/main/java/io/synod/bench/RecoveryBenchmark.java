@@ -22,7 +22,10 @@ import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.MappedJournal;
 
-/** Measures startup with 1 GiB of ten-command batches in the page cache, verifying every checksum. */
+/**
+ * Measures journal recovery at startup, which verifies every checksum. The journal has 1 GiB of ten-command batches,
+ * all in the page cache.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

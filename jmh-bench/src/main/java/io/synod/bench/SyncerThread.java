@@ -6,7 +6,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.journal.Syncer;
 import io.synod.support.Daemon;
 
-/** Runs a journal's syncer until it is closed. It yields between polls, because it has no dedicated core. */
+/** A thread that runs a journal's syncer until {@link #close}. It yields between polls, as it has no dedicated core. */
 final class SyncerThread implements AutoCloseable
 {
     private final Thread thread;

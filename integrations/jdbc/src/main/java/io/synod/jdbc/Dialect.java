@@ -9,7 +9,7 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 
-/** The SQL that differs between databases. */
+/** The SQL that a {@link JdbcSink} needs for its table of offsets and that differs between databases. */
 enum Dialect
 {
     POSTGRESQL("pg_backend_pid()", "", "")
@@ -21,9 +21,9 @@ enum Dialect
         }
 
         /**
-         * With the driver's option {@code autosave}, a subtransaction changes the row, and no system view maps a
-         * subtransaction to its session. So this method publishes the subtransaction's id in an advisory lock, which
-         * lasts until the transaction ends.
+         * Publishes the id of the transaction or subtransaction that changed the row, as the key of an advisory lock
+         * that lasts until the transaction ends. With the driver's option {@code autosave}, a subtransaction changes
+         * the row, and no system view would otherwise map that subtransaction to its session.
          */
         @Override
         void onRowLocked(final Connection connection, final Row row) throws SQLException
@@ -32,7 +32,9 @@ enum Dialect
                 ", xmin::text::bigint::bit(32)::integer) from " + row.table() + row.where());
         }
 
-        /** A row's {@code xmax} is the transaction or subtransaction that is changing or locking it. */
+        /**
+         * Finds the session by the row's {@code xmax}: the id of the (sub)transaction that is changing or locking it.
+         */
         @Override
         boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
         {
@@ -78,7 +80,7 @@ enum Dialect
 
     OTHER("0", "", "");
 
-    /** Release 0.1.0 neither creates nor writes this column, so it is optional and may be null. */
+    /** The definition of the optional column for the log position. Release 0.1.0 neither creates nor writes it. */
     static final String POSITION_COLUMN = "log_position varchar(64)";
 
     /** The first key of the sink's advisory locks in PostgreSQL: "Synd" in ASCII. */
@@ -87,21 +89,21 @@ enum Dialect
     /** One row of the table of offsets. */
     record Row(String table, String sink, int partition)
     {
-        /** Prepares a statement that is limited to this row, and to further conditions. */
+        /** Prepares a statement with a WHERE clause that selects this row, followed by {@code conditions}. */
         PreparedStatement prepare(final Connection connection, final String statement, final String conditions)
             throws SQLException
         {
             return connection.prepareStatement(statement + where() + conditions);
         }
 
-        /** Returns the condition for this row. A valid sink name needs no escaping. */
+        /** Returns the WHERE clause that selects this row. A valid sink name needs no escaping. */
         String where()
         {
             return " where sink = '" + sink + "' and partition_id = " + partition;
         }
     }
 
-    /** An expression for the id of the current session. */
+    /** The SQL expression that yields the id of the current database session. */
     final String sessionId;
     private final String nameOptions;
     private final String tableOptions;
@@ -124,14 +126,14 @@ enum Dialect
     }
 
     /**
-     * Throws unless the database's SQL states are known. Otherwise an error such as a missing table would be blamed on
-     * each record in turn.
+     * Throws unless the sink knows this database's error codes. Without them, it would blame an error such as a missing
+     * table on each record in turn, and skip them all.
      */
     static void requireKnownErrors(final Connection connection) throws SQLException
     {
         final DatabaseMetaData database = connection.getMetaData();
         final String product = database.getDatabaseProductName();
-        // MySQL's driver reports a MariaDB server only in the version.
+        // MySQL's driver calls a MariaDB server "MySQL" too. Only the version string distinguishes the two.
         if (of(connection) == OTHER ||
             product.equals("MySQL") && !database.getDatabaseProductVersion().contains("MariaDB"))
         {
@@ -154,7 +156,7 @@ enum Dialect
         // InnoDB limits lock waits by default.
     }
 
-    /** Called when the open transaction has changed this row, so that {@link #endLockHolder} can find its session. */
+    /** Lets {@link #endLockHolder} find this session later. Called when the open transaction has changed the row. */
     void onRowLocked(final Connection connection, final Row row) throws SQLException
     {
         // The row already contains the session id.

@@ -5,8 +5,8 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 
 /**
- * Terminates the database session of an instance that has stalled in a transaction, and so keeps a partition's offset
- * locked.
+ * Lets this instance of a sink take over a partition from another instance that has stalled in a transaction. The
+ * stalled transaction keeps the partition's offset row locked, so this class terminates its database session.
  */
 final class Fence
 {
@@ -14,8 +14,8 @@ final class Fence
     private final SinkSettings<?> settings;
     private final OffsetTable offsets;
     /**
-     * How long a lock may be held before its session is terminated. This doubles each time, because if batches take
-     * longer than the stall timeout, two instances would otherwise terminate each other's sessions forever.
+     * How long a lock may be held before its session is terminated. The time doubles with each termination. Otherwise,
+     * two instances whose batches take longer than the stall timeout would terminate each other's sessions forever.
      */
     private long lockTimeoutNs;
     private boolean isLocked;
@@ -29,7 +29,7 @@ final class Fence
         lockTimeoutNs = settings.stallTimeoutNs();
     }
 
-    /** Returns whether the offset is locked, and treats that like a failed attempt to move it. */
+    /** Returns whether another session has locked the offset's row, and calls {@link #onLocked} if so. */
     boolean probe() throws SQLException
     {
         final Offset offset = offsets.read(partition);

@@ -8,7 +8,10 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 
-/** The connection that a handler gets. It cannot end the transaction, which would separate the rows from the offset. */
+/**
+ * Wraps the connection that the sink passes to the application's handler. The wrapper refuses to end the transaction,
+ * because the handler's rows and the sink's offset must be committed together.
+ */
 record HandlerConnection(Connection connection) implements InvocationHandler
 {
     /** The SQL state for an access rule violation, which never causes a record to be skipped. */

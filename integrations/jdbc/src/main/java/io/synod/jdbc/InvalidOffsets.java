@@ -15,8 +15,9 @@ import io.synod.failure.Reason;
 import io.synod.jdbc.OffsetTable.Move;
 
 /**
- * Explains an offset that does not belong to its log. A restore or a new topic affects many partitions, so it checks
- * all of them, and the operator gets one statement that repairs them together.
+ * Builds the error that stops a sink when a stored offset does not belong to its log. Restoring a backup or recreating
+ * a topic affects many partitions. So this class checks all partitions, and the error contains one SQL statement that
+ * repairs all their offsets.
  */
 final class InvalidOffsets
 {
@@ -52,8 +53,8 @@ final class InvalidOffsets
     }
 
     /**
-     * Adds a repair if the offset is invalid. A partition that cannot be checked now is left out; the sink reports it
-     * when it reads that partition.
+     * If the offset is invalid, adds the move that repairs it to {@code moves}. A partition that cannot be checked now
+     * is left out; the sink reports it when it reads that partition.
      */
     private static void addIfInvalid(
         final List<Move> moves, final OrderedLog log, final int partition, final Offset offset)

@@ -37,16 +37,16 @@ import io.synod.topics.TopicRecord;
  * });
  * }</pre>
  * <b>Several instances</b> may run with the same name. A transaction moves the offset by compare-and-set before the
- * handler runs, so only one instance can write each record. For a log, the others stand by, and take over about a
- * second after the offset stops moving. For a topic, the instances share the partitions. If an instance stalls inside a
- * transaction, its successor ends that database session; see {@link SinkBuilder#stallTimeout}.
+ * handler runs, so only one instance can write each record. For a log, one instance writes. The others stand by, and
+ * take over about a second after the offset stops moving. For a topic, the instances share the partitions. If an
+ * instance stalls inside a transaction, its successor ends that database session; see {@link SinkBuilder#stallTimeout}.
  * <p>
  * <b>Failures.</b> The sink retries without a limit after lost connections, deadlocks, timeouts and a full disk, and
  * reports the cause in {@link #obstacle}. After any other exception of the handler, it splits the batch until it has
- * found the record. It then stops with a {@link SinkException}, unless {@link SinkBuilder#skipFailedRecords} is set.
- * It also stops if retention has deleted its next record, if the log was replaced, or if a restore has lost records
- * that it had written. After any other restore it can continue; see {@link SinkBuilder#reopenFrom}. It never skips
- * silently.
+ * found the record that fails. It then stops with a {@link SinkException}, unless {@link SinkBuilder#skipFailedRecords}
+ * is set. It also stops if retention has deleted its next record, if the log was replaced, or if a restore has lost
+ * records that it had written. After a restore that has lost none of those records, it can continue; see {@link
+ * SinkBuilder#reopenFrom}. It never skips silently.
  * <p>
  * Any thread may call these methods.
  */
@@ -116,8 +116,8 @@ public final class JdbcSink implements AutoCloseable
 
     /**
      * Like {@link #ofTopic(String, Topic, Codec)}, with the consumer's name, lease and poll interval from the options.
-     * Their start, listener and commit interval have no effect. Only the offsets in the database decide what is read;
-     * the sink copies them to the group once a second, so that the group's lag is visible.
+     * The start, listener and commit interval in the options are ignored. Only the offsets in the database decide what
+     * is read; the sink copies them to the group once a second, so that the group's lag is visible.
      *
      * @param <T> the type of the values.
      */
@@ -150,9 +150,9 @@ public final class JdbcSink implements AutoCloseable
      * Waits until a command of a log is committed in the database, or skipped. Commands before the sink's
      * {@linkplain SinkBuilder#from start} count as skipped.
      * <p>
-     * A restore or a new log reuses sequences, so this method also asks the cluster whether the sink's offset still
-     * belongs to the log. It allows a second for that, even if the timeout is shorter. The sequence refers to the log
-     * as it is then: do not pass the sequence of a command that a restore has lost.
+     * A restored or recreated log reuses sequences, so this method also asks the cluster whether the sink's offset
+     * still belongs to the log. It allows a second for that, even if the timeout is shorter. The sequence refers to the
+     * log's contents at the time of that check: do not pass the sequence of a command that a restore has lost.
      *
      * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.
@@ -166,7 +166,7 @@ public final class JdbcSink implements AutoCloseable
 
     /**
      * Like {@link #awaitWritten(long, Duration)}, for a record of a topic. If another instance writes the partition,
-     * this one notices within about a second.
+     * this instance notices its progress within about a second.
      *
      * @throws InterruptedException if this thread is interrupted.
      */
@@ -204,8 +204,8 @@ public final class JdbcSink implements AutoCloseable
     }
 
     /**
-     * Stops the sink after the current transaction, and waits for that. If it takes longer than the stall timeout, the
-     * connection is aborted. If a handler calls this method, it returns at once.
+     * Stops the sink after the current transaction, and waits until it has stopped. If the transaction takes longer
+     * than the stall timeout, the connection is aborted. If a handler calls this method, it returns at once.
      */
     @Override
     public void close()

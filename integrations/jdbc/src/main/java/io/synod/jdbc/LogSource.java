@@ -18,7 +18,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.node.FutureLog;
 
-/** A log, as a single partition that is always assigned. */
+/** Presents a log to the sink as a single partition, which is always assigned to this instance. */
 final class LogSource<T> extends Source<Message<T>>
 {
     private volatile OrderedLog log;

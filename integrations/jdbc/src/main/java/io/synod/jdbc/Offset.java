@@ -4,21 +4,23 @@ package io.synod.jdbc;
 import io.synod.LogPosition;
 
 /**
- * How far a partition has been written: a {@link LogPosition}, or the start of any log.
+ * How far the sink has written a partition into the database. This is either a {@link LogPosition} or the beginning of
+ * the log, which is valid in every log.
  *
  * @param logId        the partition's log, or {@link LogPosition#UNKNOWN_LOG}.
  * @param nextSequence the next record to write, or {@link #OLDEST}.
- * @param lastTimeNs   the time of the record before it, or {@link LogPosition#UNKNOWN_TIME}. A restored cluster or a
+ * @param lastTimeNs   the time of the last record written, or {@link LogPosition#UNKNOWN_TIME}. A restored cluster or a
  *                     new topic reuses sequences, but not with the same times.
  */
 record Offset(int logId, long nextSequence, long lastTimeNs)
 {
-    /** The oldest record that retention has kept. */
+    /** A value of {@code nextSequence} that means the oldest record that retention has kept. */
     static final long OLDEST = 0;
 
     /**
-     * Creates an offset from a row's columns. Release 0.1.0 and operators change only the sequence and the time. So
-     * {@code text}, the stored position, is used only while it agrees with them. It may be null.
+     * Creates an offset from a row's columns. {@code text} is the column {@code log_position}, and may be null. It is
+     * used only if it agrees with the sequence and the time, because release 0.1.0 and operators update only those two
+     * columns.
      */
     static Offset of(final long nextSequence, final long lastTimeNs, final String text)
     {
@@ -33,7 +35,7 @@ record Offset(int logId, long nextSequence, long lastTimeNs)
         return nextSequence <= 1;
     }
 
-    /** Compares the columns that every table has. */
+    /** Whether both offsets have the same sequence and time. Ignores the log id, which some tables do not store. */
     boolean isAt(final Offset other)
     {
         return other != null && nextSequence == other.nextSequence && lastTimeNs == other.lastTimeNs;

@@ -23,8 +23,9 @@ import javax.sql.DataSource;
 import io.synod.jdbc.Dialect.Row;
 
 /**
- * A sink's connection, and its rows in the table of offsets. A transaction updates its offset first, so it holds that
- * row lock whenever it holds any other. A successor can therefore find a stalled session through that row.
+ * Manages a sink's database connection, and reads and updates the sink's rows in the table of offsets. A transaction
+ * updates its offset first, so it holds that row lock whenever it holds any other lock. An instance that takes over
+ * from a stalled one can therefore find the stalled session through that row.
  */
 final class OffsetTable
 {
@@ -32,8 +33,8 @@ final class OffsetTable
     private static final int PING_SECONDS = 5;
 
     /**
-     * The outcomes of {@link #begin}: this sink has moved the offset, another has, or the row is locked. Only {@code
-     * WON} leaves a transaction open.
+     * The outcomes of {@link #begin}: this instance has moved the offset ({@code WON}), another instance has moved it
+     * ({@code MOVED}), or the row is locked ({@code LOCKED}). Only {@code WON} leaves a transaction open.
      */
     enum Claim
     {
@@ -52,8 +53,8 @@ final class OffsetTable
     private volatile Connection connection;
     private Dialect dialect;
     /**
-     * Whether the table had the position column at the last read. On a new connection, a sink always reads before it
-     * writes.
+     * Whether the table had the column {@code log_position} at the last read. Writes can rely on this flag, because a
+     * sink always reads first on a new connection.
      */
     private boolean hasPositionColumn;
     /** The open transaction; null if there is none. */
@@ -70,7 +71,8 @@ final class OffsetTable
 
     /**
      * Creates the table and the rows that are missing. Other instances may be doing the same. A new sink inserts its
-     * highest partition first, so a partition above all rows was added later, and is left to {@link #add}.
+     * highest partition first, so any partition above the highest row must have been added to the topic later. Such a
+     * partition is left to {@link #add}.
      *
      * @return the number of partitions, from 0 on, that have a row.
      */
@@ -107,7 +109,8 @@ final class OffsetTable
     }
 
     /**
-     * Creates the row of an added partition, unless another instance has done so. Add partitions in ascending order.
+     * Creates the row of an added partition, unless another instance has done so. The caller must add partitions in
+     * ascending order.
      */
     void add(final int partition, final Offset first) throws SQLException
     {
@@ -261,8 +264,9 @@ final class OffsetTable
     }
 
     /**
-     * Commits, if the transaction is still the one that moved the offset. A handler may have swallowed an error: then
-     * PostgreSQL would roll back on commit, and after a deadlock MariaDB would commit only the later statements.
+     * Commits, if the transaction is still the one that moved the offset. The check is needed because a handler may
+     * have swallowed an error. PostgreSQL would then silently roll back on commit, and after a deadlock MariaDB would
+     * commit only the later statements.
      */
     void commit(final int partition, final Offset next) throws SQLException
     {
@@ -279,7 +283,7 @@ final class OffsetTable
     boolean wasCommitted(final int partition, final Offset next) throws SQLException
     {
         connection.setAutoCommit(true);
-        // Without a session id, another instance might have committed the offset.
+        // Dialect.OTHER has no session id, so it cannot rule out that another instance committed the offset.
         return !wasCommitSent && dialect != Dialect.OTHER && isMovedByThisSession(partition, next);
     }
 
@@ -296,7 +300,7 @@ final class OffsetTable
         }
     }
 
-    /** Returns false if the connection is broken, so that the outcome of a commit is unknown. */
+    /** Rolls back. Returns false if the connection is broken, in which case the outcome of a commit is unknown. */
     boolean tryRollback()
     {
         try
@@ -319,7 +323,10 @@ final class OffsetTable
         }
     }
 
-    /** Whether the failure of one of this class's statements is transient. Every failure to connect is. */
+    /**
+     * Whether the failure of one of this class's statements is transient. A failure to connect always counts as
+     * transient.
+     */
     boolean isTransient(final SQLException failure)
     {
         try
@@ -359,7 +366,7 @@ final class OffsetTable
             .collect(Collectors.joining("", "case partition_id", " end"));
     }
 
-    /** Rolls back first, because some drivers and pools commit on close. */
+    /** Closes the connection. Rolls back first, because some drivers and pools commit on close. */
     void disconnect()
     {
         try (Connection old = connection)

@@ -15,8 +15,9 @@ import io.synod.jdbc.OffsetTable.Move;
 import io.synod.jdbc.Source.Item;
 
 /**
- * Writes the records of one partition. The database is the only authority on the offset: after any doubt the writer
- * loads it again, and keeps its pending records only if it has not moved.
+ * Writes the records of one partition into the database, one transaction per batch. The database is the only authority
+ * on the offset. Whenever the writer is unsure of the offset, it reads the offset again, and discards its pending
+ * records if the offset has moved.
  */
 final class PartitionWriter<R>
 {
@@ -106,8 +107,8 @@ final class PartitionWriter<R>
     }
 
     /**
-     * Called when the next record was truncated. That is a gap only if the offset in the database is still before the
-     * log's start, so the offset is read again.
+     * Called when the next record was truncated. The sink has missed records only if the offset in the database is
+     * still before the log's start, so the offset is read again.
      */
     void onTruncated(final long newFirstSequence)
     {
@@ -128,8 +129,8 @@ final class PartitionWriter<R>
     }
 
     /**
-     * Handles the result of a periodic read; {@code stored} is null if the row is missing. A database failover may move
-     * an offset back.
+     * Compares the offset with the result of the periodic read from the database; {@code stored} is null if the row is
+     * missing. The two can differ because a database failover may move an offset back.
      */
     void onStored(final Offset stored)
     {
@@ -282,7 +283,7 @@ final class PartitionWriter<R>
         }
         finally
         {
-            // Drivers and pools refuse to work on an interrupted thread.
+            // Clear the interrupt flag. Drivers and pools refuse to work on an interrupted thread.
             Thread.interrupted();
         }
     }

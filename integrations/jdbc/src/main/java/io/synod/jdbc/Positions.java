@@ -45,7 +45,7 @@ final class Positions
         {
             return new Offset(log.logId(), sequence, LogPosition.UNKNOWN_TIME);
         }
-        // A time before the oldest retained record is reported as 1.
+        // The lookup yields sequence 1 for a time before the oldest retained record.
         return before(log, start.kind() == Start.Kind.TIME && sequence == 1 ? Offset.OLDEST : sequence);
     }
 
@@ -58,12 +58,12 @@ final class Positions
         }
         catch (final CompletionException unknown)
         {
-            // An application's wrapper of a log may not report the end.
+            // An application's wrapper of a log may not support endSequence(). Assume then that the records exist.
             return unknown.getCause() instanceof SynodException refusal && refusal.reason() == Reason.UNSUPPORTED;
         }
     }
 
-    /** Returns the offset just before a record. It has no time if the previous record cannot be read. */
+    /** Returns the offset just before a record. The offset's time is unknown if the previous record cannot be read. */
     static Offset before(final OrderedLog log, final long sequence)
     {
         final AtomicLong time = new AtomicLong(LogPosition.UNKNOWN_TIME);
@@ -109,7 +109,7 @@ final class Positions
         }
         catch (final LogTruncatedException ex)
         {
-            // The log has grown far past the offset.
+            // Retention has deleted the records at the offset. The log has grown far past it, so accept it.
             return true;
         }
     }

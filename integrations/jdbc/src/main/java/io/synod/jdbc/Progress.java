@@ -16,7 +16,7 @@ final class Progress
     private final Map<Integer, Offset> offsets = new HashMap<>();
     private boolean isStopped;
 
-    /** Publishes an offset. It is null if its row is missing. */
+    /** Makes an offset visible to waiting threads. {@code offset} is null if the partition's row is missing. */
     synchronized void onOffset(final int partition, final Offset offset)
     {
         offsets.put(partition, offset);

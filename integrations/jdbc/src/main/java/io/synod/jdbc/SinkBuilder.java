@@ -32,7 +32,7 @@ public final class SinkBuilder<R>
 
     SinkBuilder(final String name, final Supplier<Source<R>> sources)
     {
-        // The name appears in the SQL statements that error messages suggest.
+        // The name must need no escaping, because it appears in the SQL statements that error messages suggest.
         if (!Objects.requireNonNull(name, "name must not be null").matches("[!-~&&[^'\\\\]]{1,255}"))
         {
             throw new IllegalArgumentException("the name of a sink must be 1 to 255 printable ASCII characters, " +
@@ -96,10 +96,10 @@ public final class SinkBuilder<R>
     /**
      * Sets how long another session may keep this sink's offset locked. After that the sink ends the session, which
      * rolls back its transaction and frees all its row locks. The default is 10 seconds; choose more than a batch
-     * takes. On PostgreSQL it is also the handler's {@code lock_timeout}; MariaDB has its own.
+     * takes. On PostgreSQL it is also the handler's {@code lock_timeout}; MariaDB applies its own lock wait timeout.
      * <p>
-     * This works on PostgreSQL and MariaDB if all instances connect as the same user. With other databases, the sink
-     * waits until the database ends the session.
+     * Ending the session works on PostgreSQL and MariaDB if all instances connect as the same user. With other
+     * databases, the sink waits until the database ends the session.
      *
      * @param timeout from 1 second to 1 day.
      */
@@ -116,9 +116,9 @@ public final class SinkBuilder<R>
 
     /**
      * Skips and logs a record that cannot be decoded, or whose handler keeps failing, instead of stopping the sink. An
-     * error that would affect every record still stops it: a missing table or column, a missing privilege, or bad SQL.
-     * So does a long run of failures; see {@link #maxConsecutiveSkips}. On databases other than PostgreSQL and MariaDB,
-     * {@link #start} rejects this option, because the sink does not know their error codes.
+     * error that would affect every record still stops the sink: a missing table or column, a missing privilege, or bad
+     * SQL. So does a long run of failures; see {@link #maxConsecutiveSkips}. On databases other than PostgreSQL and
+     * MariaDB, {@link #start} rejects this option, because the sink does not know their error codes.
      *
      * @param handler receives each skipped record.
      */
@@ -142,9 +142,9 @@ public final class SinkBuilder<R>
     }
 
     /**
-     * Lets the sink open its topic or named log again after the cluster was restored from a backup, which ends the old
-     * handles. It then continues if its offsets are still valid. Without this option, a restore stops such a sink. The
-     * sink of the main log does not need it.
+     * Lets the sink open its topic or named log again after the cluster was restored from a backup, which invalidates
+     * the old handles. The sink then continues if its offsets are still valid. Without this option, a restore stops
+     * such a sink. A sink that reads the cluster's main log does not need the option.
      *
      * @param namedLogs the result of {@code logs()} of the client that opened the topic or log.
      */

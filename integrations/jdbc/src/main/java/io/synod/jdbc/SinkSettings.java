@@ -5,12 +5,15 @@ import io.synod.LogPosition;
 import io.synod.NamedLogs;
 import io.synod.Start;
 
-/** What a {@link SinkBuilder} has collected. The skip handler and the logs are null unless they were set. */
+/** The options from a {@link SinkBuilder}. {@code skipHandler} and {@code logs} are null unless they were set. */
 record SinkSettings<R>(
     String name, Start start, int batchSize, int attempts, int maxConsecutiveSkips, long stallTimeoutNs,
     BatchHandler<R> handler, SkipHandler<R> skipHandler, NamedLogs logs)
 {
-    /** Whether the sink is still at the sequence that the application chose, which the log need not have reached. */
+    /**
+     * Whether the offset is still the start sequence that the application chose with {@link SinkBuilder#from}. Such an
+     * offset is not checked against the log, because the log need not have reached it yet.
+     */
     boolean isChosenStart(final Offset offset)
     {
         return start.kind() == Start.Kind.SEQUENCE && start.sequence() == offset.nextSequence() &&

@@ -16,9 +16,9 @@ import io.synod.failure.Reason;
 import io.synod.support.ListenerLoop;
 
 /**
- * The work of a sink's thread: each poll reads the available records, and lets each partition write them. It keeps
- * polling while the database is failing, so that a consumer stays in its group, and is assigned the partitions of a
- * stalled instance.
+ * The work of a sink's thread: each poll reads the available records, and lets each {@link PartitionWriter} write its
+ * share. The task keeps polling while the database is failing. A topic's consumer thus stays in its group, and can be
+ * assigned the partitions of a stalled instance.
  */
 final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
 {
@@ -40,11 +40,11 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
     private final Backoff untilRefresh = new Backoff();
     /** The number of partitions whose rows have been created. */
     private int rows;
-    /** The largest number of records that any partition has received in this round. */
+    /** The largest number of records that any partition has received in the current {@link #read}. */
     private int maxPending;
     /**
-     * Whether the last failure was a timeout. The handler may then have waited for a stalled instance's rows, so that
-     * instance's session must be terminated first.
+     * Whether the last failure was a timeout. The handler may have been waiting for rows that a stalled instance has
+     * locked. If so, that instance's session must be terminated before the next attempt.
      */
     private boolean hasTimedOut;
     /** Whether the cluster was replaced, and the source has not been reopened yet. */
@@ -66,7 +66,8 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
     }
 
     /**
-     * Creates the rows of added partitions. These start at their first record, whatever the sink's start position is.
+     * Creates the offset rows for partitions that were added to the topic. Such a partition starts at its first record,
+     * regardless of the sink's start position.
      */
     private void addRows() throws SQLException
     {
@@ -162,7 +163,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
         }
     }
 
-    /** Reads all offsets again, so that a partition without new records also notices a database that has lost rows. */
+    /** Reads all offsets again. This detects that the database has lost writes, even if no new records arrive. */
     private void refresh() throws SQLException
     {
         final Map<Integer, Offset> stored = offsets.readAll();
@@ -217,7 +218,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
             {
                 retryLater(ex);
                 hasTimedOut = SqlFailures.isTimeout(ex);
-                // A partition that keeps failing must not starve the others.
+                // Move this writer to the end, so that a partition that keeps failing does not starve the others.
                 writers.remove(writer.partition());
                 writers.put(writer.partition(), writer);
                 return;
@@ -235,7 +236,7 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
         return isAnyLocked;
     }
 
-    /** Throws the cause unless it is transient. */
+    /** Schedules another attempt if the cause is transient, and otherwise throws the cause. */
     private void retryLater(final SQLException cause) throws SQLException
     {
         if (!offsets.isTransient(cause))

@@ -18,7 +18,7 @@ import io.synod.support.Causes;
 
 /**
  * The partitions that a sink reads, from a log or a topic. A newly assigned partition is paused. One thread makes all
- * calls.
+ * calls, except where a method allows any thread.
  */
 abstract class Source<R>
 {
@@ -27,7 +27,7 @@ abstract class Source<R>
     {
     }
 
-    /** Called during {@link #open}, {@link #poll} and {@link #close}. */
+    /** Receives a source's events. Its methods are called during {@link #open}, {@link #poll} and {@link #close}. */
     interface Receiver<R>
     {
         void onAssigned(int partition);
@@ -61,7 +61,7 @@ abstract class Source<R>
 
     abstract void open(Receiver<R> receiver) throws InterruptedException;
 
-    /** Whether a restore invalidates the source's handles, as it does for all named logs. */
+    /** Whether the logs must be looked up again after a restore. That is true for all logs except the main log. */
     final boolean needsLookup()
     {
         return log(0).logId() != 0;
@@ -76,7 +76,10 @@ abstract class Source<R>
     /** Resumes a partition at a sequence, or at {@link Offset#OLDEST}. */
     abstract void seek(int partition, long sequence);
 
-    /** Resumes a partition at a position. If it does not fit the log, a poll reports that, and delivers nothing. */
+    /**
+     * Resumes a partition at a position. If the position does not fit the log, a poll calls {@link Receiver#onInvalid}
+     * and delivers nothing.
+     */
     abstract void seek(int partition, LogPosition position);
 
     abstract void pause(int partition);
@@ -120,7 +123,7 @@ abstract class Source<R>
         return bytesRead;
     }
 
-    /** Returns a codec that adds to {@link #bytesRead}. */
+    /** Wraps a codec so that it adds the size of each value that it decodes to {@link #bytesRead}. */
     final <T> Codec<T> counting(final Codec<T> codec)
     {
         return Codec.of(codec::encode, bytes ->

@@ -51,8 +51,8 @@ final class SqlFailures
      */
     private static final String SYNTAX_ERROR = "42601";
     /**
-     * The PostgreSQL source files that parse those types. Unlike the error message, their names do not depend on the
-     * locale.
+     * The PostgreSQL source files that report {@link #SYNTAX_ERROR} for a malformed value. An error names its source
+     * file, and unlike the error message, that name does not depend on the locale.
      */
     private static final List<String> VALUE_PARSERS =
         List.of("tsquery", "tsvector", "jsonpath_", "hstore_io", "ltree_io", "ltxtquery_io");
@@ -85,7 +85,9 @@ final class SqlFailures
         return any(thrown, ex -> WOULD_COMMIT.equals(ex.getSQLState()));
     }
 
-    /** Uses reflection, because the application supplies the driver. */
+    /**
+     * Whether PostgreSQL rejected a value, not the SQL. Uses reflection, because the application supplies the driver.
+     */
     private static boolean isMalformedValue(final SQLException ex)
     {
         if (!SYNTAX_ERROR.equals(ex.getSQLState()))
@@ -104,7 +106,10 @@ final class SqlFailures
         }
     }
 
-    /** MariaDB's driver reports every state that it does not know as a transient connection error. */
+    /**
+     * Whether the exception's class marks it as transient. A {@link SQLTransientConnectionException} counts only if it
+     * has no SQL state, because MariaDB's driver uses that class for every state that it does not know.
+     */
     private static boolean isTransientType(final SQLException ex)
     {
         return ex instanceof SQLTransientConnectionException ? ex.getSQLState() == null :

@@ -25,7 +25,7 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
 
-/** The partitions of a topic that its consumer group assigns to this instance. */
+/** Reads those partitions of a topic that the consumer group assigns to this instance of the sink. */
 final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentListener
 {
     /** A sequence that no partition will reach. A partition is paused by seeking to it. */
@@ -139,7 +139,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         }
         else if (failure.reason() == Reason.INVALID_POSITION && failure.getCause() instanceof PositionException invalid)
         {
-            // The offsets of the other partitions are probably invalid too.
+            // Report no offsets to the group, because those of the other partitions are probably invalid too.
             unreported.clear();
             receiver.onInvalid(partition, invalid);
         }

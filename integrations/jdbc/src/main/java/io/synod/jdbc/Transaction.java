@@ -6,10 +6,10 @@ import java.sql.SQLException;
 import java.util.UUID;
 
 /**
- * The transaction of one batch. MariaDB commits an ordinary transaction before DDL and many other statements, which
- * would store the offset without the rows. Inside an XA transaction it rejects those statements instead. So the sink
- * uses an XA transaction on MariaDB, and commits it in one phase: it is never prepared, and needs neither a privilege
- * nor recovery.
+ * The transaction of one batch. MariaDB implicitly commits an ordinary transaction before DDL and many other
+ * statements, which would store the offset without the rows. Inside an XA transaction it rejects those statements
+ * instead. So the sink uses an XA transaction on MariaDB, and commits it in one phase: it is never prepared, and needs
+ * neither a privilege nor recovery.
  *
  * @param xid the quoted id of the XA transaction; null for an ordinary transaction.
  */
@@ -61,8 +61,8 @@ record Transaction(Connection connection, String xid)
     }
 
     /**
-     * Runs one statement of a rollback, which the server may already have performed after a deadlock or a failed
-     * commit.
+     * Runs one statement of a rollback, and ignores XA errors. The server may already have rolled back, after a
+     * deadlock or a failed commit.
      */
     private void executeUnlessEnded(final String sql) throws SQLException
     {

@@ -63,7 +63,7 @@ final class RegistryMeters
      * those of a member that has left.
      * <p>
      * Meters that are missing from the registry are registered again. They may have been removed by the application, or
-     * together with a node that was closed before this one started.
+     * by the closing of a previous node that had the same meters.
      */
     synchronized void show(final List<Sample> samples)
     {

@@ -14,14 +14,17 @@ import io.synod.node.SynodNode;
 import io.synod.transport.client.Histogram;
 
 /**
- * One series of a node's metrics, under its Prometheus name.
+ * The current value of one time series of a node's metrics. {@code name} is its Prometheus name.
  *
  * @param value the value of a gauge or a counter.
- * @param times the node's histogram; null for the other kinds.
+ * @param times the value of a histogram; null for a gauge or a counter.
  */
 record Sample(Kind kind, String name, String help, Tags labels, double value, Histogram times)
 {
-    /** Suffixes to strip from names. Each Micrometer registry adds them again, in the form that its system expects. */
+    /**
+     * Suffixes to strip from names. Each Micrometer registry adds them again, in the form that its monitoring system
+     * expects.
+     */
     private static final String TOTAL = "_total";
     private static final List<String> UNITS = List.of("bytes", "seconds");
 

@@ -22,8 +22,9 @@ import io.synod.support.Daemon;
  * new SynodMetrics(node).bindTo(registry);
  * }</pre>
  * The registry gets everything that the node serves at {@code /metrics}. In a Prometheus registry the names are the
- * same, so Synod's alerts and dashboard also work with the application's endpoint. Latencies are
- * {@link io.micrometer.core.instrument.Timer}s with the same buckets, and start counting at this point.
+ * same, so Synod's alerts and dashboard also work with the application's endpoint. Latencies are {@link
+ * io.micrometer.core.instrument.Timer}s with the node's histogram buckets. They count only what happens after {@link
+ * #bindTo}.
  * <p>
  * A daemon thread reads the node's metrics once a second, and removes the meters when the node is closed. The node and
  * the registries may be closed in any order.

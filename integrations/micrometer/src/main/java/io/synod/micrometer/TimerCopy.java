@@ -8,8 +8,8 @@ import java.util.stream.LongStream;
 import io.micrometer.core.instrument.Timer;
 
 /**
- * Copies a histogram of the node into a Micrometer timer. Each update records the new samples with the same count,
- * buckets and sum. The individual durations are not preserved.
+ * Copies a histogram of the node into a Micrometer timer. The histogram does not keep individual durations. So each
+ * update records synthetic durations that have the same count, buckets and sum as the histogram's new samples.
  */
 final class TimerCopy
 {
@@ -21,8 +21,8 @@ final class TimerCopy
     private double sumNs;
 
     /**
-     * Starts from the histogram's current state. The limits ascend, and one unbounded bucket follows them. The counts
-     * are cumulative: one for each limit, and then the total.
+     * Starts from the histogram's current state. {@code limitsNs} are the buckets' upper limits in ascending order; one
+     * more bucket, without a limit, follows them. {@code counts} has a cumulative count for each bucket.
      */
     TimerCopy(final long[] limitsNs, final long[] counts, final double sumSeconds)
     {
@@ -31,7 +31,7 @@ final class TimerCopy
         sumNs = sumSeconds * NANOS;
     }
 
-    /** Converts the bucket limits for a timer. */
+    /** Converts the bucket limits to the durations that a timer's builder takes. */
     static Duration[] buckets(final long... limitsNs)
     {
         return LongStream.of(limitsNs).mapToObj(Duration::ofNanos).toArray(Duration[]::new);
@@ -74,7 +74,10 @@ final class TimerCopy
         return bucket == 0 ? 0 : limitsNs[bucket - 1] + 1;
     }
 
-    /** The upper bound of a bucket. The unbounded one uses its lower bound, and the rest of the sum is added later. */
+    /**
+     * Returns a bucket's upper bound, or its lower bound if it is the last bucket, which is unbounded. {@link #follow}
+     * adds any unassigned part of the sum to the samples in that last bucket.
+     */
     private long maxNs(final int bucket)
     {
         return bucket == limitsNs.length ? minNs(bucket) : limitsNs[bucket];

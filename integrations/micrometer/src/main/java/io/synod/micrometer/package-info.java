@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * An embedded node in the metrics of an application that uses Micrometer.
+ * Publishes the metrics of an embedded node through the application's Micrometer registries.
  *
  * <pre>
  *   SynodMetrics ---&gt; RegistryMeters ---&gt; TimerCopy    one registry; a timer that follows a histogram

@@ -9,9 +9,9 @@ import org.springframework.context.SmartLifecycle;
 import io.synod.support.Daemon;
 
 /**
- * Starts and stops listeners or sinks with the context. They start before the web server, and stop after it has
- * finished its requests, but before any bean is destroyed. While any of them runs, so does a non-daemon thread, so that
- * an application that only listens does not exit when its {@code main} returns.
+ * Starts and stops listeners or sinks with the Spring context. They start before the web server. They stop after the
+ * web server has finished its requests, but before any bean is destroyed. While any of them runs, a non-daemon thread
+ * keeps the JVM alive, so that an application that only listens does not exit when its {@code main} returns.
  */
 abstract class BackgroundLifecycle implements SmartLifecycle
 {
@@ -62,14 +62,20 @@ abstract class BackgroundLifecycle implements SmartLifecycle
         return isRunning;
     }
 
-    /** Higher phases stop first. Boot's web server drains and stops at 1,024 and 2,048 below the default. */
+    /**
+     * Returns a lower phase than the web server's, because higher phases stop first. Boot's web server drains at {@code
+     * DEFAULT_PHASE - 1024} and stops at {@code DEFAULT_PHASE - 2048}.
+     */
     @Override
     public int getPhase()
     {
         return DEFAULT_PHASE - 4096;
     }
 
-    /** Closes on a new daemon thread, so that a handler that hangs delays no other. The future never fails. */
+    /**
+     * Closes {@code part} on a new daemon thread, so that a handler that hangs does not delay the closing of other
+     * parts. The future never fails.
+     */
     static CompletableFuture<Void> closeAsync(final String name, final AutoCloseable part)
     {
         return CompletableFuture.runAsync(() -> close(name, part), task -> Daemon.start("synod-stop-" + name, task));

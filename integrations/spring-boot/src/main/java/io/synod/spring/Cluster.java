@@ -23,8 +23,8 @@ import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 
 /**
- * The application's node or client, and the logs and topics that it declares. Beans are looked up on first use, so that
- * a class can both declare a topic and depend on the starter's beans.
+ * Finds the application's node or client, and creates and opens the logs and topics that the application declares.
+ * Beans are looked up on first use, so that a class can both declare a topic and depend on the starter's beans.
  */
 final class Cluster implements SmartInitializingSingleton
 {
@@ -40,7 +40,10 @@ final class Cluster implements SmartInitializingSingleton
         this.beans = beans;
     }
 
-    /** Returns the main log's bean, ignoring those of named logs; null if there are several and none is primary. */
+    /**
+     * Returns the bean of the main log, which is the node or client. Ignores the beans of named logs. Returns null if
+     * there are several nodes or clients and none is primary.
+     */
     FutureLog mainLogOrNull()
     {
         final FutureLog unique = beans.getBeanProvider(FutureLog.class).getIfUnique();
@@ -156,7 +159,10 @@ final class Cluster implements SmartInitializingSingleton
         }
     }
 
-    /** Returns a {@link ConfigException} during startup, which Boot reports without the stack traces of all beans. */
+    /**
+     * Creates the exception for a failure. During startup it is a {@link ConfigException}, which Boot reports briefly,
+     * without the stack traces of all beans.
+     */
     private RuntimeException failure(final Reason reason, final String message, final Throwable cause)
     {
         return hasCreatedAll ? new SynodException(reason, message, cause) : new ConfigException(message);

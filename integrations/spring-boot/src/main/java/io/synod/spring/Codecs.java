@@ -35,7 +35,7 @@ final class Codecs
         return ClassUtils.isPresent(className, Codecs.class.getClassLoader());
     }
 
-    /** Returns the codec of a type. {@code user} names what needs the codec, for the error message. */
+    /** Returns the codec of a type. {@code user} is the component that needs it, and is named in the error message. */
     Codec<?> of(final ResolvableType type, final Object user)
     {
         return bean(type).or(() -> builtIn(type.toClass())).or(() -> json(type)).orElseThrow(
@@ -44,8 +44,8 @@ final class Codecs
     }
 
     /**
-     * Returns the codec for a value's class. A bean for a supertype matches too, because a listener of that type
-     * decodes with it.
+     * Returns the codec for a value's class. A codec bean for a supertype matches too, because a listener that takes
+     * the supertype will decode the value with that bean.
      */
     Codec<?> ofValue(final Class<?> type)
     {

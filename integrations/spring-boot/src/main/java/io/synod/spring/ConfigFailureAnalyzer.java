@@ -6,7 +6,10 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 
 import io.synod.protocol.ConfigException;
 
-/** Prints a configuration error as Boot's short startup report. Its message already names the next step. */
+/**
+ * Prints a configuration error as Boot's short startup report. The report has no separate action, because the error's
+ * message already explains what to do.
+ */
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException>
 {
     @Override

@@ -13,7 +13,7 @@ import io.synod.node.SynodNode;
 
 /**
  * The starter's health check. It fails while there is no leader, after a fault of the node, and after a listener, a
- * partition or a sink has stopped. It uses none of Boot's health types, which differ between its versions.
+ * partition or a sink has stopped. It uses none of Boot's health types, which differ between Boot 3 and Boot 4.
  */
 record HealthCheck(Cluster cluster, Listeners listeners, Sinks sinks)
 {

@@ -29,7 +29,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.spring.ListenerSource.Run;
 import io.synod.topics.TopicRecord;
 
-/** One validated {@link SynodListener} method, and its listener while it runs. */
+/** Validates one {@link SynodListener} method, and starts and stops the listener that calls it. */
 final class ListenerMethod
 {
     /** The {@link #label} of the listener method that this thread is running. */
@@ -45,7 +45,9 @@ final class ListenerMethod
     private final boolean takesRecord;
     private final Codec<?> codec;
     private final LongAdder handled = new LongAdder();
-    /** Each start of the context adds a run. Earlier runs are kept, so that their counts stay in the metrics. */
+    /**
+     * One listener for each start of the Spring context. Stopped ones are kept, so that the metrics still count them.
+     */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
     private volatile long lastSequence;
 
@@ -189,13 +191,17 @@ final class ListenerMethod
             .tag("listener", id()).description(text).register(registry);
     }
 
-    /** Completes once running calls have returned, and the position is saved or the partitions are handed over. */
+    /**
+     * Stops the listener. The future completes once running calls have returned, and the listener has saved its
+     * position or handed over its partitions.
+     */
     CompletableFuture<Void> stop()
     {
         final AutoCloseable listener = current().map(Run::listener).orElse(() -> {});
         if (label.equals(RUNNING.get()))
         {
-            // The method is closing its own context, and another thread would wait for it to return.
+            // The listener method itself is closing the context. Close on this thread, because another thread would
+            // deadlock waiting for the method to return.
             BackgroundLifecycle.close(id(), listener);
             return CompletableFuture.completedFuture(null);
         }

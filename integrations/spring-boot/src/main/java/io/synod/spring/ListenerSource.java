@@ -20,7 +20,10 @@ import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
 
-/** The validated attributes of a {@link SynodListener}, from which it starts listeners. Unset attributes are empty. */
+/**
+ * Validates the attributes of a {@link SynodListener} annotation, and starts the listeners that they describe. An
+ * attribute that is not set is an empty string.
+ */
 final class ListenerSource
 {
     private final ConfigurableListableBeanFactory beans;

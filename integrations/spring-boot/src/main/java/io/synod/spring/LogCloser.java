@@ -9,9 +9,9 @@ import org.springframework.beans.factory.DisposableBean;
 import io.synod.OrderedLog;
 
 /**
- * Closes the starter's node or client. The node or client bean depends on this one, so Spring destroys this one after
- * all beans that use it. Spring must not close the node or client itself, because closing waits for running listener
- * methods without a timeout.
+ * Closes the starter's node or client. The node or client bean depends on this closer, so Spring destroys the closer
+ * after all beans that use the node or client. Spring must not close the node or client itself, because closing waits
+ * for running listener methods without a timeout.
  */
 final class LogCloser implements DisposableBean
 {

@@ -84,7 +84,7 @@ final class Sinks extends BackgroundLifecycle
 
     private static String stateOf(final JdbcSink sink)
     {
-        // Check this first, because an incomplete future would accumulate a callback for every health check.
+        // Return early while the sink runs. Otherwise every health check would add a callback to its future.
         if (!sink.completion().isDone())
         {
             return sink.obstacle().map(ex -> "retrying: " + ex).orElse("running");

@@ -33,9 +33,9 @@ import io.synod.topics.Topics;
 
 /**
  * Creates a {@link SynodNode} if {@code synod.member-id} is set, and otherwise a {@link SynodClient}, unless the
- * application defines one of them. Either can be injected as an {@link io.synod.OrderedLog}. A node hosts the
- * {@link ReplicatedStateMachine} bean if there is one, and all {@link MachineKind} beans. Further beans are
- * {@link NamedLogs}, {@link Topics} and {@link SynodTemplate}.
+ * application defines one of them. Either can be injected as an {@link io.synod.OrderedLog}. A node runs the {@link
+ * ReplicatedStateMachine} bean if there is one, and all {@link MachineKind} beans. This configuration also provides the
+ * beans {@link NamedLogs}, {@link Topics} and {@link SynodTemplate}.
  */
 @AutoConfiguration
 @EnableConfigurationProperties(SynodProperties.class)
@@ -51,7 +51,7 @@ public final class SynodAutoConfiguration
         return new LogCloser();
     }
 
-    /** Never lazy, because the other members depend on this one. */
+    /** Never lazy, because the other members of the cluster need this member to run. */
     @Bean(destroyMethod = "")
     @Lazy(false)
     @ConditionalOnProperty("synod.member-id")
@@ -126,7 +126,10 @@ public final class SynodAutoConfiguration
         return Topics.on(cluster.logs());
     }
 
-    /** Conditional on the name, because an application may have an unrelated bean called {@code synodTemplate}. */
+    /**
+     * The condition checks the bean's name instead of its type, because an application may have an unrelated bean
+     * called {@code synodTemplate}.
+     */
     @Bean
     @ConditionalOnMissingBean(name = "synodTemplate")
     SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)

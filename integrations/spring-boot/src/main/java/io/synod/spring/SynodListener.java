@@ -14,9 +14,9 @@ import java.lang.annotation.Target;
  * @SynodListener(topic = "orders", group = "billing")
  * void onOrder(Order order) { ... }
  * }</pre>
- * The method returns {@code void} and has one parameter. For a log, that is the value {@code T} or a
- * {@link io.synod.Message} of it. For a topic, it is {@code T}, a {@link io.synod.topics.TopicRecord} of it, or a
- * {@code List} of either, which receives batches. {@link SynodTemplate#codec} describes how values are decoded.
+ * The method returns {@code void} and has one parameter. For a log, the parameter is the value {@code T} or a {@link
+ * io.synod.Message} of it. For a topic, it is {@code T}, a {@link io.synod.topics.TopicRecord} of it, or, to receive
+ * batches, a {@code List} of either. {@link SynodTemplate#codec} describes how values are decoded.
  * <p>
  * Each method has dedicated threads, which keep the JVM alive. If the method or the codec throws, the
  * {@link #errorPolicy} applies. {@code ${...}} placeholders are resolved in all text attributes.
@@ -55,8 +55,8 @@ public @interface SynodListener
     String maxBatch() default "";
 
     /**
-     * The {@link io.synod.topics.ConsumerOptions} bean of a topic listener, instead of a {@link #group}. The other
-     * attributes override its values if they are set.
+     * The {@link io.synod.topics.ConsumerOptions} bean of a topic listener, instead of a {@link #group}. Any other
+     * attribute that is set overrides the bean's value.
      *
      * @return the bean's name.
      */
@@ -78,8 +78,8 @@ public @interface SynodListener
     String log() default "";
 
     /**
-     * The name under which a log saves the listener's position, so that it resumes there after a restart. Each running
-     * instance of an application needs a different name.
+     * The name under which a log saves the listener's position, so that the listener resumes there after a restart.
+     * Each running instance of an application needs a different name.
      *
      * @return the name, or an empty string for a listener that saves no position.
      */

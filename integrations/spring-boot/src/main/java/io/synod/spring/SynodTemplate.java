@@ -23,9 +23,9 @@ import io.synod.topics.Topic;
  * synod.send("orders", order.customer(), order).get(10, TimeUnit.SECONDS);
  * }</pre>
  * {@link #topic}, {@link #log} and the first {@code send} to a topic wait for the cluster for up to 30 seconds, and
- * throw {@link SynodException} if that fails. While Spring creates the beans, they first create a {@link NewTopic} or
- * {@link NewLog} of that name, and throw {@link io.synod.protocol.ConfigException} instead. Any thread may call the
- * methods.
+ * throw {@link SynodException} if that fails. While Spring is still creating beans, these methods throw {@link
+ * io.synod.protocol.ConfigException} instead. At that stage they also create the topic or log first, if a {@link
+ * NewTopic} or {@link NewLog} bean declares it. Any thread may call the methods.
  */
 public final class SynodTemplate
 {
@@ -123,9 +123,9 @@ public final class SynodTemplate
      * the bytes themselves for {@code byte[]}, and otherwise JSON with the application's Jackson mapper.
      *
      * @param <T> the type of the values.
-     * @throws io.synod.protocol.ConfigException if there is none.
+     * @throws io.synod.protocol.ConfigException if the type has no codec.
      */
-    @SuppressWarnings("unchecked") // The codec is chosen by this class.
+    @SuppressWarnings("unchecked") // The codec is chosen for the given type.
     public <T> Codec<T> codec(final Class<T> type)
     {
         return (Codec<T>)codecs.of(ResolvableType.forClass(type), "SynodTemplate");

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The Spring Boot starter: a node or a client from the {@code synod.*} properties,
- * {@link io.synod.spring.SynodListener} methods, declared topics, and {@link io.synod.spring.SynodTemplate}.
+ * The Spring Boot starter. It creates a node or a client from the {@code synod.*} properties, runs {@link
+ * io.synod.spring.SynodListener} methods, creates declared topics, and provides {@link io.synod.spring.SynodTemplate}.
  *
  * <pre>
  *   SynodAutoConfiguration ---&gt; SynodProperties

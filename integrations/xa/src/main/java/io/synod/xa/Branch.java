@@ -15,12 +15,14 @@ import io.synod.branches.BranchRecord.Verdict;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * A transaction branch that a process of any application has started. Narayana's global id is the transaction's Uid
- * followed by the name of the process, and its branch qualifier starts with another Uid. The last 8 bytes of a Uid are
- * unique within a process.
+ * Identifies an XA transaction branch that any process using synod-xa has started, whatever its application. The fields
+ * are parsed from the Xid that Narayana, the transaction manager, has generated. The Xid's global id is the
+ * transaction's Uid (Narayana's unique id) followed by the name of the process. The branch qualifier starts with
+ * another Uid. The last 8 bytes of a Uid are unique within a process.
  *
- * @param owner       the name of the process: the application's random id, a dash, and a revision in base 36.
- * @param transaction unique within the owner.
+ * @param owner       the name of the process that started the branch: the application's random id, a dash, and the
+ *                    store revision at which the process registered, in base 36.
+ * @param transaction the transaction's number, which is unique within that process.
  * @param id          see {@link BranchRecord#id}.
  * @param xid         see {@link BranchRecord#xid}.
  */

@@ -14,7 +14,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** The application's {@link Connection}. Closing it closes its statements, but not the physical connection. */
+/**
+ * Implements the {@link Connection} proxy that the pool lends to the application. Closing the proxy closes its
+ * statements, but not the physical connection.
+ */
 final class ConnectionHandle implements InvocationHandler
 {
     private static final int PRUNE_AT = 64;

@@ -25,7 +25,10 @@ import jakarta.transaction.Synchronization;
 import jakarta.transaction.SystemException;
 import jakarta.transaction.Transaction;
 
-/** A bounded pool whose connections join the calling thread's transaction, which gets one physical connection. */
+/**
+ * A bounded connection pool for one XA database. A connection that is taken inside a transaction joins the calling
+ * thread's transaction. All connections of one transaction share one physical connection.
+ */
 final class ConnectionPool implements DataSource
 {
     private static final int DEFAULT_WAIT_SECONDS = 30;
@@ -41,7 +44,7 @@ final class ConnectionPool implements DataSource
     private boolean isClosed;
     private volatile int waitSeconds = DEFAULT_WAIT_SECONDS;
 
-    /** A connection that belongs to a transaction until that completes. */
+    /** A physical connection that is reserved for a transaction until the transaction completes. */
     private final class Loan implements Synchronization
     {
         private final Transaction transaction;
@@ -121,7 +124,8 @@ final class ConnectionPool implements DataSource
         boolean isEnlisted = false;
         try
         {
-            // Interposed, because a JPA provider may ask for its first connection while it flushes before the commit.
+            // Use an interposed synchronization, which can still be registered during the flush before a commit. A JPA
+            // provider may ask for its first connection only then.
             Narayana.registry().registerInterposedSynchronization(loan);
             isEnlisted = transaction.enlistResource(resourceOf.apply(loan.pooled));
         }

@@ -37,7 +37,7 @@ final class Coordinator
     private final Consumer<String> onUnfinished;
     private volatile Owner owner;
 
-    /** One transaction. Narayana makes its calls one at a time, under the transaction's lock. */
+    /** The state of one transaction. Narayana makes the calls for a transaction one at a time, under its lock. */
     private static final class Attempt
     {
         private final Owner owner;
@@ -79,7 +79,8 @@ final class Coordinator
     /**
      * Adds a branch that is about to be prepared.
      *
-     * @throws XAException if no decision could be logged for it, in which case it must not be prepared.
+     * @throws XAException if this process is no longer allowed to log a decision for the branch. The branch must then
+     *     not be prepared.
      */
     Branch join(final Xid xid, final String resource, final String database) throws XAException
     {
@@ -98,7 +99,7 @@ final class Coordinator
         return branch;
     }
 
-    /** Adds a branch whose work is done by the store transaction that logs the decision. */
+    /** Adds a {@link StoreBranch}. Its conditions and operations join the store transaction that logs the decision. */
     Branch join(final Xid xid, final List<Condition> conditions, final List<Op> ops) throws XAException
     {
         final Branch branch = join(xid, STORE, "");
@@ -124,7 +125,9 @@ final class Coordinator
         return attempt == null ? null : attempt.result;
     }
 
-    /** Throws, and leaves the branch to recovery, unless the decision to commit it is known to be in the log. */
+    /**
+     * Checks that the decision to commit the branch is known to be in the log. If not, abandons the branch and throws.
+     */
     void checkDecided(final Branch branch) throws XAException
     {
         final DecisionLog.Result result = attempts.get(branch.transaction()).result;
@@ -148,7 +151,7 @@ final class Coordinator
         leave(branch);
     }
 
-    /** Leaves a branch that may still be prepared to recovery. */
+    /** Stops tracking a branch that may still be prepared, and asks recovery to finish it. */
     void abandon(final Branch branch)
     {
         onUnfinished.accept(leave(branch).resource());

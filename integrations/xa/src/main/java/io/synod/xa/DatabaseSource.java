@@ -9,7 +9,10 @@ import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 
-/** Recovery's connection to a database. It is outside the pool, which blocked transactions may have exhausted. */
+/**
+ * The connection through which recovery accesses a database. It does not come from the pool, because blocked
+ * transactions may have exhausted the pool.
+ */
 final class DatabaseSource implements Recovery.Source
 {
     private static final int TIMEOUT_MS = 30_000;
@@ -55,7 +58,10 @@ final class DatabaseSource implements Recovery.Source
         return listing;
     }
 
-    /** MariaDB can lose a commit or rollback that arrives while it is detaching the branch from its connection. */
+    /**
+     * Makes recovery wait before it finishes a branch, except on PostgreSQL. MariaDB can lose a commit or rollback that
+     * arrives while it is detaching the branch from a closed connection.
+     */
     @Override
     public long settleMs()
     {

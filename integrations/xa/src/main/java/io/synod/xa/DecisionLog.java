@@ -32,8 +32,9 @@ import io.synod.store.TxnResult;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Writes one process's commit decisions to the store. Each write is conditional on the process's owner key, which has
- * the process's lease. Deleting that key fences the process: it can log no further decision.
+ * Writes one process's commit decisions to the store. A write succeeds only while the process's owner key exists. The
+ * process creates that key when it registers, and attaches it to its lease. Deleting that key fences the process: it
+ * can log no further decision.
  */
 final class DecisionLog
 {
@@ -71,8 +72,8 @@ final class DecisionLog
     }
 
     /**
-     * Registers this process under a new, unique name. The name contains a revision, from which recovery can detect a
-     * later restore.
+     * Registers this process under a new, unique name. The name contains the store's current revision, so that recovery
+     * can detect whether the store was restored after the registration.
      */
     Owner register(final Duration ttl, final long timeoutNs)
         throws InterruptedException, ExecutionException, TimeoutException
@@ -99,7 +100,10 @@ final class DecisionLog
         }
     }
 
-    /** Returns the result for a process that has lost its lease. It advises a retry only if one can succeed. */
+    /**
+     * Returns the result for a process that has lost its lease. Its message advises a retry unless registering again
+     * has failed permanently.
+     */
     Result fenced()
     {
         final String cause = lastFailure;
@@ -175,7 +179,10 @@ final class DecisionLog
         }
     }
 
-    /** Deletes the owner key, after which the decision can no longer arrive, and then looks for the decision. */
+    /**
+     * Finds out whether a decision with an unknown outcome was logged. First deletes the owner key, so that the
+     * decision can no longer be applied, and then looks for the decision in the store.
+     */
     private Result resolveUnknown(final Owner owner, final List<BranchRecord> records, final long revisionBefore)
     {
         owner.lease().close();
@@ -214,7 +221,9 @@ final class DecisionLog
             new History(id.map(KeyValue::text).orElse(""), capacity.restoredAt(), capacity.status().revision()));
     }
 
-    /** Deletes the records of branches that their owner has committed. If this request is lost, recovery does so. */
+    /**
+     * Deletes the records of branches that their owner has committed. If this request is lost, recovery retires them.
+     */
     void forget(final List<String> ids)
     {
         if (!ids.isEmpty() && !isClosed())
@@ -224,7 +233,10 @@ final class DecisionLog
         }
     }
 
-    /** Records a heuristic outcome. Returns whether it is stored, so that the database may forget the branch. */
+    /**
+     * Records a heuristic outcome: the database has ended a branch, possibly against the verdict. Returns whether the
+     * record was stored. Only then may the database forget the branch.
+     */
     boolean recordHeuristic(final BranchRecord record, final String detail)
     {
         LOG.log(Level.ERROR, "branch " + record.id() + " in " + record.resource() + " had the verdict " +

@@ -12,9 +12,9 @@ import com.arjuna.ats.arjuna.state.InputObjectState;
 import com.arjuna.ats.arjuna.state.OutputObjectState;
 
 /**
- * Narayana's object store. Narayana's first write for a transaction is its decision to commit, which this class logs in
- * Synod. Narayana's own record is not stored, because only its recovery manager would read it, and {@link Recovery}
- * replaces that.
+ * Implements the object store in which Narayana, the JTA transaction manager, keeps its transaction log. Narayana's
+ * first write for a transaction is its decision to commit, which this class logs in Synod. The bytes that Narayana
+ * passes are not stored: only its recovery manager would read them, and {@link Recovery} replaces that manager.
  */
 final class DecisionStore implements ObjectStoreAPI
 {
@@ -28,8 +28,8 @@ final class DecisionStore implements ObjectStoreAPI
     }
 
     /**
-     * Logs the decision to commit. Narayana rolls back if this method throws. So if the outcome is unknown, it returns
-     * normally, and each branch's commit throws instead.
+     * Logs the decision to commit. Narayana rolls back if this method throws. So if it is unknown whether the decision
+     * was logged, this method returns normally, and each branch's commit throws instead.
      */
     @Override
     public boolean write_committed(final Uid uid, final String type, final OutputObjectState state)
@@ -46,7 +46,7 @@ final class DecisionStore implements ObjectStoreAPI
             final BasicAction action = ActionManager.manager().get(uid);
             if (action != null)
             {
-                // These become the suppressed exceptions of the RollbackException.
+                // Deferred throwables become the suppressed exceptions of the application's RollbackException.
                 action.getDeferredThrowables().add(refusal);
             }
             throw refusal;

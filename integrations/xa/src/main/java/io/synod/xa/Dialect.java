@@ -27,8 +27,9 @@ enum Dialect
     }
 
     /**
-     * Identifies the database across restarts and changes of its address. MariaDB stores no unique id, and lists the
-     * branches of all its schemas.
+     * Returns a text that identifies the database across restarts and changes of its address. For MariaDB this is only
+     * the {@code server_id}: the server stores no unique id, and the schema is irrelevant because the server lists the
+     * branches of all schemas together.
      *
      * @return an empty string if the database cannot be identified.
      */

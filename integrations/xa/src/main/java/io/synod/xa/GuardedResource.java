@@ -11,8 +11,9 @@ import io.synod.branches.BranchRecord;
 import io.synod.branches.BranchRecord.Verdict;
 
 /**
- * One branch in a database, as Narayana sees it. After the prepare, an error never changes the outcome: the branch is
- * left to {@link Recovery}, which trusts only the database's list of prepared branches. Narayana would interpret
+ * Wraps a driver's {@link XAResource} for one transaction branch. Narayana, the transaction manager, calls the wrapper.
+ * The wrapper ensures that an error after the prepare never changes the outcome. It leaves such a branch to {@link
+ * Recovery}, which trusts only the database's list of prepared branches. Without the wrapper, Narayana would interpret
  * XAER_RMERR as a rollback, although PostgreSQL's driver also reports it for a branch that is still prepared.
  */
 final class GuardedResource implements XAResource
@@ -40,8 +41,8 @@ final class GuardedResource implements XAResource
         }
 
         /**
-         * Whether a branch is prepared even if the driver votes read-only. PostgreSQL's driver votes by the
-         * connection's flag, which does not prevent writes in an XA transaction.
+         * Whether a branch is prepared even if the driver votes read-only. PostgreSQL's driver votes read-only whenever
+         * the connection's read-only flag is set, but that flag does not prevent writes in an XA transaction.
          */
         default boolean alwaysPrepares()
         {
@@ -83,7 +84,8 @@ final class GuardedResource implements XAResource
     @Override
     public void end(final Xid xid, final int flags) throws XAException
     {
-        // A timeout rolls back on another thread. The application's next statement would then auto-commit.
+        // After a transaction timeout, another thread rolls the branch back. Close the connection, because the
+        // application's next statement on it would otherwise auto-commit.
         if (flags == TMFAIL && !Thread.currentThread().equals(enlister) && discard())
         {
             return;
@@ -128,7 +130,8 @@ final class GuardedResource implements XAResource
         {
             if (!hasVoted)
             {
-                // The prepare may have succeeded, and Narayana does not roll back after every error.
+                // Leave the branch to recovery. The prepare may have succeeded despite the error, and Narayana does not
+                // roll back after every error.
                 discard();
                 coordinator.abandon(take());
             }

@@ -22,15 +22,18 @@ import io.synod.store.Watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Registers the process again when it loses its lease, watches for dead processes, and purges finished records. */
+/**
+ * The background task that maintains this process's state in the store. It registers the process again when its lease
+ * is lost, wakes recovery when another process dies, and purges the records of finished branches.
+ */
 final class Housekeeper implements Worker.Task
 {
     /** How long finished records are kept, so that a stalled process can still learn its transactions' outcomes. */
     private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
     /**
      * How long a record is kept if recovery could not finish its branch at once. If a commit races with the disconnect
-     * of the connection that prepared the branch, MariaDB may report success and hide the branch. The branch is then
-     * prepared again after a restart.
+     * of the connection that prepared the branch, MariaDB may report success and hide the branch. The branch then
+     * reappears as prepared when MariaDB restarts.
      */
     private static final long KEEP_AFTER_ERROR_MS = TimeUnit.DAYS.toMillis(30);
     private static final int MAX_PURGED_AT_ONCE = 50;
@@ -94,9 +97,10 @@ final class Housekeeper implements Worker.Task
     }
 
     /**
-     * Deletes old finished records. It raises {@link BranchKeys#purged}, so that a stalled process that asks later gets
-     * "unknown" and never a wrong outcome. For a decision to commit, it keeps a {@link BranchKeys#committed} key,
-     * because the scan that did not list the branch may have been wrong.
+     * Deletes old finished records. Also raises the revision in {@link BranchKeys#purged}, so that a stalled process
+     * that later looks for a deleted record concludes "unknown" and never a wrong outcome. For each deleted decision to
+     * commit, it leaves a {@link BranchKeys#committed} key. The branch may still be prepared, if the database scan that
+     * found it finished was wrong.
      */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {

@@ -13,14 +13,14 @@ import javax.transaction.xa.Xid;
 
 import io.synod.branches.BranchRecord;
 
-/** The prepared branches of all applications that use Synod, as one scan of a resource has found them. */
+/** The result of one scan of an XA resource: the prepared branches of all applications that use Synod. */
 final class Listing
 {
     /** See {@link BranchRecord#database}. */
     final String database;
     private final Map<Branch, Xid> prepared = new LinkedHashMap<>();
     private final Set<String> ids = new HashSet<>();
-    /** The names of the server's other databases in which a branch is prepared, by the branch's id. */
+    /** The branches that are prepared in other databases of the same server. Maps branch id to database name. */
     private final Map<String, String> elsewhere = new LinkedHashMap<>();
 
     private Listing(final String database)
@@ -44,7 +44,7 @@ final class Listing
     /**
      * Adds a page of Xids. Some drivers return the list in pages, and others return all of it from every call.
      *
-     * @return whether the page has a new Xid of any transaction manager.
+     * @return whether the page has any Xid that was not seen before, even one from another transaction manager.
      */
     private boolean addPage(final Xid[] xids, final Set<String> seen)
     {

@@ -22,7 +22,10 @@ import jakarta.transaction.TransactionManager;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import jakarta.transaction.UserTransaction;
 
-/** Connects Narayana, which has one static configuration for each class loader, to the open {@link SynodXa}. */
+/**
+ * Connects Narayana, the JTA transaction manager, to the open {@link SynodXa}. Narayana's configuration is static, so
+ * only one {@code SynodXa} can be open in a class loader.
+ */
 final class Narayana
 {
     private static final Gate GATE = new Gate();
@@ -133,8 +136,8 @@ final class Narayana
     }
 
     /**
-     * Checks that Narayana uses this configuration. Narayana reads its configuration only once, when its classes are
-     * loaded, which may have happened too early.
+     * Checks that Narayana uses the settings from {@link #configure}. Narayana reads its configuration only once, when
+     * its classes are loaded, which may have happened before those settings were made.
      */
     private static void probe(final Coordinator coordinator)
         throws NotSupportedException, RollbackException, SystemException

@@ -19,8 +19,9 @@ import io.synod.store.Txn;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Reads and writes consumers' offsets, which have two keys each. The offset key contains a bare number, which is all
- * that release 0.1.0 uses. The position key adds the log and the time, and is stale if the offset key is newer.
+ * Reads and writes consumers' offsets in the store. Each consumer has two keys. The offset key contains only the
+ * sequence, and is the only key that release 0.1.0 uses. The position key contains a full {@link LogPosition}, with the
+ * log id and the time. The position key is stale if the offset key was written after it.
  */
 final class Offsets
 {
@@ -57,7 +58,8 @@ final class Offsets
             {
                 return CompletableFuture.completedFuture(LogPosition.parse(position.get().text()));
             }
-            // Unless a commit came between the two reads, the position is stale, and would make the next advance fail.
+            // The revisions differ, so either a commit came between the two reads, or the position key is stale. Delete
+            // a stale key, because it would make the next advance fail. Then read again.
             return store.commit(Txn.when(Condition.isUnchanged(keys.offset(consumer), revision),
                 Condition.isUnchanged(key, position.get().revision())).then(Op.delete(key)))
                 .thenCompose(ignored -> position(consumer));
@@ -111,8 +113,8 @@ final class Offsets
     }
 
     /**
-     * Returns the conditions that a consumer is at a position. Comparing only the sequence is not enough, because it
-     * can recur after a restore or in a new log.
+     * Returns the store conditions that hold only if a consumer is at the given position. Comparing only the sequence
+     * is not enough, because it can recur after a restore or in a new log.
      */
     static List<Condition> isAt(final BranchKeys keys, final String consumer, final LogPosition position)
     {

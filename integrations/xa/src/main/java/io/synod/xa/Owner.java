@@ -3,7 +3,10 @@ package io.synod.xa;
 
 import io.synod.store.HeldLease;
 
-/** A name under which this process may log decisions, until the lease of its owner key expires. */
+/**
+ * One registration of this process in the store. The process may log commit decisions under this name as long as its
+ * owner key exists. The store deletes that key when the lease expires.
+ */
 record Owner(String name, HeldLease lease)
 {
 }

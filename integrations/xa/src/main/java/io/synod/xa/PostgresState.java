@@ -8,13 +8,16 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Detects a PostgreSQL transaction in which a statement has failed. The server answers its PREPARE TRANSACTION or
- * COMMIT with a rollback and no error, and the driver reports success.
+ * Detects a PostgreSQL transaction in which a statement has failed. On PREPARE TRANSACTION or COMMIT, the server rolls
+ * such a transaction back without an error, and the driver reports success.
  */
 final class PostgresState implements GuardedResource.Link
 {
     private final Connection connection;
-    /** The PostgreSQL driver's unwrapped connection, and its getTransactionState; null with another driver. */
+    /**
+     * The PostgreSQL driver's unwrapped connection, on which {@code transactionState} is invoked. Null with another
+     * driver.
+     */
     private Object inner;
     private Method transactionState;
 

@@ -23,10 +23,12 @@ import io.synod.branches.BranchTable;
  * Finishes the prepared branches of one resource that their owner (the process that prepared them) cannot finish. Every
  * process does this, without a lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
  * <p>
- * The order within a round matters. The store's {@link BranchTable} is read after the resource is scanned, so an owner
- * that is missing from it has been fenced, and is not merely new. A record is dropped only if a scan after that read
- * does not list its branch, because MariaDB returns XAER_NOTA for a branch that is still attached to another
- * connection. A scan proves nothing about a branch that was prepared in another database.
+ * Each round scans the resource, reads the store's {@link BranchTable}, finishes branches, and scans again. The order
+ * matters. Because the table is read after the first scan, an owner that is missing from the table cannot be merely
+ * new. It has been fenced: it has lost its lease, and can log no more decisions. A branch's record is dropped only if
+ * the second scan does not list the branch. XAER_NOTA is no proof that the branch has ended, because MariaDB also
+ * returns it for a branch that is still attached to another connection. A scan proves nothing about a branch that was
+ * prepared in another database.
  */
 final class Recovery implements Worker.Task
 {
@@ -53,7 +55,7 @@ final class Recovery implements Worker.Task
             return Listing.scan(resource, "");
         }
 
-        /** How long to wait before finishing a branch whose connection may just be closing. */
+        /** How long to wait before finishing a branch whose connection may be in the middle of closing. */
         default long settleMs()
         {
             return 0;
@@ -92,7 +94,8 @@ final class Recovery implements Worker.Task
         final Listing before = list();
         foreignSinceNs.keySet().removeIf(id -> !before.contains(id));
         final Map<Branch, Xid> prepared = before.prepared();
-        // Skip branches in flight. For the others, this process cannot log a decision after the table is read below.
+        // Skip the branches that this process is still completing. For the remaining branches it will log no further
+        // decision, so the table that is read below misses none of its decisions.
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
         prepared.keySet().removeIf(branch -> !mayActFor(table, branch.owner()));
@@ -154,7 +157,7 @@ final class Recovery implements Worker.Task
         return nowNs - foreignSinceNs.computeIfAbsent(branch.id(), id -> nowNs) >= foreignAfterNs;
     }
 
-    /** Whether this process may act for an owner: for itself, and for one that has been fenced. */
+    /** Whether this process may finish an owner's branches: the owner must be this process, or have been fenced. */
     private boolean mayActFor(final BranchTable table, final String owner)
     {
         return !table.isLive(owner) || owner.equals(coordinator.owner().name());
@@ -170,7 +173,10 @@ final class Recovery implements Worker.Task
             .toList();
     }
 
-    /** A branch without a record is rolled back, unless the record was purged, lost or written to another store. */
+    /**
+     * Returns the verdict for a branch that has no record. It is COMMIT if a decision to commit was purged, and UNKNOWN
+     * if the record may have been lost or written to another store. Otherwise it is ROLLBACK.
+     */
     private Verdict verdictOf(final Branch branch, final History history)
         throws InterruptedException, ExecutionException
     {
@@ -181,7 +187,10 @@ final class Recovery implements Worker.Task
         return history.isComplete(branch.owner()) ? Verdict.ROLLBACK : Verdict.UNKNOWN;
     }
 
-    /** Commits or rolls back a branch by its record. Returns what to report if it is still listed afterwards. */
+    /**
+     * Commits or rolls back a branch as its record requires. Returns what to report if the branch is still listed
+     * afterwards.
+     */
     private BranchRecord finish(final BranchRecord record, final Xid xid)
     {
         if (record.state() == State.HEURISTIC)
@@ -217,8 +226,8 @@ final class Recovery implements Worker.Task
     }
 
     /**
-     * Handles a failed commit or rollback. MariaDB ends a branch without changes with XA_RBROLLBACK, so only the
-     * heuristic codes indicate damage.
+     * Handles a failed commit or rollback. Only the heuristic error codes indicate damage. XA_RBROLLBACK does not,
+     * because MariaDB returns it for the commit of a branch that has changed nothing.
      */
     private BranchRecord onError(final BranchRecord record, final Xid xid, final XAException ex)
     {
@@ -260,7 +269,10 @@ final class Recovery implements Worker.Task
         }
     }
 
-    /** Handles a record whose branch is not listed. It has ended if this database prepared it or just listed it. */
+    /**
+     * Handles a record whose branch the scan does not list. The branch has ended if it was prepared in this database,
+     * or if the round's first scan listed it. Otherwise, reports that the resource name denotes another database.
+     */
     private void onMissing(
         final BranchTable table, final BranchRecord record, final Listing listing, final boolean wasListed)
         throws InterruptedException, ExecutionException
@@ -279,8 +291,8 @@ final class Recovery implements Worker.Task
     }
 
     /**
-     * Retires a record. A decision to commit is kept for a while, because a fenced owner may still ask for it, and
-     * MariaDB may list the branch again.
+     * Deletes the record of a branch that has ended. A decision to commit is only marked as finished, because a fenced
+     * owner may still look for it, and MariaDB may list the branch again.
      */
     private void drop(final BranchTable table, final BranchRecord record)
         throws InterruptedException, ExecutionException

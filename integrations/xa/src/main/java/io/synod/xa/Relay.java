@@ -18,9 +18,10 @@ import io.synod.store.TxnResult;
 import io.synod.store.Watch;
 
 /**
- * Moves the commands that committed transactions have left in the store to their log, in commit order. One process at a
- * time does this for each log. A log cannot reject a stale appender, so a command is repeated if that process fails
- * between the append and the deletion.
+ * Delivers the commands of {@link StoreBranch#append}. A committed transaction leaves its commands in the store. The
+ * relay appends them to their log in commit order, and then deletes them from the store. For each log, only the process
+ * that holds the relay key does this. A log cannot reject an appender that has lost that key, so a command is repeated
+ * if the process fails between the append and the deletion.
  */
 final class Relay implements Worker.Task
 {
@@ -79,7 +80,10 @@ final class Relay implements Worker.Task
         return isOurs;
     }
 
-    /** Finishes the batch even if the thread is interrupted, so that a shutdown repeats nothing. */
+    /**
+     * Appends the commands, and deletes them from the store. Finishes even if the thread is interrupted, so that a
+     * shutdown causes no duplicates.
+     */
     private void deliver(final List<KeyValue> commands) throws InterruptedException, ExecutionException
     {
         final List<CompletableFuture<Long>> appends = new ArrayList<>();

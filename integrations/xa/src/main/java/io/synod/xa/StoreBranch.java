@@ -13,9 +13,10 @@ import io.synod.store.Condition;
 import io.synod.store.Op;
 
 /**
- * The part of a JTA transaction that changes the store: {@link SynodXa#storeBranch}. Nothing is sent before the commit.
- * Then the conditions are checked and the operations run in the store transaction that logs the decision, so this
- * branch holds no locks and is never in doubt. If a condition does not hold, the whole JTA transaction rolls back.
+ * The part of a JTA transaction that changes the Synod store. {@link SynodXa#storeBranch} returns it. Nothing is sent
+ * before the commit. At the commit, one store transaction checks the conditions, runs the operations and logs the
+ * decision. So this branch holds no locks and is never in doubt. If a condition does not hold, the whole JTA
+ * transaction rolls back.
  * <p>
  * Other clients can see these changes a moment before the databases have committed theirs.
  */
@@ -35,9 +36,9 @@ public final class StoreBranch
     }
 
     /**
-     * Advances a consumer's position in a log or a partition, if it still has the expected value at the commit. So of
-     * two processes that handle the same record, only one commits. Resume from {@link SynodXa#position} after a start
-     * and after a failed commit.
+     * Advances a consumer's position in a log or a partition, if it still has the expected value at the commit. So if
+     * two processes handle the same record, only one of them commits. Resume from {@link SynodXa#position} after a
+     * start and after a failed commit.
      *
      * @param consumer any name, for example of a group and a partition.
      * @param from     the result of {@link SynodXa#position}, or the {@code to} of the last committed transaction.
@@ -88,7 +89,7 @@ public final class StoreBranch
     private StoreBranch move(
         final String consumer, final Object to, final List<Condition> conditions, final List<Op> ops)
     {
-        // Conditions see the state before the transaction, so only the first advance has any.
+        // Only a consumer's first advance adds conditions, because conditions see the state before the transaction.
         resource.add(offsets.containsKey(consumer) ? List.of() : conditions, ops);
         offsets.put(consumer, to);
         return this;

@@ -11,7 +11,10 @@ import javax.transaction.xa.Xid;
 import io.synod.store.Condition;
 import io.synod.store.Op;
 
-/** A branch in the store. It is never in doubt: the store transaction that logs the decision also does its work. */
+/**
+ * The {@link XAResource} that implements a {@link StoreBranch}. Its branch is never in doubt, because the store
+ * transaction that logs the commit decision also applies the branch's changes.
+ */
 final class StoreResource implements XAResource
 {
     private final Coordinator coordinator;

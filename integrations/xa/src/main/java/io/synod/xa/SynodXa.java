@@ -49,15 +49,15 @@ import io.synod.store.Store;
  * xa.transactionManager().commit();
  * }</pre>
  * A process needs no stable name and no disk. When its lease expires, any other process of the application finishes its
- * transactions, and it can no longer decide to commit them.
+ * transactions. The expired process can no longer decide to commit them.
  * <p>
  * <b>Outcomes.</b> If {@code commit} returns, every branch has committed or will. After a {@link RollbackException},
  * none has or will. A {@link HeuristicMixedException} means that a database has ended a branch on its own, or that the
  * outcome is unknown. While a decision is in flight and the cluster is unreachable, {@code commit} waits, even if it is
  * interrupted; {@link #close} ends the wait. A transaction in one database commits there directly, without Synod.
  * <p>
- * <b>Threads.</b> Any thread may call the methods. Narayana is configured statically, so only one instance can be open
- * in a class loader, and nothing may use Narayana before the first one starts.
+ * <b>Threads.</b> Any thread may call the methods. Narayana is configured statically, so only one {@code SynodXa} can
+ * be open in a class loader, and nothing may use Narayana before the first one starts.
  */
 public final class SynodXa implements AutoCloseable
 {
@@ -101,10 +101,10 @@ public final class SynodXa implements AutoCloseable
     /**
      * Begins the configuration.
      *
-     * @param store       holds the decisions, under the prefix {@code xa/<application>/}. It stays open when the
-     *                    result is closed.
-     * @param application the name of all processes that recover each other's transactions: up to 64 letters, digits,
-     *                    dots, underscores and dashes.
+     * @param store       holds the decisions, under the prefix {@code xa/<application>/}. Closing the {@code SynodXa}
+     *                    leaves it open.
+     * @param application the name shared by all processes that recover each other's transactions: up to 64 letters,
+     *                    digits, dots, underscores and dashes.
      * @return a builder.
      */
     public static Builder builder(final Store store, final String application)
@@ -131,9 +131,10 @@ public final class SynodXa implements AutoCloseable
     }
 
     /**
-     * A pool of connections to a database. A connection that is requested inside a transaction joins it, and is valid
-     * until it ends. One that is requested outside is an ordinary connection, and joins no later transaction. A request
-     * waits up to 30 seconds for a free connection; {@link DataSource#setLoginTimeout} changes that.
+     * A pool of connections to a database. A connection that is requested inside a transaction joins the transaction,
+     * and is valid until the transaction ends. A connection that is requested outside a transaction is an ordinary
+     * connection, and joins no later transaction. A request waits up to 30 seconds for a free connection; {@link
+     * DataSource#setLoginTimeout} changes that.
      *
      * @param name as given to {@link Builder#database}.
      * @return the same object for each call.
@@ -145,8 +146,8 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Adds a resource that is not a database, such as a JMS session's, to the current transaction. Call this once for
-     * each resource and transaction. {@link Transaction#enlistResource} rejects resources, because recovery would not
-     * know them.
+     * each resource and transaction. Calling {@link Transaction#enlistResource} directly fails, because recovery would
+     * not know the resource.
      *
      * @param name     as given to {@link Builder#resource}.
      * @param resource of the connection that will do the work.
@@ -236,7 +237,7 @@ public final class SynodXa implements AutoCloseable
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return whether the store was restored, and no transaction has advanced this offset since. That includes a new
-     *         consumer, which the store cannot tell from one that is missing in the backup.
+     *     consumer, because the store cannot distinguish it from a consumer that is missing in the backup.
      */
     public CompletableFuture<Boolean> mayRepeat(final String consumer)
     {
@@ -249,7 +250,10 @@ public final class SynodXa implements AutoCloseable
         return coordinator.log.keys.application();
     }
 
-    /** Returns this process's current view, without blocking. The branches in doubt may be one scan interval old. */
+    /**
+     * Returns this process's current status, without blocking. The list of branches in doubt may be one scan interval
+     * old.
+     */
     public XaStatus status()
     {
         final Owner owner = coordinator.owner();
@@ -290,7 +294,8 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Stops recovery, closes the connections and gives up the lease, so that other processes take over at once.
-     * Transactions without a decision roll back. Let them finish first, and close the store afterwards.
+     * Transactions without a decision roll back. So let running transactions finish before this call, and close the
+     * store after it.
      */
     @Override
     public void close()
@@ -343,8 +348,8 @@ public final class SynodXa implements AutoCloseable
          *
          * @param name   must denote the same database in every process of the application, for as long as branches may
          *               be in doubt. PostgreSQL and MariaDB are supported; the README says what happens with others.
-         * @param source the driver's, not a pool. Its user must be able to list and finish the prepared transactions
-         *               of the other processes.
+         * @param source the driver's own data source, not a pool. Its user must be able to list and finish the prepared
+         *               transactions of the other processes.
          * @return this builder.
          */
         public Builder database(final String name, final XADataSource source)
@@ -359,8 +364,8 @@ public final class SynodXa implements AutoCloseable
          * Adds a resource that is not a database, for {@link SynodXa#enlist}.
          *
          * @param name    as for {@link #database}.
-         * @param connect returns a resource for recovery. It is called again whenever that one has failed, and should
-         *                then close the old connection.
+         * @param connect returns a resource for recovery. It is called again whenever the returned resource has failed,
+         *                and should then close the old connection.
          * @return this builder.
          */
         public Builder resource(final String name, final Callable<XAResource> connect)
@@ -374,7 +379,8 @@ public final class SynodXa implements AutoCloseable
          * Adds a log for {@link StoreBranch#append}.
          *
          * @param name must denote the same log in every process of the application.
-         * @param log  stays open when the result is closed. It must accept every command that fits into the store.
+         * @param log  stays open when the {@code SynodXa} is closed. It must accept every command that fits into the
+         *             store.
          * @return this builder.
          */
         public Builder log(final String name, final OrderedLog log)
@@ -396,8 +402,9 @@ public final class SynodXa implements AutoCloseable
         }
 
         /**
-         * Sets how long other processes wait before they take over. A process that is paused or cut off for two thirds
-         * of this time rolls back its undecided transactions, and continues under a new name.
+         * Sets how long other processes wait before they take over the transactions of an unresponsive process. A
+         * process that is paused or cut off for two thirds of this time rolls back its undecided transactions, and
+         * continues under a new name.
          *
          * @param ttl 2 seconds to a day; the default is 10 seconds.
          * @return this builder.
@@ -434,7 +441,7 @@ public final class SynodXa implements AutoCloseable
         }
 
         /**
-         * Sets the size of each database's pool. Recovery has one more connection.
+         * Sets the size of each database's pool. Recovery uses one additional connection.
          *
          * @param count at least 1; the default is 16.
          * @return this builder.

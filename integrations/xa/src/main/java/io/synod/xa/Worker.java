@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import io.synod.failure.Reason;
 import io.synod.support.Daemon;
 
-/** A daemon thread that repeats a task: when it is woken, soon while work remains, and otherwise at an interval. */
+/**
+ * A daemon thread that runs a task repeatedly, at a fixed interval. The task runs sooner if the worker is woken, or if
+ * the last run failed or left work to do.
+ */
 final class Worker
 {
     private static final long MIN_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);

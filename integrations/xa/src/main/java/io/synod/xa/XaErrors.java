@@ -11,10 +11,13 @@ import io.synod.branches.BranchRecord.Verdict;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 
-/** Creates and classifies XA errors. Drivers disagree on the codes. */
+/** Creates and classifies XA errors. Drivers use different error codes for the same condition. */
 final class XaErrors
 {
-    /** PostgreSQL's undefined_object, which the driver reports as XAER_RMERR on the preparing connection. */
+    /**
+     * The SQL state with which PostgreSQL reports an unknown prepared transaction (undefined_object). On the connection
+     * that prepared the branch, the driver maps it to XAER_RMERR instead of XAER_NOTA.
+     */
     private static final String NO_PREPARED_TRANSACTION = "42704";
 
     private XaErrors()
@@ -43,7 +46,10 @@ final class XaErrors
         return failure;
     }
 
-    /** Whether the database reports that it does not know the branch. MariaDB may still list it. */
+    /**
+     * Whether the database reports that it does not know the branch. MariaDB may report that for a branch that it still
+     * lists as prepared.
+     */
     static boolean isUnknownBranch(final Exception ex)
     {
         return codeOf(ex) == XAException.XAER_NOTA ||
@@ -83,7 +89,7 @@ final class XaErrors
         return SynodException.failureOf(ex).map(SynodFailure::reason).orElse(null);
     }
 
-    /** Advises reopening after a restore or a drop, which invalidates the handle of a named log. */
+    /** Returns advice for the error message if a restore or a drop has invalidated the handle of a named log. */
     private static String advice(final Reason reason)
     {
         return reason == Reason.CLUSTER_REPLACED || reason == Reason.NO_SUCH_LOG ?

@@ -15,8 +15,9 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.synod.branches.BranchTable;
 
 /**
- * Shows a {@link SynodXa} in Micrometer, which the application must supply. The meters are named {@code synod.xa.*},
- * and have the tag {@code application}. All processes report the same branches in doubt, so aggregate with the maximum.
+ * Publishes the status of a {@link SynodXa} as Micrometer meters. The application must supply the Micrometer library.
+ * The meters are named {@code synod.xa.*}, and have the tag {@code application}. All processes report the same branches
+ * in doubt, so aggregate those meters with the maximum, not the sum.
  */
 public final class XaMetrics implements MeterBinder
 {

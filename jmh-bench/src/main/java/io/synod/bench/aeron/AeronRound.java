@@ -24,11 +24,11 @@ public final class AeronRound implements Contender
 {
     /** From the client to the leader: the command. */
     static final int COMMANDS_STREAM_ID = 1;
-    /** From the leader to a follower: a command, preceded by its number in the leader's order. */
+    /** From the leader to a follower: a copy of a command, preceded by the number that the leader has given it. */
     static final int COPIES_STREAM_ID = 2;
-    /** From a follower to the leader: its id, and the number through which it has received all copies. */
+    /** From a follower to the leader: the follower's id, and the number of the last command that it has received. */
     static final int RECEIPTS_STREAM_ID = 3;
-    /** From the leader to the client: the number of its commands that a majority has received. */
+    /** From the leader to the client: how many of the client's commands a majority has received. */
     static final int ACKS_STREAM_ID = 4;
 
     static final int NUMBER_LENGTH = Long.BYTES;
@@ -75,8 +75,8 @@ public final class AeronRound implements Contender
                 new RoundFollower(driver.aeron(), setup, memberId)::doWork;
             while (!isClosed.get())
             {
-                // Run the driver first, so that received messages are handled at once. It sends the responses in the
-                // next iteration.
+                // Run the driver first, so that received messages are handled at once. The driver sends the responses
+                // in the next iteration.
                 YieldingIdleStrategy.INSTANCE.idle(driver.doWork() + role.getAsInt());
             }
         }

@@ -27,7 +27,7 @@ public final class OneThreadDriver implements AutoCloseable
 {
     private static final long TIMEOUT_MS = 60_000;
     private static final int SOCKET_LENGTH = 2 << 20;
-    /** A larger MTU does not fit the term buffers that Aeron Cluster uses for its own messages. */
+    /** The limit on the IPC MTU. A larger one does not fit the term buffers of Aeron Cluster's own messages. */
     private static final int MAX_IPC_MTU_LENGTH = 16 << 10;
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -37,8 +37,8 @@ public final class OneThreadDriver implements AutoCloseable
     private final AgentInvoker clientInvoker;
 
     /**
-     * Starts a driver that the caller runs with {@link #doWork()}. The id is a member's id, or {@code members} for
-     * the client.
+     * Starts a driver that the caller runs with {@link #doWork()}. {@code processId} is a member's id, or {@code
+     * setup.members()} for the client.
      */
     public OneThreadDriver(final ClusterSetup setup, final int processId)
     {
@@ -129,7 +129,10 @@ public final class OneThreadDriver implements AutoCloseable
         return aeron;
     }
 
-    /** Returns an invoker that runs only the driver, on the same thread, for calls that must wait for it. */
+    /**
+     * Returns an invoker that runs only the driver, not its client. Blocking calls use it to keep the driver running
+     * while they wait. Use it only on the thread that calls {@link #doWork()}.
+     */
     public AgentInvoker invoker()
     {
         return driverInvoker;

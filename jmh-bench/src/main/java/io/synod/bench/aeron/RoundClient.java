@@ -16,7 +16,9 @@ import org.agrona.LangUtil;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/** Sends commands to the leader, and receives the number of commands that a majority has. */
+/**
+ * The client of {@link AeronRound}. It sends commands to the leader, which reports how many a majority has received.
+ */
 final class RoundClient implements Client
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);

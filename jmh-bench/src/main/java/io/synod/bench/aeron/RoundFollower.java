@@ -16,7 +16,7 @@ import io.synod.bench.system.ClusterSetup;
  */
 final class RoundFollower
 {
-    /** Large enough that one receipt covers many copies, and small enough that it is sent soon. */
+    /** The most fragments per poll. One receipt should cover many commands, but must not be delayed for long. */
     private static final int FRAGMENT_LIMIT = 64;
 
     private final int memberId;

@@ -16,7 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Numbers the commands, copies each to all followers, and reports to the client how many a majority has received. */
+/**
+ * The leader of {@link AeronRound}. It numbers the commands, sends each to all followers, and reports to the client how
+ * many commands a majority has received.
+ */
 final class RoundLeader
 {
     private static final int FRAGMENT_LIMIT = 64;
@@ -26,7 +29,9 @@ final class RoundLeader
     private final Subscription commands;
     private final Subscription receipts;
     private final ExclusivePublication[] copies;
-    /** The last number sent to each follower. The values differ while a follower applies back pressure. */
+    /**
+     * The number of the last command sent to each follower. The values differ while a follower applies back pressure.
+     */
     private final long[] sentThrough;
     private final long[] receivedThrough;
     private final long[] ranked;
@@ -37,7 +42,7 @@ final class RoundLeader
     private ExclusivePublication acks;
     private long lastNumber;
     private int clientSessionId;
-    /** The last number before the current client's first command. Each client counts from 0. */
+    /** The value of {@code lastNumber} when the current client began. Each client counts its commands from 0. */
     private long beforeClient;
     private long ackedThrough;
 
@@ -69,7 +74,10 @@ final class RoundLeader
             commands.controlledPoll(commandHandler, FRAGMENT_LIMIT);
     }
 
-    /** Connects to the client only once all followers are connected, because earlier copies would be lost. */
+    /**
+     * Connects to the client only once all followers are connected, because a follower would miss any command sent
+     * before it connects.
+     */
     private int connectClient()
     {
         for (final ExclusivePublication copy : copies)

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Measures the same network hops on plain Aeron, without a protocol. Other Aeron contenders share its driver.
+ * Measures the network hops of a replicated command on plain Aeron, without a consensus protocol. The other benchmarked
+ * systems that use Aeron reuse this package's media driver setup.
  *
  * <p>May import {@code system}.
  */

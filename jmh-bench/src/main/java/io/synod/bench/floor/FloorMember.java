@@ -118,7 +118,7 @@ final class FloorMember implements Member
         return null;
     }
 
-    /** Runs a follower. One fsync covers all waiting commands, so that the slower follower keeps up. */
+    /** Runs a follower. One fsync covers all waiting commands, so that a follower that falls behind can catch up. */
     private Void follow() throws IOException
     {
         while (!isClosed)

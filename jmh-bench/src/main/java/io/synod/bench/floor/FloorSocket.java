@@ -15,7 +15,10 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** The socket of a member or of the client. A datagram has a kind, a command's number, and perhaps its bytes. */
+/**
+ * The UDP socket of a {@link Floor} member or client. A datagram contains a kind ({@link #COMMAND} or {@link #VOTE})
+ * and a command's number. A command also has a body.
+ */
 final class FloorSocket implements AutoCloseable
 {
     static final byte COMMAND = 0;

@@ -20,7 +20,7 @@ final class Allocated
         return THREADS.getCurrentThreadAllocatedBytes();
     }
 
-    /** Excludes the calling thread, because this call allocates. */
+    /** Returns the total for all threads except the calling one, which this call itself makes allocate. */
     static long byAllOthers()
     {
         final long own = Thread.currentThread().getId();

@@ -17,7 +17,8 @@ import io.synod.bench.pause.CpuTime;
 import io.synod.testkit.JavaProcess;
 
 /**
- * A child process that reads requests from its standard input, and responds on its standard output. Errors go to a log.
+ * A child process that reads requests from its standard input, and responds on its standard output. Its standard error
+ * goes to a log file.
  */
 public final class Child extends JavaProcess implements AutoCloseable
 {

@@ -15,14 +15,15 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.bench.system.Client;
 
 /**
- * The main class of a client process. It runs one {@link #LOAD} after the other. For each, it warms up, prints {@link
- * #BEGIN} and {@link #END} around the measured time, and then prints {@link #DONE}.
+ * The main class of a benchmark's client process. The parent process sends it requests on standard input. The client
+ * runs one {@link #LOAD} after the other. For each, it warms up, prints {@link #BEGIN} and {@link #END} around the
+ * measured time, and then prints {@link #DONE}.
  */
 public final class ClientMain
 {
-    /** A request, followed by {@link Load#toLine}. */
+    /** The request to run a load, followed by the text from {@link Load#toLine}. */
     public static final String LOAD = "LOAD ";
-    /** A request during a warm-up, and the prefix of the response: the number of commands acknowledged so far. */
+    /** The request for the number of commands acknowledged so far, during a warm-up. Also the response's prefix. */
     public static final String PROGRESS = "PROGRESS ";
     /**
      * A request, sent during a warm-up, to reduce the commands in flight from {@link Load#WARM_WINDOW} to the load's
@@ -31,7 +32,7 @@ public final class ClientMain
     public static final String NARROW = "NARROW";
     /** The request that ends a warm-up of {@link Load#UNTIL_WARM}. */
     public static final String MEASURE = "MEASURE";
-    /** A request, followed by the {@link System#nanoTime} at which the leader was killed. */
+    /** Reports that the leader was killed. Followed by the {@link System#nanoTime} of the kill. */
     public static final String KILLED = "KILLED ";
     /** The response to {@link #KILLED}, followed by the nanoseconds until a new command was acknowledged. */
     public static final String RECOVERED = "RECOVERED ";
@@ -39,7 +40,7 @@ public final class ClientMain
     public static final String STOP = "STOP";
     public static final String BEGIN = "BEGIN";
     public static final String END = "END";
-    /** Followed by a {@link ClientResult}. */
+    /** The prefix of the line that reports a load's {@link ClientResult}. */
     public static final String DONE = "DONE ";
 
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(20);
@@ -112,8 +113,8 @@ public final class ClientMain
     }
 
     /**
-     * Waits for the next load, and keeps the previous load's session alive meanwhile. Returns false if there will be no
-     * further load.
+     * Waits for the next load, and meanwhile polls the client to keep its session alive. Returns false if there will be
+     * no further load.
      */
     private boolean awaitLoad(final Pump previous)
     {
@@ -141,7 +142,8 @@ public final class ClientMain
         String request = null;
         while (!MEASURE.equals(request) && !isStopping)
         {
-            // Measuring during the warm-up too keeps the JIT from discarding its code when the real measurement starts.
+            // Measure during the warm-up too. Otherwise the real measurement would take new branches, and the JIT would
+            // discard its compiled code.
             pump.measureFrom(System.nanoTime());
             runUntil(pump, neverNs);
             request = warmUpRequests.poll();
@@ -161,7 +163,8 @@ public final class ClientMain
     {
         System.out.println(BEGIN);
         final long cpuNs = system.getProcessCpuTime();
-        // A contender's client may have its own threads. In this order, the counts exclude the calls' own allocations.
+        // Count all threads, because the client library may have its own. The order of the calls, here and below, keeps
+        // their own allocations out of the result.
         final long byOthers = Allocated.byAllOthers();
         final long byThisThread = Allocated.byThisThread();
         runUntil(pump, pump.toNs());

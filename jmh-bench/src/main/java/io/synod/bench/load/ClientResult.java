@@ -17,10 +17,11 @@ import org.HdrHistogram.Histogram;
  *
  * @param acks       acknowledgements during the measurement.
  * @param neverAcked commands that were due, and were never acknowledged.
- * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
+ * @param rateSpread the rate in the fastest quarter of the measurement minus that in the slowest, as a share of the
+ *                   mean rate.
  * @param allocated bytes allocated in the client's heap.
  * @param latencies  in nanoseconds.
- * @param gapsNs     the start and end of each gap between acknowledgements of at least {@link #MIN_GAP_NS}.
+ * @param gapsNs     the start and end time of each pause in acknowledgements that lasted at least {@link #MIN_GAP_NS}.
  */
 public record ClientResult(
     long acks, long neverAcked, long longestGapNs, double rateSpread, long cpuNs, long allocated, Histogram latencies,

@@ -23,8 +23,8 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** A value of {@code warmUpSeconds}: the warm-up lasts until the client gets the request to measure. */
     public static final int UNTIL_WARM = Integer.MAX_VALUE;
     /**
-     * The smallest window for most of a warm-up. The JIT compiles code only after it has run often, which takes a
-     * minute with one command at a time.
+     * The minimum window during most of a warm-up, even if the load's window is smaller. The JIT compiles code only
+     * after it has run often, which would take a minute with one command at a time.
      */
     public static final int WARM_WINDOW = 100;
 

@@ -19,7 +19,10 @@ final class Pump implements Client.Acks
 {
     /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
-    /** A fixed warm-up is divided into this many parts. Only the last uses the load's window; see {@link #narrow}. */
+    /**
+     * A fixed warm-up is divided into this many parts. In all but the last, the window is at least {@link
+     * Load#WARM_WINDOW}.
+     */
     private static final int WARM_UP_PARTS = 4;
     /** The measured time is divided into this many parts, to detect an unsteady rate. */
     private static final int PARTS = 4;
@@ -104,7 +107,8 @@ final class Pump implements Client.Acks
     private int poll(final int offeredNow, final long atNs)
     {
         final int work = offeredNow + client.poll(this);
-        // A command that is due but not offered waits for an acknowledgement, because of back pressure.
+        // Stay awake if a command is about to become due. A command that is already due is held up by back pressure,
+        // and must wait for an acknowledgement anyway.
         final boolean isDueSoon = !isDue(atNs) && isDue(atNs + AWAKE_AGAIN_NS);
         if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
         {

@@ -55,7 +55,7 @@ public final class Requests
             }
             catch (final IOException | UncheckedIOException ex)
             {
-                // Killing a process closes its pipes, which is the same as their end.
+                // Killing a process closes its pipes. Treat that as the end of input.
             }
             finally
             {

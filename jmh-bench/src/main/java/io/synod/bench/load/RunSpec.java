@@ -11,8 +11,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
 /**
- * The description of a cluster that is passed to each of its processes. On the command line, it follows the first
- * argument, which is specific to the process.
+ * Describes a benchmark's cluster to each of its member and client processes. It is passed on the command line, after a
+ * first argument that is specific to the process.
  */
 public record RunSpec(String contender, ClusterSetup setup)
 {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * The processes of a cluster under load: members, and clients that offer commands at a pace and measure.
+ * The processes of a benchmark run: the members, and the clients that offer commands and measure the results.
  *
  * <p>May import {@code pause} and {@code system}.
  */

@@ -18,10 +18,11 @@ import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
 
 /**
- * An emulated wide-area network of six hosts, each a network namespace. Hosts 0 to 2 are for the members, each in a
- * separate region. {@link #NEAR} has a direct link to host 0, and {@link #PRIVATE} reaches the others only through NAT
- * in a fourth region. All other traffic passes through the relay, a process that adds delay, loss and bandwidth limits.
- * Nothing changes in the machine's own namespace, and nothing outlives the processes.
+ * An emulated wide-area network for {@code synod bench network}. It has six hosts, each a network namespace. Hosts 0 to
+ * 2 run the members, each in a separate region. Two hosts are for clients: {@link #NEAR} has a direct link to host 0,
+ * and {@link #PRIVATE} reaches the others only through a NAT router (host 4) in a fourth region. All other traffic
+ * passes through the relay, a process that adds delay, loss and bandwidth limits. Nothing changes in the machine's own
+ * namespace, and the hosts vanish when their processes exit.
  */
 public final class Rig implements AutoCloseable
 {
@@ -29,7 +30,7 @@ public final class Rig implements AutoCloseable
     public static final int MEMBERS = 3;
     /** The host for a client in member 0's region. */
     public static final int NEAR = 3;
-    /** The host for a client behind NAT, which works after {@link #renewNat}. */
+    /** The host for a client behind NAT. It has no network until {@link #renewNat} is first called. */
     public static final int PRIVATE = 5;
 
     static final int HOSTS = 6;
@@ -54,8 +55,8 @@ public final class Rig implements AutoCloseable
     }
 
     /**
-     * Returns what this machine lacks to run a rig. {@code programs} are further programs that are needed: nft, ethtool
-     * or etcd.
+     * Returns the reason why this machine cannot run a rig; empty if it can. {@code programs} lists any additional
+     * programs that the caller needs: nft, ethtool or etcd.
      */
     public static Optional<String> obstacle(final List<String> programs)
     {
@@ -116,7 +117,7 @@ public final class Rig implements AutoCloseable
             Stream.of("nsenter", "--net=" + namespace(host)), builder.command().stream()).toList());
     }
 
-    /** Changes all links between regions. */
+    /** Applies the delay, loss and limits of {@code shape} to all links between regions. */
     public void shape(final Shape shape)
     {
         for (int from = 0; from <= ROUTER; from++)

@@ -34,8 +34,8 @@ public final class RigMember
     }
 
     /**
-     * Arguments: the id, the members, the data directory, the megabytes of a snapshot or 0 for no state machine, and
-     * options as {@code name=value}.
+     * Arguments: the member's id, the member list, the data directory, the snapshot size in megabytes (0 for no state
+     * machine), and any options as {@code name=value}.
      */
     public static void main(final String[] args) throws Exception
     {
@@ -92,7 +92,7 @@ public final class RigMember
         return 0;
     }
 
-    /** A state machine that only has large snapshots. */
+    /** A state machine without state, whose only purpose is to write and read large snapshots. */
     private static final class Ballast implements ReplicatedStateMachine
     {
         private final int megabytes;

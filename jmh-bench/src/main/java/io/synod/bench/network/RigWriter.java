@@ -52,11 +52,12 @@ public final class RigWriter implements Client.Acks
     }
 
     /**
-     * The acknowledgements between two marks.
+     * Statistics of the acknowledgements between two {@code mark} requests.
      *
      * @param medianGapNs the median time between polls that returned acknowledgements. With one command in flight, this
      *     is the latency.
-     * @param longestGapNs includes the time from the last acknowledgement to the mark.
+     * @param longestGapNs the longest time without an acknowledgement, including the time from the last one to the end
+     *                     of the interval.
      */
     public record Interval(long commands, long durationNs, long medianGapNs, long longestGapNs)
     {
@@ -75,8 +76,8 @@ public final class RigWriter implements Client.Acks
     }
 
     /**
-     * Arguments: {@code synod} and client options as {@code name=value}; or the name of a contender and the
-     * loopback port of its leader.
+     * The arguments are {@code synod} and client options as {@code name=value}. For another system, they are the name
+     * of its contender, such as {@code etcd}, and the loopback port of its leader.
      */
     public static void main(final String[] args) throws Exception
     {

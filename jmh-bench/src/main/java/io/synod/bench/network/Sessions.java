@@ -15,13 +15,16 @@ import io.synod.node.SynodClient;
 
 /**
  * A Synod client with several appenders, because one session's 1,024 commands in flight cannot fill a high-latency
- * link. It moves to the next appender only when one is full, and numbers acknowledgements in the order of their
- * arrival.
+ * link. The client moves to the next appender only when the current one is full. It numbers acknowledgements in the
+ * order of their arrival, not by command.
  */
 final class Sessions implements Client, AckHandler
 {
     private static final int APPENDERS = 32;
-    /** The default of {@code limits.rememberedRequests}. An appender accepts more commands, but defers them. */
+    /**
+     * The most commands in flight per session, which is the default of {@code limits.rememberedRequests}. An appender
+     * accepts more commands, but defers them.
+     */
     private static final int PER_SESSION = 1024;
 
     private final SynodClient client;

@@ -4,9 +4,9 @@ package io.synod.bench.network;
 import java.math.BigDecimal;
 
 /**
- * The properties of a link, which apply to each direction.
+ * The properties of an emulated network link in a {@link Rig}. They apply to each direction separately.
  *
- * @param megabits  per second; 0 for no limit.
+ * @param megabits  the bandwidth in Mbit/s; 0 for no limit.
  * @param maxPacket longer IP packets are silently dropped; 0 for no limit.
  */
 public record Shape(int roundTripMs, double lossPercent, int megabits, int maxPacket)

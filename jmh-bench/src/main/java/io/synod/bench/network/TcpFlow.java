@@ -33,7 +33,7 @@ public final class TcpFlow
         if ("send".equals(args[0]))
         {
             final Socket socket = new Socket(address, PORT);
-            // Otherwise the kernel keeps sending its buffer after this process has exited.
+            // Discard unsent data on close. Otherwise the kernel keeps sending it after this process has exited.
             socket.setSoLinger(true, 0);
             thread = new Thread(() -> send(socket), "send");
         }

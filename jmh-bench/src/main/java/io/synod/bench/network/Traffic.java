@@ -3,7 +3,10 @@ package io.synod.bench.network;
 
 import java.util.Arrays;
 
-/** The relay's counters, either since its start or as the difference of two readings. */
+/**
+ * The counters of the relay, the process that carries a {@link Rig}'s packets. They count either from its start, or
+ * between two readings.
+ */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record Traffic(long[] counters)
 {
@@ -19,7 +22,7 @@ public record Traffic(long[] counters)
         return new Traffic(difference);
     }
 
-    /** Returns the bytes that all hosts sent to this one, including IP headers and dropped packets. */
+    /** Returns the bytes that all hosts sent to {@code host}, including IP headers and dropped packets. */
     public long bytesTo(final int host)
     {
         long bytes = 0;

@@ -18,9 +18,9 @@ public record CpuTime(long userNs, long systemNs)
     static final long TICK_NS = 10_000_000L;
 
     private static final Path PROC = Path.of("/proc");
-    /** Linux cuts a thread's name after 15 characters. */
+    /** Matches the names of the JIT compiler threads, which Linux truncates to 15 characters. */
     private static final Pattern COMPILER = Pattern.compile("\\((C1 Compiler|C2 Compiler|JVMCI)");
-    /** The position of {@code utime} among the fields after the name; {@code stime} follows it. */
+    /** The index of {@code utime} in a {@code stat} file, counted after the process name; {@code stime} follows it. */
     private static final int USER_FIELD = 11;
 
     /** Whether this system reports CPU time per thread. */
@@ -29,15 +29,15 @@ public record CpuTime(long userNs, long systemNs)
         return Files.isDirectory(PROC.resolve("self/task"));
     }
 
-    /** All threads of a process; zero if it has exited. */
+    /** Returns the CPU time of all threads of a process; zero if it has exited. */
     public static CpuTime ofProcess(final long pid)
     {
         return parse(read(PROC.resolve(pid + "/stat")));
     }
 
     /**
-     * The JIT compiler threads of a process. Unlike the JVM's own compilation time, this includes a compilation that
-     * is still running, which can take seconds on a busy machine.
+     * Returns the CPU time of a process's JIT compiler threads. Unlike the JVM's own compilation time, this includes a
+     * compilation that is still running, which can take seconds on a busy machine.
      */
     public static CpuTime ofCompilers(final long pid)
     {

@@ -7,9 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import io.synod.support.Daemon;
 
 /**
- * Measures the pauses that the machine causes, as jHiccup (G. Tene) does: by how much a thread oversleeps a
- * millisecond. Garbage collections and other safepoints of this JVM count as the machine's, so no other heavy work may
- * run in this process.
+ * Measures the pauses that the machine causes. Like jHiccup (G. Tene), it repeatedly sleeps for a millisecond, and
+ * records how late it wakes up. Garbage collections and other safepoints of this JVM are counted too, so no other heavy
+ * work may run in this process.
  */
 public final class MachinePauses implements AutoCloseable
 {

@@ -10,7 +10,10 @@ import java.util.Arrays;
 /** Measures steal time: the CPU time that a hypervisor gave to other virtual machines. Zero except on Linux. */
 public final class StolenTime
 {
-    /** The fields user, nice, system, idle, iowait, irq, softirq and steal. Later fields are included in these. */
+    /**
+     * The number of fields used from {@code /proc/stat}: user, nice, system, idle, iowait, irq, softirq and steal. The
+     * time in the remaining fields is already included in these.
+     */
     private static final int FIELDS = 8;
 
     private final Path file;

@@ -8,7 +8,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** Aeron Cluster with a service that answers each command. */
+/** Benchmarks Aeron Cluster, with a service that answers each command. */
 public final class AeronClusterContender implements Contender
 {
     @Override

@@ -24,7 +24,7 @@ import io.synod.support.Daemon;
 
 /**
  * An Aeron Cluster member. Its media driver, archive and consensus module share one thread, through Aeron's invokers.
- * The service has no invoker, and runs on a second thread. With fsync, the archive gets a third.
+ * The service has no invoker, and runs on a second thread. With fsync, the archive runs on a third thread.
  */
 final class AeronClusterMember implements Member
 {
@@ -40,7 +40,7 @@ final class AeronClusterMember implements Member
         options = new ClusterOptions(setup, memberId);
         thread = Daemon.start("aeron-cluster-" + memberId, () -> run(setup.isForced()));
         driverStarted.join();
-        // During startup, the consensus module runs the driver while it waits for this service.
+        // Starting the service needs a running driver. The consensus module runs it while waiting for the service.
         container = ClusteredServiceContainer.launch(options.service(service));
     }
 
@@ -74,8 +74,8 @@ final class AeronClusterMember implements Member
     }
 
     /**
-     * Without fsync, the archive runs on this thread. With fsync it gets a separate one, so that the driver keeps
-     * receiving during an fsync, and the next fsync covers all that has arrived.
+     * Starts the archive. Without fsync, it runs on the calling thread. With fsync it gets a separate thread, so that
+     * the driver keeps receiving during an fsync, and the next fsync covers all that has arrived.
      */
     private Archive launchArchive(final AgentInvoker driver, final boolean isForced)
     {

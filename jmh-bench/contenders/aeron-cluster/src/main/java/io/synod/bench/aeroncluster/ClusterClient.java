@@ -20,7 +20,10 @@ import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/** A client that opens a new session when the cluster closes one. Its thread also runs its media driver. */
+/**
+ * The benchmark's Aeron Cluster client. It opens a new session when the cluster closes the current one. The calling
+ * thread also runs the client's media driver.
+ */
 final class ClusterClient implements Client, EgressListener
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -30,7 +33,10 @@ final class ClusterClient implements Client, EgressListener
     private final ClusterSetup setup;
     private final OneThreadDriver driver;
     private final BufferClaim claim = new BufferClaim();
-    /** The parts of a command that is longer than a datagram: the cluster header, the number, and the rest. */
+    /**
+     * The parts of a command that is longer than a datagram: the cluster header, the command's number, and the rest of
+     * the command.
+     */
     private final DirectBufferVector[] parts = {
         new DirectBufferVector(), new DirectBufferVector(), new DirectBufferVector()};
     private final UnsafeBuffer numberBuffer = new UnsafeBuffer(new byte[Long.BYTES]);

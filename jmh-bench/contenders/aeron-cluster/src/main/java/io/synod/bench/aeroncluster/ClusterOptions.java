@@ -29,9 +29,10 @@ record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driv
     private static final int CATCH_UP_PORT = 3;
     private static final int ARCHIVE_PORT = 4;
 
-    // The shortest stable timeouts. While a member is dead, an election always lasts its whole timeout.
+    // The timeouts below are the shortest stable ones. They must be short, because an election always lasts its whole
+    // timeout while a member is dead.
     private static final int HEARTBEAT_MS = 20;
-    // Synod's default heartbeat interval. TIMEOUT_MS equals Synod's default leader timeout.
+    // For FailOver.EQUAL: Synod's default heartbeat interval. TIMEOUT_MS already equals Synod's leader timeout.
     private static final int EQUAL_HEARTBEAT_MS = 60;
     private static final int TIMEOUT_MS = 300;
     private static final int ELECTION_MS = 100;
@@ -79,7 +80,8 @@ record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driv
         return new Archive.Context()
             .aeronDirectoryName(driver.aeronDirectoryName())
             .archiveDir(new File(setup.directoryOf(memberId).toFile(), "archive"))
-            // The driver's directory is deleted at each start, so a killed member can restart at once.
+            // Keep the mark file in the driver's directory, which is deleted at each start. A killed member can then
+            // restart at once.
             .markFileDir(new File(driver.aeronDirectoryName()))
             .controlChannel("aeron:udp?endpoint=" + setup.address(memberId, ARCHIVE_PORT))
             .localControlChannel(LOCAL_CONTROL_CHANNEL)

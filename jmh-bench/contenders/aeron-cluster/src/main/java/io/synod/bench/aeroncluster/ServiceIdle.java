@@ -5,8 +5,8 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
- * Yields on the leader, whose service responds to the client. Backs off on a follower, whose service no client waits
- * for, because there are fewer cores than threads.
+ * The idle strategy of the service's thread. On the leader it yields, because the service there responds to the client.
+ * On a follower no client is waiting, so it backs off to leave the few cores to other threads.
  */
 record ServiceIdle(EchoService service, IdleStrategy follower) implements IdleStrategy
 {

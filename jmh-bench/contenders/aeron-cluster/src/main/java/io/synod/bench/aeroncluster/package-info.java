@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Aeron Cluster: Raft over Aeron, with its threads arranged for a machine with few cores.
+ * Benchmarks Aeron Cluster, which is Raft over Aeron. Its threads are arranged for a machine with few cores.
  *
  * <p>May import {@code system} and {@code aeron}.
  */

@@ -16,10 +16,13 @@ import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 
-/** Puts one key repeatedly, or the watched keys in turn, without waiting for responses. */
+/**
+ * The benchmark's etcd client. It puts one key repeatedly, without waiting for responses. Options make it read that key
+ * instead, or put a set of {@link WatchedKeys} one after the other.
+ */
 final class EtcdClient extends AsyncClient
 {
-    /** The key of an option: the number of keys, each with a watcher. With 0, there is one key and no watcher. */
+    /** The name of the option that sets the number of watched keys. With 0, there is one key and no watcher. */
     private static final String WATCHERS = "bench.watchers";
     private static final int LIMIT = 1 << 14;
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);

@@ -18,7 +18,7 @@ import io.synod.bench.system.Member;
 /** Runs an etcd server as a child of each member process, and connects with etcd's Java client. */
 public class EtcdContender implements Contender
 {
-    /** The key of the option that gives the path of the etcd executable. */
+    /** The name of the option that gives the path of the etcd executable. */
     private static final String PROGRAM = "etcd.program";
     private static final String USUAL_PROGRAM = "etcd";
     private static final int PEER_PORT = 1;

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Asks a server for its own id and for the id of the leader. */
+/** Finds out whether an etcd server is the leader, by asking it for its own id and for the leader's id. */
 final class EtcdStatus
 {
     private static final Duration TIMEOUT = Duration.ofMillis(200);

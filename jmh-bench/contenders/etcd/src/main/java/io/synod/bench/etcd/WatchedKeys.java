@@ -14,7 +14,10 @@ import io.etcd.jetcd.KV;
 import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchResponse;
 
-/** Keys that are put in turn, each with a watcher. A put completes when that watcher has received its event. */
+/**
+ * A set of etcd keys that are put in round-robin order. Each key has a watcher, and a put counts as complete when that
+ * watcher has received its event.
+ */
 final class WatchedKeys
 {
     private final KV store;

@@ -13,7 +13,7 @@ import io.synod.etcd.EtcdGateway;
 import io.synod.node.SynodNode;
 import io.synod.store.StoreMachine;
 
-/** Synod members with the etcd gateway, and the same client as etcd. */
+/** Benchmarks Synod members that run the etcd gateway. It uses the same client as the etcd benchmark. */
 public final class GatewayContender extends EtcdContender
 {
     private final SynodContender synod = new SynodContender();

@@ -13,7 +13,10 @@ import io.synod.bench.system.AsyncClient;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/** Batches consecutive commands into one asynchronous request, with the limits of JRaft's key-value client. */
+/**
+ * The benchmark's JRaft client. It batches consecutive commands into one asynchronous request, and uses the same batch
+ * limits as JRaft's key-value client.
+ */
 final class BatchingClient extends AsyncClient
 {
     private static final int LIMIT = 1 << 14;
@@ -93,7 +96,7 @@ final class BatchingClient extends AsyncClient
         }
     }
 
-    /** Handles the response to a request with {@code sent} commands, on one of Bolt's threads. */
+    /** Handles the response to a request with {@code sent} commands, on a thread of Bolt, JRaft's RPC library. */
     private void onResponse(final Object response, final long from, final int sent, final Endpoint leader)
     {
         if (response instanceof Frame frame && frame.isDecided())
@@ -119,7 +122,8 @@ final class BatchingClient extends AsyncClient
     @Override
     public int poll(final Acks acks)
     {
-        // The load also polls within a burst, so send a batch only if nothing was offered since the last poll.
+        // Send a partial batch only if nothing was offered since the last poll. The load generator also polls in the
+        // middle of a burst of commands.
         if (count > 0 && !hasMore)
         {
             send();

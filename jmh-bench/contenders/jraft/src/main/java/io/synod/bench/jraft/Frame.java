@@ -9,7 +9,10 @@ import com.alipay.remoting.rpc.ResponseCommand;
 import com.alipay.remoting.rpc.protocol.RpcRequestCommand;
 import com.alipay.remoting.rpc.protocol.RpcResponseCommand;
 
-/** The bytes of a request, which are consecutive commands, or of its response. They must not be changed. */
+/**
+ * An RPC message between the benchmark's client and a JRaft member. A request contains consecutive commands, and a
+ * response is {@link #DECIDED} or {@link #UNKNOWN}. The bytes must not be changed.
+ */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record Frame(byte[] bytes)
 {
@@ -29,7 +32,7 @@ record Frame(byte[] bytes)
         CustomSerializerManager.registerCustomSerializer(Frame.class.getName(), new Plain());
     }
 
-    /** Sends the bytes as they are, because Bolt's default serialization uses reflection. */
+    /** Sends the bytes as they are, because the default serialization of Bolt, JRaft's RPC library, uses reflection. */
     private static final class Plain extends DefaultCustomSerializer
     {
         @Override

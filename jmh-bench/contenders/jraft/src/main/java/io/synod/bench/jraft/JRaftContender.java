@@ -24,7 +24,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** SOFA-JRaft, with its own RPC (Bolt) between members and to the client. */
+/** Benchmarks SOFA-JRaft. The members and the client communicate through Bolt, JRaft's own RPC library. */
 public final class JRaftContender implements Contender
 {
     static final String GROUP = "bench";

@@ -16,7 +16,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Polls the members on a separate thread, until they name a leader that is reachable. */
+/** Finds the JRaft leader for the client. A separate thread polls the members until they name a reachable leader. */
 final class LeaderFinder implements AutoCloseable
 {
     private static final int ASK_MS = 200;
@@ -100,7 +100,7 @@ final class LeaderFinder implements AutoCloseable
             return null;
         }
         final PeerId peer = table.selectLeader(JRaftContender.GROUP);
-        // Followers keep naming a dead leader until their election timeout.
+        // Check the connection, because followers keep naming a dead leader until their election timeout.
         return peer != null && members.getRpcClient().checkConnection(peer.getEndpoint(), true) ?
             peer.getEndpoint() : null;
     }

@@ -22,8 +22,9 @@ import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
 /**
- * Measures what a test with an embedded broker waits for: from the call that starts the broker until a consumer in a
- * group has its first record. Each measurement has a new JVM, and the two brokers alternate.
+ * Compares the startup time of Synod's embedded Kafka broker with Kafka's, as a test would experience it. The time runs
+ * from the call that starts the broker until a consumer in a group has its first record. Each measurement runs in a new
+ * JVM, and the two brokers alternate.
  */
 public final class EmbeddedStart
 {

@@ -16,7 +16,7 @@ import io.synod.kafka.KafkaGateway;
 import io.synod.kafka.KafkaGatewayConfig;
 import io.synod.node.SynodNode;
 
-/** Members configured as by {@code synod node --kafka}. */
+/** Benchmarks Synod's Kafka gateway. The members are configured as {@code synod node --kafka} configures them. */
 public final class GatewayContender implements Contender
 {
     @Override

@@ -21,7 +21,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** Kafka in KRaft mode. Each member process is a broker and a controller. */
+/** Benchmarks Kafka in KRaft mode. Each member process is a broker and a controller. */
 public final class KafkaContender implements Contender
 {
     private static final String CLUSTER_ID = "c3lub2QtYmVuY2gta2Fma2";

@@ -21,7 +21,9 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.TopicLoad;
 import io.synod.support.Daemon;
 
-/** Kafka's Java producer, and its consumer on a dedicated thread. */
+/**
+ * Generates the topic benchmark's load with Kafka's Java producer and consumer. The consumer has a dedicated thread.
+ */
 final class KafkaLoad extends TopicLoad
 {
     private static final String SERVERS = "bootstrap.servers";
@@ -30,8 +32,8 @@ final class KafkaLoad extends TopicLoad
     private final KafkaProducer<byte[], byte[]> batching;
 
     /**
-     * A producer without lingering. With one record in flight, the default {@code linger.ms} of 5 would be most of the
-     * latency.
+     * The producer for loads with one record in flight. It sets {@code linger.ms} to 0, because the default of 5 would
+     * be most of the latency.
      */
     private final KafkaProducer<byte[], byte[]> immediate;
     private final String servers;

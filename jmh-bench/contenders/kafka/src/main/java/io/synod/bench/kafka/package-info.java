@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Kafka as a contender of {@code synod bench topic}.
+ * Runs Kafka for comparison in {@code synod bench topic}.
  *
  * <p>May import {@code io.synod.bench.system}.
  */

@@ -16,7 +16,7 @@ import io.synod.bench.system.Member;
 /** Runs a NATS JetStream server as a child of each member process, and connects with the NATS Java client. */
 public final class NatsContender implements Contender
 {
-    /** The key of the option that gives the path of the nats-server executable. */
+    /** The name of the option that gives the path of the nats-server executable. */
     private static final String PROGRAM = "nats.program";
     private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
     private static final int ROUTE_PORT = 1;

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * NATS JetStream as a contender of {@code synod bench topic}.
+ * Runs NATS JetStream for comparison in {@code synod bench topic}.
  *
  * <p>May import {@code io.synod.bench.system}.
  */

@@ -22,7 +22,10 @@ import io.synod.tree.TreeMachine;
 import io.synod.zookeeper.GatewayConfig;
 import io.synod.zookeeper.ZooKeeperGateway;
 
-/** Members configured as by {@code synod zookeeper}, with the same client as ZooKeeper. */
+/**
+ * Benchmarks Synod's ZooKeeper gateway, with the same client as the ZooKeeper benchmark. The members are configured as
+ * {@code synod zookeeper} configures them.
+ */
 public final class TreeContender extends ZooKeeperContender
 {
     @Override

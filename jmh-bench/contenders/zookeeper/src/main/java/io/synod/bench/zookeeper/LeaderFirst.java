@@ -17,7 +17,7 @@ import org.apache.zookeeper.client.HostProvider;
 
 import io.synod.bench.system.ClusterSetup;
 
-/** Offers the leader to the client first, because a follower would add a hop to each command. */
+/** Makes the ZooKeeper client connect to the leader if possible, because a follower would add a hop to each command. */
 final class LeaderFirst implements HostProvider
 {
     private static final int TIMEOUT_MS = 200;

@@ -8,7 +8,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
 
-/** ZooKeeper: a server in each member process, and ZooKeeper's Java client. */
+/** Benchmarks ZooKeeper, with a server in each member process and ZooKeeper's Java client. */
 public class ZooKeeperContender implements Contender
 {
     @Override

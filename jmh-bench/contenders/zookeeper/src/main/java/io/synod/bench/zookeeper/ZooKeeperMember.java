@@ -24,7 +24,7 @@ final class ZooKeeperMember extends QuorumPeerMain implements Member
     private static final int ELECTION_PORT = 2;
     private static final int DEFAULT_TICK_MS = 2_000;
     private static final int FAST_TICK_MS = 100;
-    /** The time that servers which start together have to find each other. It does not affect failover. */
+    /** How long the servers may take to find each other at startup. It does not affect failover. */
     private static final int INIT_MS = 20_000;
 
     ZooKeeperMember(final ClusterSetup setup, final int memberId) throws Exception
