@@ -20,8 +20,8 @@ import static io.synod.backup.BackupFormat.ENTRY_HEAD_LENGTH;
 import static io.synod.backup.BackupFormat.HEAD_LENGTH;
 
 /**
- * Verifies every byte of a backup in file order, and passes the valid contents on. It is used both when a backup is
- * received from a member and when a backup file is read.
+ * Verifies every byte of a backup in file order, and passes the valid parts to a {@link Contents} handler. This class
+ * is used both when a backup is received from a member and when a backup file is read.
  */
 final class BackupCheck
 {
@@ -50,7 +50,7 @@ final class BackupCheck
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry entry = new Entry();
 
-    /** Buffers the current part: the head, an entry, or the end block. It grows to the longest entry. */
+    /** Buffers the current part: the file header, an entry, or the trailer. It grows to the longest entry. */
     private UnsafeBuffer part = new UnsafeBuffer(new byte[1 << 16]);
     private int partLength = HEAD_LENGTH;
     private int filled;
@@ -90,7 +90,7 @@ final class BackupCheck
         }
     }
 
-    /** Returns a summary of the backup. Throws a {@link BackupDamage} if the end block has not arrived. */
+    /** Returns a summary of the backup. Throws a {@link BackupDamage} if the file's trailer has not arrived. */
     BackupSummary finish() throws BackupDamage
     {
         if (summary == null)
@@ -137,7 +137,7 @@ final class BackupCheck
         final int length = Math.min(available, partLength - filled);
         if (filled + length > part.capacity())
         {
-            // Grow with the bytes that arrive, not with the length that an entry claims.
+            // Grow the buffer only as bytes arrive, rather than trusting the length in the entry's header.
             final int capacity = (int)Math.min(partLength, Math.max(filled + length, 2L * part.capacity()));
             final UnsafeBuffer longer = new UnsafeBuffer(new byte[capacity]);
             longer.putBytes(0, part, 0, filled);

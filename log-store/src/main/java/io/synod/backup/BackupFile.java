@@ -19,7 +19,7 @@ import io.synod.journal.DiskStorage;
 /** Writes a backup under a temporary name, and renames it once it is complete and synced to disk. */
 final class BackupFile implements BackupOutput
 {
-    /** The bytes between two fsyncs. One fsync of a whole backup would stall a member's journal on the same disk. */
+    /** The bytes between two fsyncs. A single fsync at the end would stall a member's journal on the same disk. */
     private static final int FORCE_LENGTH = 8 << 20;
 
     private final Path file;
@@ -39,7 +39,7 @@ final class BackupFile implements BackupOutput
         refuseExisting();
         channel = FileChannel.open(
             temporary, Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
-        // If the file is gone, another process finished or abandoned it between the open and the lock.
+        // The file may be gone, if another process renamed or deleted it between our open and our lock.
         if (!tryLock(channel) || !Files.exists(temporary))
         {
             channel.close();

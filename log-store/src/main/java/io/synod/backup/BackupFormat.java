@@ -22,7 +22,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  */
 final class BackupFormat
 {
-    /** The next format must be 3, because 2 marks a stream of several logs, which starts with the same magic number. */
+    /**
+     * The format version. The next version must be 3, because 2 identifies a backup stream of several logs, which
+     * starts with the same magic number.
+     */
     static final int FORMAT = 1;
 
     static final int HEAD_LENGTH = 128;
@@ -175,7 +178,10 @@ final class BackupFormat
         return checksum;
     }
 
-    /** Whether an entry's header or the end block matches its checksum at this offset of this file. */
+    /**
+     * Whether an entry's header or the end block matches its checksum. The checksum also covers the block's offset and
+     * the file's head, so a misplaced block does not match.
+     */
     static boolean isIntact(final UnsafeBuffer block, final BlockChecksum checksums, final long offset)
     {
         return checksums.compute(offset, block, CHECKSUM_OFFSET) == checksumOf(block);

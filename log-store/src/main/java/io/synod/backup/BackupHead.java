@@ -10,14 +10,14 @@ import io.synod.snapshot.SnapshotInfo;
  *
  * @param clusterId the id of the cluster that was backed up.
  * @param writtenMs when the backup was taken, in epoch milliseconds, by the clock of the member that served it.
- * @param firstSlot the slot of its first entry.
- * @param lastSlot  the last slot that it covers; {@code firstSlot - 1} if it has no entries.
- * @param snapshot  a snapshot at a slot from {@code firstSlot - 1} to {@code lastSlot}; null if the member had none, in
- *                  which case the log was never truncated.
+ * @param firstSlot the slot of the backup's first entry.
+ * @param lastSlot  the last slot that the backup covers; {@code firstSlot - 1} if it has no entries.
+ * @param snapshot  the included snapshot, whose slot is between {@code firstSlot - 1} and {@code lastSlot}. Null if the
+ *     member had no snapshot, in which case the log was never truncated.
  */
 public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
 {
-    /** The greatest slot and sequence that members accept from each other. */
+    /** The upper limit of slot and sequence numbers. Members apply the same limit to each other's messages. */
     static final long MAX_NUMBER = 1L << 62;
 
     /** The length of the embedded snapshot file, or 0 if there is none. */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * The bytes of one log's backup, which can be read repeatedly: a file, or a part of one.
+ * The source of one log's backup, such as a file or a part of a file. It can be read more than once.
  *
  * @param name identifies the backup in messages.
  */

@@ -28,7 +28,9 @@ public interface BackupOutput extends AutoCloseable
     /** Completes the backup, and returns once it has reached its destination. */
     void finish() throws IOException;
 
-    /** Unless {@link #finish} was called, what was written must not look like a complete backup afterwards. */
+    /**
+     * Closes the output. If {@link #finish} was not called, it must leave nothing that looks like a complete backup.
+     */
     @Override
     void close() throws IOException;
 }

@@ -5,10 +5,10 @@ package io.synod.backup;
  * Describes a backup that has been verified completely.
  *
  * @param length        the file's length in bytes.
- * @param firstSequence the sequence (number in the total order) of the first command in its entries.
- * @param nextSequence  the sequence after the last command that it covers.
+ * @param firstSequence the sequence (number in the total order) of the first command in the backup's entries.
+ * @param nextSequence  the sequence after the last command that the backup covers.
  * @param longestBody   the length of the longest entry's body in bytes.
- * @param epoch         the epoch of its last membership; 1 if the members never changed.
+ * @param epoch the number of the last membership (set of members) in the backup; 1 if the members never changed.
  * @param digest        a hash of all contents, which is equal for equal files.
  */
 public record BackupSummary(
@@ -20,7 +20,7 @@ public record BackupSummary(
         return nextSequence - 1;
     }
 
-    /** The lowest sequence to which the log can be restored: the snapshot's last command, but at least 1. */
+    /** The lowest sequence at which a restored log can end: that of the snapshot's last command, but at least 1. */
     public long lowestThrough()
     {
         return head.snapshot() == null ? 1 : Math.max(1, head.snapshot().head().nextSequence() - 1);

@@ -101,7 +101,7 @@ public final class BackupWriter implements AutoCloseable
     }
 
     /**
-     * Makes the backup durable, and gives a file its final name.
+     * Makes the backup durable. If it is a file, renames it from its temporary name to its final one.
      *
      * @throws IOException if that fails, or the backup is incomplete.
      */

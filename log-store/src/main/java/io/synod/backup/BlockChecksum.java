@@ -8,8 +8,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Computes the checksums of one backup's blocks. Each also covers the head's checksum and the block's offset, which
- * detects a block from another file or place. It does not allocate, because a member runs it for every entry.
+ * Computes the checksums of the fixed-length blocks in a backup file, such as entry headers. Each checksum also covers
+ * the file header's checksum and the block's offset, so a block from another file or offset is detected. This class
+ * does not allocate, because a member uses it for every entry.
  */
 final class BlockChecksum
 {
@@ -18,7 +19,7 @@ final class BlockChecksum
     private final CRC32C crc = new CRC32C();
     private final UnsafeBuffer place = new UnsafeBuffer(new byte[PLACE_LENGTH]);
 
-    /** {@code headChecksum} is the checksum of the file's head, or 0 when computing that checksum itself. */
+    /** {@code headChecksum} is the checksum of the file header, or 0 when computing that checksum itself. */
     BlockChecksum(final int headChecksum)
     {
         place.putInt(0, headChecksum, LITTLE_ENDIAN);

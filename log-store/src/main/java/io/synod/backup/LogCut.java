@@ -6,7 +6,8 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 
 /**
- * Ends a restored log at a given command: it drops all later entries, and shortens the batch that contains the command.
+ * Filters a backup's entries during a restore, so that the restored log ends at a given command. It drops all later
+ * entries, and shortens the batch that contains that command.
  */
 final class LogCut
 {
@@ -19,10 +20,12 @@ final class LogCut
         this.throughSequence = throughSequence;
     }
 
-    /** Shortens the next entry if necessary. Returns false if the entry lies after the cut. */
+    /**
+     * Returns whether the next entry belongs in the restored log. Shortens its batch if it goes past the last command.
+     */
     boolean take(final BackupHead head, final Entry entry)
     {
-        // Keep every entry that the snapshot covers, including entries without commands that follow the last command.
+        // Keep every entry that the snapshot covers, even an entry without commands that comes after the last command.
         isPassed |= !head.hasSnapshotOf(entry.slot()) && entry.firstSequence() > throughSequence;
         if (!isPassed && entry.nextSequence() - 1 > throughSequence)
         {

@@ -36,15 +36,15 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     public static final long ALL = Long.MAX_VALUE;
 
     /**
-     * The version of the restore procedure, which is mixed into {@link RestoreMark#origin}. It keeps members restored
-     * by this release from forming a cluster with members restored by the first release (version 1), which would reject
-     * the first entry that the newer members decide.
+     * The version of the restore procedure. It is mixed into {@link RestoreMark#origin}, so that members restored by
+     * different versions cannot form a cluster. Members restored by version 1 (the first release) would reject the
+     * first entry that version 2 members decide.
      */
     private static final int RESTORE_VERSION = 2;
 
     private static final String JOURNAL = "journal";
 
-    /** The root of a file system has this directory, but is still considered empty. */
+    /** A directory that contains only this subdirectory counts as empty, because a new file system has it. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private final RestoredLog log;
@@ -65,8 +65,8 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
     }
 
     /**
-     * Creates a data directory. It verifies the whole backup before it writes anything, and again while it copies it.
-     * If it fails midway, no member will start from the partial directory.
+     * Creates a data directory. The whole backup is verified before anything is written, and again while it is copied.
+     * If the restore fails midway, no member will start from the partial directory.
      *
      * @param directory       the new member's directory, which must be empty or missing.
      * @param throughSequence the last command that the member will have, or {@link #ALL}.
@@ -102,7 +102,8 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final BackupSummary backup = BackupReader.verify(file);
         checkThrough(backup, throughSequence);
         checkSegments(backup, config);
-        // Entries without commands may follow the last command. Either all members get them, or none does.
+        // Treat the last sequence like ALL, so that members restored with either value get the same entries. Entries
+        // without commands may follow the last command.
         final long through = throughSequence == backup.lastSequence() ? ALL : throughSequence;
         DiskStorage.makeDirectory(directory);
         RestoreMark.begin(directory);

@@ -18,29 +18,32 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
 
 /**
- * Records that a data directory was restored from a backup. The file is named {@code restoring} until the directory is
- * complete, and then {@code restored}.
+ * A file in a data directory, which records that the directory was restored from a backup. It is named {@code
+ * restoring} until the directory is complete, and then {@code restored}.
  *
  * @param origin a hash that is equal on members that were restored from the same backup to the same command; 0 for a
  *     member that began with an empty log.
  * @param epoch the new cluster's first epoch (membership number). The log may contain memberships of the old cluster up
  *     to this epoch, which the new members ignore.
- * @param nextSlot the first slot after the backup, whose entry notifies state machines of the restore. It is
- *                 {@link Slot#NONE} if the first release restored this log, because that release has no such entry.
+ * @param nextSlot the first slot after the backup. The entry in that slot notifies state machines of the restore. The
+ *     value is {@link Slot#NONE} if the first release restored this log, because that release has no such entry.
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {
     private static final RestoreMark EMPTY_LOG = new RestoreMark(0, 1, Slot.NONE);
     private static final String UNFINISHED = "restoring";
     private static final String FINISHED = "restored";
-    /** Format 1, followed by the origin and optionally the epoch. The first release reads only this format. */
+    /**
+     * The prefix of format 1, which continues with the origin and optionally the epoch. The first release reads only
+     * this format.
+     */
     private static final String FIRST_HEAD = "synod-restored 1 ";
-    /** Format 2, followed by the origin, the epoch and the next slot. */
+    /** The prefix of format 2, which continues with the origin, the epoch and the next slot. */
     private static final String HEAD = "synod-restored 2 ";
     private static final String NEWER = "(?s)synod-restored [3-9] .*";
     private static final String DAMAGED = "cannot be read; copy it from another member of this cluster";
 
-    /** Reads what a member was restored from; origin 0 and epoch 1 if it was not restored. */
+    /** Reads the file in a data directory. Returns origin 0 and epoch 1 if the directory was not restored. */
     public static RestoreMark read(final Path dataDirectory)
     {
         final Path file = dataDirectory.resolve(FINISHED);
@@ -85,7 +88,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
 
     /**
      * Raises the first epoch of a restored directory to at least this value. The directory must never have been used. A
-     * crash in this method leaves it marked as incomplete.
+     * crash in this method leaves the directory marked as incomplete.
      */
     public static void raiseEpoch(final Path dataDirectory, final int leastEpoch) throws IOException
     {

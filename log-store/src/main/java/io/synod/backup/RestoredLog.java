@@ -12,21 +12,22 @@ import io.synod.protocol.Entry;
 import io.synod.role.Acceptor;
 
 /**
- * Writes a restored member's journal, through the same acceptor code that will replay it. The journal looks as if a
- * peer had supplied everything: a snapshot for the truncated prefix, and then each entry as a decided one.
+ * Writes the entries of a backup into a restored member's journal. It uses the {@link Acceptor}, which also replays the
+ * journal at startup. The journal looks as if a peer had supplied everything: a snapshot for the truncated prefix, and
+ * then each entry as a decided one.
  * <p>
  * <b>Why restored members never decide another value in an old slot.</b> Every record marks its slot as decided, so all
  * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain (a run
  * of consecutive slots accepted at one ballot): {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So
- * the first candidate has nothing to recover, its recovery end (the last slot that it must propose again) is {@code N},
- * and it proposes from {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the entries. Candidates
- * choose a higher one, so each new entry has a higher ballot than all old ones, as every log requires. What the old
- * cluster promised or accepted after the backup is irrelevant: each directory gets a new incarnation (random identity),
- * so the old members are not part of the new cluster.
+ * the first candidate for leader has no old slot to propose again: its recovery ends at {@code N}, and it proposes from
+ * {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the entries. Candidates choose a higher ballot, so
+ * each new entry has a higher ballot than all old entries, as the protocol requires. What the old cluster promised or
+ * accepted after the backup is irrelevant: each directory gets a new incarnation (random identity), so the old members
+ * are not part of the new cluster.
  * <p>
  * This argument needs the same {@code N} on all members. Otherwise members with a shorter log could form a quorum and
- * fill slots that the others know to be decided. So at their first startup, members exchange what they were restored
- * from, and do not participate if that differs ({@link RestoreMark}).
+ * fill slots that the others know to be decided. So at their first startup, the members compare hashes of their backups
+ * and restore points, and do not participate if the hashes differ ({@link RestoreMark}).
  */
 final class RestoredLog
 {
@@ -49,7 +50,7 @@ final class RestoredLog
         acceptor = new Acceptor(journal);
     }
 
-    /** Starts the log after a slot that only the snapshot covers. */
+    /** Makes the log begin after this slot. Only the snapshot covers the slots up to and including it. */
     void beginAfter(final long slot, final long ballot) throws IOException
     {
         while (acceptor.install(ballot, slot) == Journal.FULL)

@@ -32,7 +32,8 @@ final class SequenceCheck
         }
         else
         {
-            // If a truncated log starts before its snapshot, only its first entry reveals the first sequence.
+            // If the log is truncated and its entries overlap the snapshot, the first sequence is unknown until the
+            // first entry arrives.
             next = head.firstSlot() == 1 ? 1 : UNKNOWN;
         }
         first = next;

@@ -22,7 +22,7 @@ import io.synod.protocol.EntryKind;
  */
 public final class SyntheticBackup
 {
-    /** A session's id is the slot that opened it. */
+    /** The id of the only client session. A session's id is the slot of the entry that opened it. */
     private static final long SESSION_ID = 1;
     private static final long BALLOT = Ballot.pack(1, 0);
 
@@ -30,7 +30,9 @@ public final class SyntheticBackup
     {
     }
 
-    /** Writes a log with one session, which appends each command in a separate entry and is then closed. */
+    /**
+     * Writes the backup. In its log, one client session opens, appends each command in a separate entry, and closes.
+     */
     public static void write(final Path file, final long writtenMs, final List<byte[]> commands) throws IOException
     {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(writtenMs);

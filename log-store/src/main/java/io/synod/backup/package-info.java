@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Backup files, each with a log's snapshot and decided entries, and restoring new members from them.
+ * Writes and reads backup files, and restores new members from them. A backup contains a log's snapshot and its decided
+ * entries.
  *
  * <pre>
  *   at a member    BackupSource: the bytes of the file, piece by piece

@@ -16,8 +16,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A file that is being created. It is filled with zeros, one fixed-size write (a piece) at a time, so that its disk
- * blocks exist before it is mapped.
+ * A new journal file on disk, while it is being preallocated. It is filled with zeros, so that its disk blocks exist
+ * before it is mapped. The zeros are written in fixed-size pieces.
  */
 final class DiskFile implements Storage.NewFile
 {
@@ -26,7 +26,7 @@ final class DiskFile implements Storage.NewFile
     private final Consumer<IOException> onDiskFull;
     private final boolean isReused;
 
-    /** Freed explicitly, because a process that does not allocate may never run the garbage collector. */
+    /** One piece of zeros. It is freed explicitly, because a process that does not allocate may never run a GC. */
     private final ByteBuffer zeros;
 
     private FileChannel channel;
@@ -57,8 +57,8 @@ final class DiskFile implements Storage.NewFile
             {
                 file.setLength(length);
             }
-            // Write a whole piece of zeros first, because the size of the first write determines how the file is
-            // cached.
+            // Write a whole piece of zeros before the header, because the size of the first write determines the unit
+            // in which Linux caches that part of the file.
             fillTo(Math.min(length, zeros.capacity()));
             put(0, head);
             isBegun = true;
@@ -82,7 +82,7 @@ final class DiskFile implements Storage.NewFile
             fillTo((int)Math.min(length, (long)filled + fillLength));
             if (!isBegun && length > zeros.capacity())
             {
-                // Sync after each step. One fsync of the whole segment would delay the journal's fsyncs too long.
+                // Sync after each step. A single fsync at the end would delay the fsyncs of records for too long.
                 channel.force(false);
             }
             return true;

@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class DiskMapping implements Storage.MappedFile
 {
-    /** Small enough to fit in the CPU cache, which makes reading cheaper. */
+    /** The buffer size of {@link #readThrough}. The buffer fits in the CPU cache, which makes reading cheaper. */
     private static final int READ_LENGTH = 256 << 10;
     private static final int PAGE_LENGTH = 4 << 10;
 
@@ -34,7 +34,9 @@ final class DiskMapping implements Storage.MappedFile
     /** The channel that {@link #writeThrough} uses; null until it is needed. */
     private FileChannel writeChannel;
 
-    /** May close {@link #writeChannel} at any time; null if the descriptor is not shared. */
+    /**
+     * A limit on open files that several journals share; null if none. It may close {@link #writeChannel} at any time.
+     */
     private final SharedDescriptors descriptors;
 
     private DiskMapping(final Path path, final MappedByteBuffer bytes, final SharedDescriptors descriptors)
@@ -47,9 +49,9 @@ final class DiskMapping implements Storage.MappedFile
     }
 
     /**
-     * Maps a file. This also works on an interrupted thread, such as an application's reader, and keeps its interrupt
-     * status. If {@code minLength} exceeds the file's length, the mapping extends beyond the file
-     * ({@link Storage#openGrowing}), and no other thread may write to the file during this call.
+     * Maps a file. This also works on an interrupted thread, such as an application thread that reads the log, and
+     * preserves the interrupt status. If {@code minLength} exceeds the file's length, the mapping extends beyond the
+     * file ({@link Storage#openGrowing}), and no other thread may write to the file during this call.
      */
     static DiskMapping open(
         final Path path, final FileChannel.MapMode mode, final int minLength, final SharedDescriptors descriptors)
@@ -202,8 +204,8 @@ final class DiskMapping implements Storage.MappedFile
     @Override
     public void rewrite(final int offset, final int length)
     {
-        // Any store dirties a page, even if it changes no byte. The store must be atomic, because the JIT compiler
-        // removes a plain store of a value that was just loaded from the same address.
+        // Mark each page dirty by adding 0 to it. The operation must be atomic, because the JIT compiler removes a
+        // plain store of a value that was just loaded from the same address.
         for (int at = offset - offset % PAGE_LENGTH; at < offset + length; at += PAGE_LENGTH)
         {
             buffer.getAndAddLong(at, 0);
@@ -241,7 +243,7 @@ final class DiskMapping implements Storage.MappedFile
     public void close()
     {
         endWriting();
-        // A stray later access then throws an exception. Reading unmapped memory would crash the JVM.
+        // Empty the buffer first, so that a later access throws an exception instead of crashing the JVM.
         buffer.wrap(0, 0);
         BufferUtil.free(bytes);
     }

@@ -9,8 +9,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 /**
- * Reserves disk space with a file of zeros, which shrinks when the space is needed on a full disk and grows again when
- * space is free. Its contents do not matter, so it is never synced, and may be deleted while the node is stopped.
+ * Reserves disk space with a file of zeros. The file shrinks when a caller needs space on a full disk, and grows again
+ * when space is free. Its contents do not matter, so it is never synced, and may be deleted while the node is stopped.
  * Thread-safe.
  */
 final class DiskReserve
@@ -35,13 +35,16 @@ final class DiskReserve
         length = path.toFile().length();
     }
 
-    /** Returns how many bytes the file is shorter than it should be. */
+    /** Returns the number of bytes by which the file falls short of its full length. */
     long lacking()
     {
         return Math.max(0, wanted - length);
     }
 
-    /** Returns whether this many bytes are free, after shrinking the file if that is necessary and sufficient. */
+    /**
+     * Tries to make this many bytes available on the disk, and returns whether they are. Shrinks the file only if that
+     * is necessary and frees enough.
+     */
     boolean ensureFree(final long needed)
     {
         return usable() >= needed + MARGIN || shrink(needed);
@@ -63,7 +66,7 @@ final class DiskReserve
         }
         catch (final IOException gone)
         {
-            // The caller reports a full disk, and tries again.
+            // The file could not be shrunk. If space is still short, the caller reports a full disk and retries.
             length = path.toFile().length();
             return usable >= needed;
         }

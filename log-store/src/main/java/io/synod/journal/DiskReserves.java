@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import io.synod.annotation.Internal;
 
 /**
- * Reserves the disk space that a node needs to truncate named logs when the disk is full. One reserve is for the
- * journal of the catalog (the log that lists the named logs), which must store the new retention settings, and one for
- * the small files that each truncation writes. Thread-safe.
+ * Reserves the disk space that a node needs to truncate named logs when the disk is full. There are two reserves. One
+ * lets the catalog (the log that lists the named logs) store changed retention settings. The other is for the small
+ * files that each truncation writes. Thread-safe.
  */
 @Internal
 public final class DiskReserves
@@ -30,7 +30,10 @@ public final class DiskReserves
             Math.min(most, Math.max(MIN_LENGTH, segmentLength / 2)));
     }
 
-    /** Extends a reserve that is too short by one step, blocking on the disk. Returns 0 if it did nothing. */
+    /**
+     * Grows one of the reserves by one step, if it is below its full size. Blocks on the disk. Returns 1 if a reserve
+     * grew, and otherwise 0.
+     */
     public int refill()
     {
         return truncation.refill() || catalog.refill() ? 1 : 0;

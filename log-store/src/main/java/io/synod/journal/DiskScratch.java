@@ -17,8 +17,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The file to which the slot index pages out. It is read through mappings and written with system calls. A system call
- * reports a full disk, whereas a store into a mapping would crash the JVM with SIGBUS.
+ * The file to which a {@link SlotIndex} evicts pages from memory. It is read through mappings, but written with system
+ * calls. A system call reports a full disk, whereas a store into a mapping would crash the JVM with SIGBUS.
  */
 final class DiskScratch implements Storage.ScratchFile
 {
@@ -30,7 +30,10 @@ final class DiskScratch implements Storage.ScratchFile
     static final Set<StandardOpenOption> TEMPORARY = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.READ,
         StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
 
-    /** Large, because the operating system limits the number of mappings. Unwritten parts take no disk space. */
+    /**
+     * The length of each mapping. It is large, because the operating system limits the number of mappings. Unwritten
+     * parts take no disk space.
+     */
     private static final int MAPPING_LENGTH = 64 << 20;
     private static final int SMALL_MAPPING_LENGTH = 4 << 20;
 
@@ -41,7 +44,10 @@ final class DiskScratch implements Storage.ScratchFile
     private final List<MappedByteBuffer> mappings = new ArrayList<>();
     private FileChannel channel;
 
-    /** Limits a small journal's descriptors, and may close the channel at any time; null for other journals. */
+    /**
+     * The limit on open files that {@linkplain Storage#isSmall small} journals share; null for other journals. It may
+     * close the channel at any time.
+     */
     private final SharedDescriptors descriptors;
 
     DiskScratch(

@@ -51,17 +51,17 @@ public final class DiskStorage implements Storage
     private final Path directory;
     private final Path realPath;
 
-    /** Null for a small journal. */
+    /** Holds the lock on the directory; null for a {@linkplain #isSmall small} journal, which has no lock file. */
     private final FileChannel lockChannel;
 
-    /** Null unless the journal is small. */
+    /** The limit on open files that {@linkplain #isSmall small} journals share; null for other journals. */
     private final SharedDescriptors descriptors;
     private final SharedMapping growing;
     private final long bootId;
     private volatile String refusal = "reason unknown";
     private boolean isClosed;
 
-    /** The node's reserves, or null if this directory does not use them. */
+    /** The disk space that the node reserves for truncation, or null if this journal does not use it. */
     private DiskReserves reserves;
     private boolean isCatalog;
 
@@ -90,8 +90,8 @@ public final class DiskStorage implements Storage
     }
 
     /**
-     * Opens the directory of a {@linkplain #isSmall small} journal. It has no lock file, which would cost a descriptor,
-     * so the caller must hold another lock that excludes other processes.
+     * Opens the directory of a {@linkplain #isSmall small} journal, which is one of many in the process. To save a file
+     * descriptor, it has no lock file. So the caller must hold another lock that excludes other processes.
      */
     public static DiskStorage openSmall(final Path directory, final SharedDescriptors descriptors)
     {
@@ -267,8 +267,8 @@ public final class DiskStorage implements Storage
         }
         catch (final IOException noRoom)
         {
-            // Java does not report whether the disk is full. A retry is safe, because nothing relies on the new name
-            // yet.
+            // Assume that the disk is full, because Java does not report the cause. A retry is safe, because nothing
+            // relies on the new name yet.
             onDiskFull(noRoom);
             return false;
         }
@@ -440,8 +440,8 @@ public final class DiskStorage implements Storage
 
     /**
      * Returns whether a write failed because the disk is full, rather than broken. Java exposes only the system's error
-     * message, which may be translated, so this also checks whether the {@code lacking} bytes are free. An interrupted
-     * write is treated like a full disk, so that it is retried.
+     * message, which may be translated, so this also checks for free space. {@code lacking} is the number of bytes that
+     * remained to be written. An interrupted write is treated like a full disk, so that it is retried.
      */
     public static boolean isDiskFull(final Path path, final IOException failure, final long lacking)
     {

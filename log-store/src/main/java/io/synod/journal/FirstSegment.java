@@ -2,8 +2,8 @@
 package io.synod.journal;
 
 /**
- * Creates and preallocates a journal's first segment. So that a new member starts quickly, the segment is used before
- * it has all its disk blocks: startup zero-fills the part that the first commands need, and the syncer thread fills the
+ * Creates and preallocates a journal's first segment. The segment is used before it has all its disk blocks, so that a
+ * new member starts quickly. Startup zero-fills the part that the first commands need, and the syncer thread fills the
  * rest. The writer (the thread that appends records) stays below {@link Segments#filledLimit}.
  *
  * <pre>
@@ -11,16 +11,16 @@ package io.synod.journal;
  *      v                    v                   v                                           v
  *      [                    |                   |                                           ]
  * </pre>
- * The second segment is created only after the first is filled. So after a crash only a sole segment can be sparse, and
- * the next startup fills it again from the tail.
+ * The second segment is created only after the first is filled. So after a crash, a segment can be sparse only if there
+ * is no other. The next startup fills it again from the tail.
  * <p>
- * In a {@linkplain Storage#isSmall small} journal the file ends at the filled limit instead, and the writer extends it
- * ({@link GrowingSegment}). A small journal that closes a segment early continues in a new short file, called the
- * <em>successor</em>.
+ * In a {@linkplain Storage#isSmall small} journal (one of many in a process), the file ends at the filled limit
+ * instead, and the writer extends it ({@link GrowingSegment}). A small journal that closes a segment early continues in
+ * a new short file, called the <em>successor</em>.
  */
 final class FirstSegment
 {
-    /** How far to fill ahead of the writer. Longer than the longest batch of the default configuration. */
+    /** How far to fill ahead of the writer. This exceeds the longest batch in the default configuration. */
     private static final int MAX_AHEAD_LENGTH = 4 << 20;
 
     private static final int STEPS_AHEAD = 4;
@@ -49,7 +49,10 @@ final class FirstSegment
         onFound(fileLength, true);
     }
 
-    /** Adds a short file, so that the writer can close its segment early. Returns false if the disk is full. */
+    /**
+     * Creates a successor: the short file in which the writer continues after it closes its segment early. Returns
+     * false if the disk is full.
+     */
     boolean makeSuccessor(final Incarnation incarnation)
     {
         final long position = segments.nextBasePosition();
@@ -91,8 +94,9 @@ final class FirstSegment
     }
 
     /**
-     * Called when startup has found the tail. If the tail lies before a successor, the writer's move to that file was
-     * not durable. Only the last file can grow, so this then deletes the files after the tail.
+     * Prepares the last file for filling, once startup has found the tail. If an unused successor follows the tail, the
+     * writer's move to that successor was not durable. This method then deletes all files after the tail's segment,
+     * because only the last file can grow.
      */
     void onRecovered(final SegmentView scanned, final long tailPosition)
     {
@@ -152,7 +156,10 @@ final class FirstSegment
         return true;
     }
 
-    /** Fills the part that the first commands need, before the writer starts. Only zeros follow the tail. */
+    /**
+     * Zero-fills the space for the first commands, before the writer starts. The file must contain only zeros after the
+     * tail.
+     */
     void fillForStart(final long tailPosition)
     {
         if (!segments.contains(tailPosition))
@@ -184,7 +191,8 @@ final class FirstSegment
         {
             return false;
         }
-        // Startup rejects a short file before another segment as truncated, so the full length must be durable first.
+        // Sync a file that reaches its full length, even if records are not synced. The length must be durable before
+        // the next segment exists, or startup would reject this file as truncated.
         if (isForced || limit == segment.limit() && (growing != null || storage.isSmall()))
         {
             segment.force(from, limit);

@@ -4,13 +4,14 @@ package io.synod.journal;
 import org.agrona.BitUtil;
 
 /**
- * Extends the last segment of a {@linkplain Storage#isSmall small} journal while its file is shorter than a segment.
- * That is either the first segment, or the successor (next file) of a segment that was closed early. The writer doubles
- * the file when a record needs the space. This takes no fsync, because the new length need not be durable before the
- * records are.
+ * Grows the last file of a {@linkplain Storage#isSmall small} journal (one of many in a process) up to the full segment
+ * length. The file is either the first segment, or the successor (next file) of a segment that was closed early. The
+ * writer thread doubles the file when a record needs the space. This needs no fsync, because the new length does not
+ * have to be durable before the records are.
  * <p>
- * The syncer takes over in two cases: it fills the second half, which would block the writer too long, and it retries a
- * step that failed on a full disk. Only one of the two threads extends the file at a time.
+ * The syncer thread takes over in two cases. It fills the second half of the segment, which would block the writer too
+ * long. It also retries an extension that failed on a full disk. Only one of the two threads extends the file at a
+ * time.
  */
 final class GrowingSegment
 {
@@ -24,7 +25,7 @@ final class GrowingSegment
     private final Segments segments;
     private final int initialLength;
 
-    /** The length to which the syncer extends the file, or {@link #WRITERS_TURN}. */
+    /** The length to which the syncer extends the file, or {@link #WRITERS_TURN} while the writer extends it. */
     private volatile int wantedLength;
 
     GrowingSegment(final Storage storage, final Segments segments, final long basePosition, final int fileLength)
@@ -45,7 +46,8 @@ final class GrowingSegment
     }
 
     /**
-     * Extends the file for the padding record that closes it. The syncer no longer extends a file that has a successor.
+     * Extends the file to fit the padding record that closes it. The writer may do this at any time once the successor
+     * exists, because the syncer then leaves this file alone.
      */
     boolean extendFor(final long position, final int length)
     {
@@ -91,7 +93,10 @@ final class GrowingSegment
         return basePosition + wantedLength;
     }
 
-    /** Call this after the syncer has published a new filled limit. */
+    /**
+     * Called after the syncer has filled the file up to {@code limit}. If that completes the requested extension,
+     * chooses the thread for the next one.
+     */
     void onFilled(final long limit)
     {
         if (limit == wantedLimit())
@@ -100,7 +105,7 @@ final class GrowingSegment
         }
     }
 
-    /** Decides which thread extends the file next: the writer, or from half the segment length on, the syncer. */
+    /** Chooses the thread that extends the file next: the writer below half the segment length, and else the syncer. */
     private void passTurn(final int fileLength)
     {
         wantedLength = fileLength < segments.segmentLength() / 2 ? WRITERS_TURN : segments.segmentLength();

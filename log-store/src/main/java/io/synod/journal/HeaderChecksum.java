@@ -9,7 +9,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static io.synod.journal.RecordDescriptor.HEADER_CHECKSUM_OFFSET;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/** Computes the CRC32C of an incarnation's digest followed by a record header. Not thread-safe. */
+/**
+ * Computes the CRC32C of a record header. The checksum also covers the directory's {@link Incarnation}, so a record
+ * from another directory does not match. Not thread-safe.
+ */
 final class HeaderChecksum
 {
     private static final int DIGEST_LENGTH = 8;

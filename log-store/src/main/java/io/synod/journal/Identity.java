@@ -18,7 +18,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+-------+-------+---------------+---------------+-----+
  * </pre>
  *
- * @param startPosition the position of the first segment that was ever created.
+ * @param startPosition the journal position at which the directory's very first segment began.
  */
 record Identity(
     long clusterId, int memberId, int group, int segmentLength, long startPosition, Incarnation incarnation)
@@ -69,7 +69,7 @@ record Identity(
     {
         if (config.clusterId() != clusterId)
         {
-            // The directory stores only a hash of the name, which would not help in the message.
+            // The message omits the original name, because the directory stores only its hash.
             throw new ConfigException("clusterName: the directory belongs to a cluster with another name: use a " +
                 "different directory, or set the option to its original value");
         }

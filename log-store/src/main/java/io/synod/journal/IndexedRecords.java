@@ -7,10 +7,10 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
 /**
- * Finds the current record of each slot, in a writable or a read-only journal. It also tracks <em>staged</em> records,
- * which a new leader has sent while it recovers old slots. They become current together, once that leader's whole chain
- * (run of consecutive slots) is stored. Used only by the writer thread; {@link JournalReader}s on other threads see
- * only the {@link SlotIndex}.
+ * The base of the writable and the read-only journal, which finds the current record of each slot. It also tracks
+ * <em>staged</em> records: those that a new leader has proposed again for old slots, but that are not current yet. They
+ * all become current at once, when the leader's whole run of consecutive slots is stored. Used only by the writer
+ * thread; {@link JournalReader}s on other threads see only the {@link SlotIndex}.
  */
 abstract class IndexedRecords implements JournalRecords, AutoCloseable
 {
@@ -18,10 +18,10 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     final SegmentView segments;
     final SlotIndex slots;
 
-    /** The staged records by slot, as cells of a {@link SlotIndex}. */
+    /** The staged records by slot. Each value is a position, plus {@link SlotIndex#FAULTY} if the body is damaged. */
     final Long2LongHashMap staged = new Long2LongHashMap(SlotIndex.NONE);
 
-    /** The record that was appended or replayed last, as a cell of a {@link SlotIndex}. */
+    /** The position of the last appended or replayed record, plus {@link SlotIndex#FAULTY} if its body is damaged. */
     private long lastRecord;
     private long droppedPosition;
 
@@ -44,7 +44,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
 
     void onPadding(final long position, final int length)
     {
-        // Only a writable journal needs to know its size without padding.
+        // Only a writable journal counts padding, to compute its size without it.
     }
 
     /** Notes that the record at a position belongs to a truncated slot. */

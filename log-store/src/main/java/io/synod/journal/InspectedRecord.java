@@ -54,25 +54,27 @@ public final class InspectedRecord
         return RecordDescriptor.length(segment.buffer, offset());
     }
 
-    /** The number of the member's startup during which the record was written. */
+    /** Identifies the run of the member that wrote the record. The number increases by one at each startup. */
     public int life()
     {
         return RecordDescriptor.life(segment.buffer, offset());
     }
 
-    /** The first slot of the chain: the run of consecutive slots accepted at this record's ballot. */
+    /** The first slot of the run of consecutive slots that the member accepted at this record's ballot. */
     public long chainFrom()
     {
         return RecordDescriptor.chainFrom(segment.buffer, offset());
     }
 
-    /** The last slot that the ballot's leader proposed again after its election. */
+    /** The last old slot that the leader of this record's ballot proposed again after its election. */
     public long recoveryEnd()
     {
         return RecordDescriptor.recoveryEnd(segment.buffer, offset());
     }
 
-    /** The position of the record that contains the body, which is an earlier record for a re-accept. */
+    /**
+     * The position of the record with the body. For a {@link RecordDescriptor#RE_ACCEPT}, that is an earlier record.
+     */
     public long bodyPosition()
     {
         return RecordDescriptor.bodyPosition(segment.buffer, offset());
@@ -85,8 +87,9 @@ public final class InspectedRecord
     }
 
     /**
-     * Returns the record's entry, always in the same object. It has a body only if this record contains one. For a
-     * promise, a decided mark or a snapshot record, only the ballot and the slot are meaningful.
+     * Returns the record's entry, in an object that is reused. The entry has a body only if this record contains it.
+     * For the kinds {@code PROMISE}, {@code DECIDED_MARK} and {@code SNAPSHOT}, only the ballot and the slot are
+     * meaningful.
      */
     public Entry entry()
     {

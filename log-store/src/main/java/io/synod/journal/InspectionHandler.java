@@ -3,11 +3,11 @@ package io.synod.journal;
 
 import io.synod.annotation.Internal;
 
-/** Receives everything that an inspection finds in a journal, in the order in which it was appended. */
+/** Receives the records and unreadable ranges that a {@link JournalInspection} finds, in journal order. */
 @Internal
 public interface InspectionHandler
 {
-    /** Called for each record, including padding, which is valid only during the call. Returns false to stop. */
+    /** Called for each record, including padding. The record is valid only during the call. Returns false to stop. */
     boolean onRecord(InspectedRecord record);
 
     /** Called for each unreadable range that is followed by a valid record. Returns false to stop. */

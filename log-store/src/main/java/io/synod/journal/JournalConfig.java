@@ -14,7 +14,7 @@ import io.synod.protocol.ConfigException;
  * @param segmentLength  the size of each file in bytes, a power of two in {@code [2^12, 2^30]}. It is fixed when the
  *                       directory is first used.
  * @param durability     how durably a record is stored before it is acknowledged.
- * @param startPosition  the position of the first segment, a multiple of its length; 0 except in tests.
+ * @param startPosition  the position of the first segment, a multiple of the segment length; 0 except in tests.
  * @param indexPageSlots the number of slots per page of the slot index, a power of two.
  */
 public record JournalConfig(
@@ -65,9 +65,9 @@ public record JournalConfig(
     }
 
     /**
-     * Checks that the largest batch fits in a segment, together with the header and the space reserved for promises.
-     * Call this before opening anything. It checks the configured length; an existing directory keeps its original
-     * length.
+     * Checks that the largest batch fits in a segment, together with the headers and the space reserved for Paxos
+     * promises. Call this before opening the journal. Only the configured segment length is checked, although an
+     * existing directory keeps the length that it was created with.
      *
      * @param maxBatchLength the member's maximum batch length in bytes.
      * @return this.

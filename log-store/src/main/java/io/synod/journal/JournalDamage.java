@@ -27,7 +27,7 @@ public record JournalDamage(String file, Kind kind, long position, long limit, S
         /** One entry cannot be read. The member fetches it from its peers. */
         ENTRY_LOST,
 
-        /** One entry cannot be read here, but was fetched from a peer: a later record contains it. */
+        /** One entry cannot be read, but the member has already fetched it from a peer into a later record. */
         ENTRY_REPLACED,
 
         /** Records that the member has acknowledged are lost, so the member must be replaced. */

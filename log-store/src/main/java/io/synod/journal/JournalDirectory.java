@@ -8,10 +8,10 @@ import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
 
 /**
- * Opens a journal's directory at startup. "The mark" is the file {@link Mark}, and "force" means fsync. It creates the
- * files of a new directory, scans the records and removes a tail that a crash left incomplete. It rejects a directory
- * that belongs to another member or has lost acknowledged records. Every step can be repeated, so a crash during
- * startup is safe.
+ * Opens a journal's directory at startup. It creates the files of a new directory, scans the records, and removes a
+ * tail that a crash left incomplete. It rejects a directory that belongs to another member or has lost acknowledged
+ * records. Every step can be repeated, so a crash during startup is safe. The {@link Mark} file records how the
+ * previous run ended. In method names, "force" means fsync.
  */
 record JournalDirectory(Storage storage, Identity identity, Mark mark)
 {
@@ -47,7 +47,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             format(storage, names, config, incarnation);
         }
-        // If the last process was killed right after a rename, the new name may not be durable yet.
+        // Sync the directory. The previous process may have been killed before a rename became durable.
         storage.forceDirectory();
         final Identity identity = Identity.read(storage);
         identity.check(config);
@@ -103,8 +103,9 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Deletes truncated segments that the previous run left behind. The mark is synced first, because that run may not
-     * have synced it. Otherwise a power failure could persist the deletions but not the new first position.
+     * Deletes truncated segments that the previous run left behind. The mark file, which holds the new first position,
+     * is synced first, because that run may not have done so. Otherwise a power failure could persist the deletions but
+     * not the new first position.
      */
     private void removeTruncated(final long firstPosition)
     {
@@ -161,7 +162,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** Finds the segments without mapping them. Rejects the directory if the sequence has a gap. */
+    /** Finds the segment files without mapping them. Rejects the directory if a segment is missing in between. */
     static void findSegments(final ReadableStorage storage, final Segments into)
     {
         storage.list().stream()
@@ -171,7 +172,10 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
             .forEach(into::found);
     }
 
-    /** Returns a view for a scan, which reads each segment completely and checks its header before it is used. */
+    /**
+     * Returns a view of the segments for a scan. Whenever the view opens a segment, it first reads the whole file to
+     * detect I/O errors, and checks the header.
+     */
     static SegmentView checkedView(
         final ReadableStorage storage, final Identity identity, final Segments segments, final int capacity)
     {
@@ -202,7 +206,10 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
     }
 
-    /** A segment may be short if it is the last one, or was closed early, as a short next segment shows. */
+    /**
+     * Whether a segment's file may be shorter than the segment length. That is allowed for the last segment, and for
+     * one that was closed early. A segment was closed early if the next one was created as a short file.
+     */
     private static boolean mayBeShort(final ReadableStorage storage, final Segments segments,
         final long nextBasePosition)
     {
@@ -234,7 +241,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         {
             final boolean wasBegun = mark.isCutting();
             mark.cut();
-            // Zeros written just now, or by an interrupted startup, may exist only in the page cache.
+            // Decide whether to rewrite the zeros after the tail. If they were written just now, or by an interrupted
+            // startup, they may exist only in the page cache.
             final boolean isRewriteNeeded = first.fillFrom(recovery.tailPosition()) || wasBegun;
             recovery.cutTail(isRewriteNeeded);
         }
@@ -243,11 +251,12 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
 
     /**
      * Rewrites and syncs all records after the last position known to be durable. They may exist only in the page
-     * cache, and after a failed fsync the operating system even considers their pages clean.
+     * cache. A sync alone is not enough, because after a failed fsync the operating system considers their pages clean.
      */
     private long forceAgain(final SegmentView segments, final long tailPosition)
     {
-        // A clean shutdown has synced everything. The mark must keep recording that, in case this startup fails.
+        // Skip this after a clean shutdown, which has synced everything. The mark file must then keep its clean state,
+        // in case this startup fails.
         if (!mark.isClean())
         {
             final long from = Math.max(firstPosition(identity, mark), mark.durablePosition());

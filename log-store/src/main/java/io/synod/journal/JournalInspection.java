@@ -15,15 +15,15 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads a journal without changing it, even while a member is using it. It maps files read-only, creates none in the
- * directory, and takes no lock. A scan may or may not see records that are appended concurrently. If the member
- * truncates its log meanwhile, the scan resumes at the log's new start. "The mark" is the file {@code mark}, which
- * stores the durable position and how the last run ended.
+ * Reads a journal without changing it, for example to diagnose damage. This works even while a member is using the
+ * journal. It maps files read-only, creates none in the directory, and takes no lock. A scan may or may not see records
+ * that are appended concurrently. If the member truncates its log meanwhile, the scan resumes at the log's new start.
+ * Besides the segments, it reads the file {@code mark}, which stores the durable position and how the last run ended.
  */
 @Internal
 public final class JournalInspection implements AutoCloseable
 {
-    /** How many times to try reading the mark, which a running member may be writing. */
+    /** How many times to try reading the mark file, which a running member may be writing. */
     private static final int MARK_READ_ATTEMPTS = 100;
 
     /** How many times to try listing the segments, which a running member may be removing. */
@@ -31,7 +31,7 @@ public final class JournalInspection implements AutoCloseable
 
     private static final int MAPPED_SEGMENTS = 2;
 
-    /** The journal of a named log is in {@code logs/<id>/journal}. */
+    /** The path from a named log's journal, which is in {@code logs/<id>/journal}, to the {@code logs} directory. */
     private static final String LOGS_FROM_JOURNAL = "../..";
 
     /** A file of the journal, with the positions {@code [position, limit)}. */
@@ -85,8 +85,8 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Returns the bytes that the next startup will copy from the shared write-ahead file into a named log's journal;
-     * none while the journal is open.
+     * Returns the bytes that the next startup will copy into a named log's journal from the write-ahead file, which all
+     * named logs share. Returns an empty list while a process has the journal open.
      */
     private static List<Piece> writtenAhead(final Path directory, final int group)
     {
@@ -101,7 +101,9 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /** Finds the process that holds the lock. A named log has no lock file, because log 0's lock covers it. */
+    /**
+     * Finds the process that has locked a journal. A named log is covered by the lock of log 0, the node's main log.
+     */
     private static OptionalLong holderOf(final Path directory)
     {
         final Path own = directory.resolve(DiskStorage.LOCK_NAME);
@@ -187,13 +189,13 @@ public final class JournalInspection implements AutoCloseable
         return mark.level();
     }
 
-    /** The durable position according to the mark alone, which may be too low. */
+    /** The durable position as stored in the mark file. The real durable position may be higher. */
     public long markedPosition()
     {
         return mark.durablePosition();
     }
 
-    /** Whether one of the two copies of the mark cannot be read, so that the intact copy is used. */
+    /** Whether one of the two copies in the mark file cannot be read, so that the intact copy is used. */
     public boolean isMarkDamaged()
     {
         return mark.isOneCopyDamaged();
@@ -240,7 +242,7 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /** Returns false if the member has truncated records before they were read. */
+    /** Scans the journal once. Returns false if the member truncated records before the scan could read them. */
     private boolean tryScan(final Observer observer)
     {
         observer.isTruncatedMeanwhile = false;
@@ -271,7 +273,7 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /** Returns whether a position was truncated. The member updates the mark before it deletes or recycles a file. */
+    /** Returns whether a position was truncated. The member updates the mark file before it removes a segment. */
     private boolean isTruncated(final long position)
     {
         return position < readMark(storage).firstPosition();
@@ -317,7 +319,7 @@ public final class JournalInspection implements AutoCloseable
         return tailPosition;
     }
 
-    /** The durable position according to the mark and the record headers of the last scan. */
+    /** The highest durable position that the mark file or a record header of the last scan reports. */
     public long durablePosition()
     {
         return durablePosition;

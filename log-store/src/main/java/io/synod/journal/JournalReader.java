@@ -49,8 +49,8 @@ public final class JournalReader implements AutoCloseable
     }
 
     /**
-     * Keeps the last entry's body mapped when the journal closes. The caller must not read again, and must close this
-     * reader itself. Any thread may call this.
+     * Stops the journal from closing this reader, so that the body of the last entry read stays mapped. The caller must
+     * not read again, and must close this reader itself. Any thread may call this.
      */
     public void detach()
     {

@@ -2,9 +2,9 @@
 package io.synod.journal;
 
 /**
- * Tracks where the next record goes, and rolls over to the next segment once that is ready. Until it is, the end of the
- * current segment is reserved for promises and marks (records that have only a ballot or a slot), so that a member with
- * a full disk can still vote.
+ * Tracks where the writer appends the next record, and rolls over to the next segment. Until the next segment has been
+ * preallocated, the end of the current segment is a reserve that entries may not use. The reserve is for promises and
+ * marks (records that have only a ballot or a slot), so that a member with a full disk can still vote.
  */
 final class JournalTail
 {
@@ -12,7 +12,8 @@ final class JournalTail
     static final int RESERVE_LENGTH = 4096;
 
     /**
-     * Promises leave a quarter of the reserve free, because a full log cannot be truncated without a snapshot record.
+     * Promises leave {@code 1 / SNAPSHOT_PART} of the reserve free for snapshot records, without which a full log could
+     * not be truncated.
      */
     private static final int SNAPSHOT_PART = 4;
 
@@ -27,10 +28,7 @@ final class JournalTail
     private Segment segment;
     private long position;
 
-    /**
-     * Whether to close the segment at the first opportunity. If {@code isShortNext} is set, the writer then continues
-     * in a short file that grows on demand, the successor.
-     */
+    /** Whether the current segment is to be closed at the first opportunity. */
     private boolean isClosing;
     private boolean isShortNext;
     private long skippedBytes;
@@ -101,7 +99,7 @@ final class JournalTail
         return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);
     }
 
-    /** Returns whether another mark would use the reserve. */
+    /** Returns whether even a record without a body would use the reserve. */
     boolean isNearlyFull()
     {
         final long limit = Math.min(files.filledLimit(), segment.limit());
@@ -114,7 +112,10 @@ final class JournalTail
         return ensureSpace(recordLength, 0);
     }
 
-    /** Requests a new segment as soon as one is ready, even though the current one has space. */
+    /**
+     * Makes the writer move to the next segment as soon as that is ready, even though the current one has space. If
+     * {@code isSmall}, the next segment is a successor: a short file that grows on demand.
+     */
     void closeEarly(final boolean isSmall)
     {
         if (isClosing)
@@ -161,7 +162,7 @@ final class JournalTail
         return position;
     }
 
-    /** Writes a record at the tail, including the open body if its kind has a body. Returns the new tail. */
+    /** Writes a record at the tail, and returns the new tail. The body, if any, is already in the record buffer. */
     long commit(final byte kind, final int length)
     {
         // Padding covers the rest of the segment, but only its header is written: the rest is zero already.
@@ -169,7 +170,8 @@ final class JournalTail
         recordBuffer.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length),
             written);
         position += RecordDescriptor.alignedLength(length);
-        // Do not publish a padding's range, which may extend beyond a short file and so must never be copied.
+        // Do not publish the tail after padding. The padding may extend beyond the end of a short file, so the syncer
+        // must never copy its range to the write-ahead file.
         if (kind != RecordDescriptor.PADDING)
         {
             tail.setRelease(position);
@@ -186,7 +188,7 @@ final class JournalTail
             return false;
         }
         final long from = position;
-        // Full-length files that were preallocated before the successor stay empty.
+        // Pad and skip any full-length files that were preallocated before the short successor file.
         final long basePosition = isShortNext ? files.successor().basePosition : segment.limit();
         while (segment.basePosition < basePosition)
         {
@@ -210,7 +212,7 @@ final class JournalTail
         final long neededLimit = position + recordLength + reserve;
         if (neededLimit > files.filledLimit() && !files.grow(neededLimit))
         {
-            // The first segment is still being filled.
+            // The file is not zero-filled that far yet.
             return false;
         }
         final long left = segment.limit() - position;
@@ -226,7 +228,7 @@ final class JournalTail
         }
         if (canClose())
         {
-            // The syncer has just added the next file, which may be a short successor.
+            // The syncer has just added the next file. Move to it with tryClose, because it may be a short file.
             return tryClose() && ensureSpace(recordLength, reserve);
         }
         if (recordLength <= left)
@@ -236,7 +238,8 @@ final class JournalTail
         }
         if (recordLength + reserve > next.length - SegmentDescriptor.HEADER_LENGTH)
         {
-            // The entry comes from a member with longer segments, and would use the next segment's reserve.
+            // The entry is so long that it would use the next segment's reserve. It comes from a member with longer
+            // segments.
             return false;
         }
         roll(next);

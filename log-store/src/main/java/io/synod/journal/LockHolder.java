@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Looks up the process that holds a file lock in {@code /proc/locks}. It does not open the file, because closing it
- * would release the lock if this process holds it.
+ * Finds the process that holds a lock on a file, by reading {@code /proc/locks}. It does not open the locked file,
+ * because closing that file would release the lock if this process holds it.
  */
 final class LockHolder
 {

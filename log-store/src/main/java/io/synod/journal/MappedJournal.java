@@ -38,7 +38,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private static final int MIN_BATCH_LENGTH = 4 << 10;
     private static final int BATCH_GROWTH = 4;
 
-    /** Each read position needs the record's segment, and perhaps an older one that contains its body. */
+    /** The segments to map per read position: the record's own, and perhaps an older one that contains its body. */
     private static final int SEGMENTS_PER_READ_POSITION = 2;
 
     private final JournalDirectory directory;
@@ -116,7 +116,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return isSmall;
     }
 
-    /** A small journal limits a batch to a few times its recent entries, to keep its file and its buffer short. */
+    /**
+     * A {@linkplain Storage#isSmall small} journal limits a batch to a few times the length of its recent entries, to
+     * keep its file and its buffer short.
+     */
     @Override
     public int batchLength(final int firstLength, final int maxLength)
     {
@@ -298,7 +301,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /**
      * Truncates old slots by removing whole segments; {@link #firstSlotKept} reports the result. It retains the slots
      * after {@code throughSlot}, and the records from {@code neededPosition} on. {@code throughSlot} must be decided
-     * and covered by two snapshots.
+     * and covered by two snapshots (or by one, if the disk is full).
      */
     public boolean truncate(final long throughSlot, final long neededPosition)
     {
@@ -336,8 +339,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
 
     /**
      * Closes the active segment early if it contains records of truncated slots. The writer moves on once the next file
-     * is ready, and {@link #isStateDue} then requests a record of the acceptor's state, at which the journal can be
-     * truncated. In a small journal the new file is short.
+     * is ready. {@link #isStateDue} then requests a record of the acceptor's state, so that the journal can be
+     * truncated up to the new file. In a {@linkplain Storage#isSmall small} journal, the new file is short.
      */
     public void closeFileWithDroppedRecords()
     {
@@ -348,7 +351,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Asks the syncer to delete all copies of truncated records: in files for recycling, and in the write-ahead file.
+     * Asks the syncer to delete all remaining copies of truncated records. They may be in segment files that are kept
+     * for reuse, and in the shared {@link WriteAhead} file.
      */
     public void eraseTruncated()
     {
@@ -426,7 +430,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return newReader(1);
     }
 
-    /** Like {@link #newReader()}, for a thread that alternates between this many read positions without remapping. */
+    /** Creates a reader that can alternate between this many positions in the log without remapping segments. */
     public JournalReader newReader(final int readPositions)
     {
         final JournalReader reader = new JournalReader(
@@ -449,9 +453,9 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Makes the syncer persist short runs of records in a write-ahead file that many journals share. The syncer thread
-     * must also call {@link WriteAhead#work}, which runs {@code onDurable}. Call this before any thread runs the
-     * syncer.
+     * Makes the syncer persist small amounts of new records through a write-ahead file, so that many journals share one
+     * fsync. The syncer thread must also call {@link WriteAhead#work}, which runs {@code onDurable} when records have
+     * become durable. Call this before any thread runs the syncer.
      */
     public void shareForces(final WriteAhead file, final Runnable onDurable)
     {
@@ -491,7 +495,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
             return;
         }
         isClosed = true;
-        // Exclude a concurrent checkpoint of the write-ahead file.
+        // Hold the lock, because a checkpoint of the shared write-ahead file may sync this journal concurrently.
         synchronized (syncer)
         {
             try

@@ -20,16 +20,17 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   | "SYNODMRK"    | format| life  | counter       | durable       | bootId        | state | level | crc | and at 512
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
- * The format is 2 once segments were removed or a peer's snapshot was installed, so that releases that cannot read such
- * a journal reject it. Format 2 adds the position of the first segment before {@code crc}. The format is 3, with the
- * same fields, once the journal contains the entry that announces a restore from a backup, and 4 once it contains an
- * entry that opens a producer (a named series of sessions).
+ * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
+ * it. Format 2 means that segments were removed or a peer's snapshot was installed. It adds the position of the first
+ * segment before {@code crc}. Formats 3 and 4 have the same fields as format 2. Format 3 means that the journal
+ * contains the entry that announces a restore from a backup. Format 4 means that it contains an entry that opens a
+ * producer (a named series of sessions).
  * <p>
- * The durable position is stored after each fsync of the journal, but that store is not synced itself. After a crash
- * the position may therefore be too low, but never too high.
+ * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
+ * a crash the position may therefore be too low, but never too high.
  * <p>
- * The methods that the syncer calls are synchronized only because the writer thread calls {@link #onProducer}, so the
- * lock is almost never contended.
+ * The methods that the syncer thread calls are synchronized, because the writer thread may call {@link #onProducer}
+ * concurrently. That is rare, so the lock is almost never contended.
  */
 final class Mark implements AutoCloseable
 {
@@ -47,8 +48,8 @@ final class Mark implements AutoCloseable
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
 
-    // Values of the state field. While CUTTING, startup zeroes the area after the tail; while FORCING, startup or
-    // shutdown syncs the whole journal.
+    // Values of the state field. CUTTING means that startup is zeroing the area after the tail, and CUTTING_CLOSED
+    // means the same after a clean shutdown. FORCING means that startup or shutdown is syncing the whole journal.
     private static final int RUNNING = 0;
     private static final int CLOSED = 1;
     private static final int CUTTING = 2;
@@ -152,8 +153,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Whether the process crashed at {@link Durability#WRITTEN} without a reboot. The page cache then has all its
-     * writes, so the crash cannot explain damage before the last write.
+     * Whether the previous process crashed with {@link Durability#WRITTEN}, and the machine has not rebooted since. The
+     * page cache then has all of that process's writes, so the crash cannot explain damage before the last write.
      */
     boolean isMemoryKept(final boolean isThisBoot)
     {
@@ -167,8 +168,8 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Records that the area after the tail is about to be zeroed. If that fsync fails, the operating system marks the
-     * pages clean, so this state makes the next startup write them again. It lasts until a new life begins.
+     * Records that the area after the tail is about to be zeroed. This state makes the next startup write the zeros
+     * again, because a failed fsync leaves their pages marked as clean. The state lasts until {@link #begin}.
      */
     void cut()
     {
@@ -178,7 +179,7 @@ final class Mark implements AutoCloseable
 
     /**
      * Records that startup or shutdown is about to sync everything not known to be durable. This state is not synced
-     * itself, because it matters only to a startup without a reboot in between.
+     * itself, because it matters only if the machine does not reboot before the next startup.
      */
     synchronized void forcing()
     {
@@ -186,7 +187,10 @@ final class Mark implements AutoCloseable
         store();
     }
 
-    /** Begins a new life. Both copies are written, so that losing one copy cannot make the old life valid again. */
+    /**
+     * Records the start of a new run (life). Both copies are written, so that losing one cannot bring back the state of
+     * the previous run.
+     */
     void begin(final long newDurablePosition, final long newBootId, final Durability newLevel)
     {
         life++;
@@ -198,7 +202,10 @@ final class Mark implements AutoCloseable
         storeAndForce();
     }
 
-    /** Raises the format before a snapshot record is appended, which older releases do not know. Writer thread only. */
+    /**
+     * Raises the format before a snapshot record is appended. Older releases cannot read such a record. Writer thread
+     * only.
+     */
     void onSnapshot()
     {
         isWhole = false;
@@ -211,9 +218,9 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Call this before appending an entry with a producer. Releases before 0.2.0 would mistake it for an ordinary
-     * session and lose the producer, so the new format must reach the disk first. This blocks the writer's thread once
-     * per journal.
+     * Raises the format and syncs this file. Call this before appending an entry that opens a producer. Releases before
+     * 0.2.0 would mistake that entry for an ordinary session and lose the producer, so the new format must reach the
+     * disk first. This blocks the writer thread once per journal.
      */
     synchronized void onProducer()
     {
@@ -264,7 +271,7 @@ final class Mark implements AutoCloseable
     {
         final UnsafeBuffer buffer = file.buffer();
         SmallFile.checkLength(NAME, buffer, MAGIC, FORMAT_VERSION, 2 * COPY_LENGTH);
-        // A newer release may have written only one copy so far, and our format in the other copy is then obsolete.
+        // Reject the file if either copy has a newer format. A newer release may have updated only one copy.
         SmallFile.refuseNewer(NAME, buffer, COPY_LENGTH, MAGIC, FORMAT_VERSION);
         int copies = 0;
         for (int offset = 0; offset < 2 * COPY_LENGTH; offset += COPY_LENGTH)
@@ -279,7 +286,7 @@ final class Mark implements AutoCloseable
                 }
             }
         }
-        // The second copy is written when the first life begins.
+        // A single copy is normal until the first startup completes, which writes the second one.
         isOneCopyDamaged = copies == 1 && life > 0;
         if (copies == 0)
         {

@@ -34,7 +34,7 @@ public final class OpenDirectory
             }
             catch (final IOException ex)
             {
-                // A file without a key cannot be compared later.
+                // Skip this file, because its identity (file key) cannot be read.
             }
         }
     }
@@ -67,7 +67,10 @@ public final class OpenDirectory
         return null;
     }
 
-    /** Returns null on systems without file keys, such as Windows, where open files cannot be deleted anyway. */
+    /**
+     * Returns a file's identity, such as its inode. Returns null on systems without file keys, such as Windows, where
+     * open files cannot be deleted anyway.
+     */
     private static Object keyOf(final Path file) throws IOException
     {
         return Files.readAttributes(file, BasicFileAttributes.class).fileKey();

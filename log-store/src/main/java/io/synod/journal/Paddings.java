@@ -18,7 +18,10 @@ final class Paddings
         fields.addLong(length);
     }
 
-    /** Returns where the last {@code bytes} bytes of records begin; negative if the journal is shorter. */
+    /**
+     * Returns the position at which the last {@code bytes} bytes of records begin, not counting padding. The result is
+     * negative if the journal is shorter.
+     */
     long positionKeeping(final long bytes, final long tailPosition)
     {
         long position = tailPosition - Math.min(bytes, tailPosition + 1);

@@ -19,8 +19,8 @@ public interface ReadableStorage
     Storage.MappedFile open(String name);
 
     /**
-     * Returns whether this is one of many journal directories in a process. Such a small journal starts with a short
-     * file, and allocates memory only on demand.
+     * Returns whether this is one of many journal directories in a process. Such a journal is called <em>small</em>. It
+     * starts with a short file, and allocates memory only on demand.
      */
     default boolean isSmall()
     {
@@ -38,8 +38,8 @@ public interface ReadableStorage
 
     /**
      * Opens a file for paging out rarely used memory. The contents that an earlier process wrote are never read, but
-     * their space is reused, so a member that restarts on a full disk has as much space as before. The file grows only
-     * when more is written. The page length is a power of two.
+     * their disk space is reused. So a member that restarts on a full disk can page out as much as before. The file
+     * grows only when more is written. The page length is a power of two.
      */
     Storage.ScratchFile scratch(int pageLength);
 }

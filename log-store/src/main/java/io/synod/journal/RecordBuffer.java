@@ -16,7 +16,7 @@ final class RecordBuffer implements AutoCloseable
     private static final int NOT_OPEN = -1;
     private static final int FIRST_LENGTH = 64 << 10;
 
-    /** Valid until the next body is opened. */
+    /** The record that is being built. Its contents are valid until the next call of {@link #open}. */
     final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
     private final boolean isHeaderLast;
     private final boolean isPooled;
@@ -26,9 +26,9 @@ final class RecordBuffer implements AutoCloseable
     private int bodyLength = NOT_OPEN;
 
     /**
-     * With {@code isPooled}, memory is borrowed for each record. With {@code isHeaderLast}, each body is written before
-     * its header. That is needed if records are not synced: a killed process may leave a partial record, and recovery
-     * treats every record with a valid header as acknowledged.
+     * Creates a buffer. If {@code isPooled}, it borrows memory from the {@link RecordBufferPool} for each record. If
+     * {@code isHeaderLast}, it writes each body before its header. That order is needed if records are not synced: a
+     * killed process may leave a partial record, and recovery treats every record with a valid header as acknowledged.
      */
     RecordBuffer(final boolean isHeaderLast, final boolean isPooled)
     {
@@ -40,7 +40,10 @@ final class RecordBuffer implements AutoCloseable
         }
     }
 
-    /** Opens a body and returns its offset in {@link #buffer}. The previous body must be ended or abandoned. */
+    /**
+     * Starts a record, and returns the offset of its body in {@link #buffer}. The previous record must have been ended
+     * or abandoned.
+     */
     int open(final int maxLength)
     {
         bodyLength = maxLength;
@@ -98,7 +101,8 @@ final class RecordBuffer implements AutoCloseable
         if (isPooled)
         {
             bytes = RecordBufferPool.take(length);
-            // Wrap by address, because a checksum allocates a view for each ByteBuffer that it has not seen recently.
+            // Wrap the address, not the ByteBuffer. The checksum code would otherwise allocate a view whenever it gets
+            // a ByteBuffer that it has not seen recently.
             buffer.wrap(BufferUtil.address(bytes), bytes.capacity());
             return;
         }

@@ -10,8 +10,8 @@ import org.agrona.BitUtil;
 
 /**
  * A per-thread pool of the buffers in which {@linkplain Storage#isSmall small} journals build their records. A journal
- * borrows a buffer only while it builds a record, so memory use depends on the number of open batches, not on the
- * number of journals.
+ * borrows a buffer only while it builds a record, so memory use depends on the number of batches being built, not on
+ * the number of journals.
  */
 final class RecordBufferPool
 {

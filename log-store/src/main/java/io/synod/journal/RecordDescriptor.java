@@ -25,18 +25,18 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * <ul>
  * <li>{@code length} covers the header and the body, but not the trailing zeros.
- * <li>{@code life} is the number of the member's startup during which the record was written.
- * <li>{@code knd} is the record's kind, and {@code ek} the entry's.
+ * <li>{@code life} identifies the run of the member that wrote the record. It increases by one at each startup.
+ * <li>{@code knd} is the record's kind, and {@code ek} is the entry's kind.
  * <li>{@code chainFrom} is the first slot of the chain: the run of consecutive slots accepted at this ballot.
- * <li>{@code recoveryEnd} is the last slot that the ballot's leader proposed again after its election.
+ * <li>{@code recoveryEnd} is the last old slot that the leader of this ballot proposed again after its election.
  * <li>{@code bodyPosition} is the position of the record with the entry's body: this record, or an earlier one for a
- *     re-accept.
+ *     {@link #RE_ACCEPT}.
  * <li>{@code durablePosition} is how far the writer knew the journal to be durable when it wrote the record. Damage
- *     below it cannot be a torn tail.
+ *     below that position cannot be a write that a crash left unfinished.
  * <li>{@code check} is the value's checksum, computed by the leader that created the value
  *     ({@link io.synod.protocol.EntryChecksum}).
- * <li>{@code head} is the CRC32C of the incarnation's digest and the header's first 108 bytes. It invalidates a record
- *     from another member or another position.
+ * <li>{@code head} is the CRC32C of the directory's {@link Incarnation} digest and the header's first 108 bytes. It
+ *     lets recovery reject a record from another member or another position.
  * </ul>
  */
 @Internal
@@ -45,7 +45,7 @@ public final class RecordDescriptor
     /** An accepted entry, with its body. */
     public static final byte ACCEPT = 1;
 
-    /** The same value accepted at a later ballot. An earlier record contains its body. */
+    /** A slot's existing value, accepted again at a higher ballot. An earlier record contains the body. */
     public static final byte RE_ACCEPT = 2;
 
     /** An entry known to be decided, with its body. */
@@ -55,17 +55,21 @@ public final class RecordDescriptor
     public static final byte PROMISE = 4;
 
     /**
-     * The member has the decided entries of all slots up to this one. If {@code chainFrom} is not 0, the record also
-     * carries the acceptor's state, so that a truncated journal can start here. In that case {@code ballot} is the
-     * highest promise; {@code originBallot}, {@code chainFrom} and {@code recoveryEnd} are the chain's ballot, first
-     * slot and last slot; {@code firstSequence} is the journal's last slot; and {@code timeNs} is replicated time.
+     * Records that the member has the decided entries of all slots up to {@code slot}. If {@code chainFrom} is not 0,
+     * the record also carries the acceptor's state, so that a truncated journal can start here. The fields are then
+     * reused as follows. {@code ballot} is the highest promise. {@code originBallot}, {@code chainFrom} and {@code
+     * recoveryEnd} are the ballot, first slot and last slot of the acceptor's chain (its run of consecutive accepted
+     * slots). {@code firstSequence} is the journal's last slot, and {@code timeNs} is the log's replicated time.
      */
     public static final byte DECIDED_MARK = 5;
 
     /** No content: covers the unused rest of a segment. */
     public static final byte PADDING = 6;
 
-    /** A peer's snapshot covers all slots up to this one; {@code ballot} is the greatest ballot of their entries. */
+    /**
+     * Records that a peer's snapshot covers all slots up to {@code slot}. {@code ballot} is the greatest ballot of the
+     * entries in those slots.
+     */
     public static final byte SNAPSHOT = 7;
 
     /** Length of the header, which is followed by the body. */

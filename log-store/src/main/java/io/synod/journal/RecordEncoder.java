@@ -8,13 +8,13 @@ import io.synod.protocol.Entry;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-/** Encodes the headers of records ({@link RecordDescriptor}). A mark is a record without an entry. Not thread-safe. */
+/** Encodes the headers of journal records, in the layout of {@link RecordDescriptor}. Not thread-safe. */
 final class RecordEncoder
 {
     private final UnsafeBuffer header = new UnsafeBuffer(new byte[RecordDescriptor.HEADER_LENGTH]);
     private final HeaderChecksum checksum;
 
-    /** Supplies zeros for the entry fields that a mark does not use. */
+    /** Supplies zeros for the entry fields of a record that has no entry. */
     private final Entry blank = new Entry();
 
     RecordEncoder(final Incarnation incarnation, final int group, final int life)
@@ -44,7 +44,10 @@ final class RecordEncoder
         return entry(blank.ballot(ballot).slot(slot)).chain(0, 0);
     }
 
-    /** Sets the fields of a mark with acceptor state, at which a truncated journal can start. */
+    /**
+     * Sets the fields of a {@link RecordDescriptor#DECIDED_MARK} that carries the acceptor's state. A truncated journal
+     * can start at such a record.
+     */
     RecordEncoder state(final AcceptorState state, final long lastSlot)
     {
         mark(state.promisedBallot(), state.decidedThrough()).chain(state.chainFrom(), state.acceptedThrough());
@@ -61,7 +64,7 @@ final class RecordEncoder
         return this;
     }
 
-    /** Sets the position of the record that contains the body; its own position if there is no body. */
+    /** Sets the position of the record that contains the body. A record without any body gets its own position. */
     RecordEncoder body(final long bodyPosition)
     {
         header.putLong(RecordDescriptor.BODY_POSITION_OFFSET, bodyPosition, LITTLE_ENDIAN);

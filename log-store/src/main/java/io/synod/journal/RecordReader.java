@@ -36,7 +36,7 @@ final class RecordReader
         {
             return true;
         }
-        // This may unmap the segment of the record, which is no longer needed.
+        // Mapping the body's segment may unmap the header's segment, which is no longer needed.
         final Segment withBody = segments.at(bodyPosition);
         if (withBody == null)
         {

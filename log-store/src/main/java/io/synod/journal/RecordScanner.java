@@ -9,9 +9,9 @@ import io.synod.protocol.EntryChecksum;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Iterates over a journal's records in files that may be damaged. A header is valid only if its checksum, which covers
- * the incarnation and the position, matches, and if its life (the number of the startup that wrote it) is not lower
- * than the previous record's.
+ * Iterates over a journal's records in files that may be damaged. A record's header is valid only if its checksum
+ * matches. The checksum also covers the directory's {@link Incarnation} and the record's position. In addition, the
+ * header's life (the number of the member's run that wrote it) must not be lower than the previous record's.
  */
 final class RecordScanner
 {
@@ -51,7 +51,9 @@ final class RecordScanner
         this.position = segments.at(firstPosition).firstRecord();
     }
 
-    /** Examines the current position, after moving to the next segment if no header fits into this one. */
+    /**
+     * Returns what is at the current position. First moves to the next segment if no header fits into the current one.
+     */
     Found look()
     {
         final long limit = segments.endOf(segment());
@@ -146,7 +148,7 @@ final class RecordScanner
         final int offset = in.offset(at);
         if (in.limit() - at < RecordDescriptor.HEADER_LENGTH)
         {
-            // The file is short.
+            // No header fits before the end of the file, which may be shorter than a segment.
             return false;
         }
         if (RecordDescriptor.position(buffer, offset) != at)

@@ -64,7 +64,7 @@ final class Recovery
     /** For each slot with a damaged entry, the position of a later intact copy, or 0 if there is none. */
     private final Long2LongHashMap replacedAt = new Long2LongHashMap(-1);
 
-    /** See {@link Mark#isMemoryKept}. */
+    /** Whether the page cache still has all unsynced writes of the crashed process ({@link Mark#isMemoryKept}). */
     private final boolean isMemoryKept;
     private long durablePosition;
     private long lastGoodEnd;
@@ -166,9 +166,9 @@ final class Recovery
     }
 
     /**
-     * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. Set {@code
-     * isRewriteNeeded} if existing zeros may be only in the page cache, as after a failed attempt; they are then
-     * rewritten too.
+     * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. If {@code
+     * isRewriteNeeded}, bytes that are zero already are rewritten too. That is necessary if they may be only in the
+     * page cache, for example after an earlier attempt has failed.
      */
     void cutTail(final boolean isRewriteNeeded)
     {
@@ -214,7 +214,7 @@ final class Recovery
     /** Moves back to a position, and returns true, if another process has appended a record there meanwhile. */
     private boolean returnIfAppended(final long position)
     {
-        // A later record is visible, so after this barrier all records before it are visible too.
+        // The scan has seen a later record, so after this fence all earlier records are visible too.
         VarHandle.acquireFence();
         return scanner.returnTo(position);
     }
@@ -273,7 +273,8 @@ final class Recovery
     }
 
     /**
-     * Returns whether a gap looks like a lost write. That includes a short file whose extension never reached the disk.
+     * Returns whether an invalid range looks like a write that never reached the disk. That includes the case in which
+     * a growing file was extended, but its new length was lost.
      */
     private boolean isGapUnwritten(final long from, final long limit)
     {

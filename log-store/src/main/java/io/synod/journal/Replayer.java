@@ -9,9 +9,9 @@ import io.synod.port.AcceptorState;
 import io.synod.port.RecordHandler;
 
 /**
- * Replays a journal's records into the protocol core at startup. In a truncated journal it starts at the first record
- * that carries the acceptor's state (see {@link RecordDescriptor#DECIDED_MARK}), because the records before it belong
- * to truncated slots.
+ * Replays a journal's records into the protocol core at startup. In a truncated journal, replay starts at the first
+ * record that carries the acceptor's state (see {@link RecordDescriptor#DECIDED_MARK}). The records before that one
+ * belong to truncated slots.
  */
 final class Replayer
 {

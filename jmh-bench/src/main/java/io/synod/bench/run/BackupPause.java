@@ -11,7 +11,10 @@ import io.synod.bench.load.RunFailure;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.testkit.JavaProcess;
 
-/** Runs {@code synod backup} as an operator would, in a new JVM, and measures how it delays a load. */
+/**
+ * Measures how long a backup pauses the commits of a store under load. It runs {@code synod backup} in a new JVM, as an
+ * operator would.
+ */
 record BackupPause(ClusterSetup setup)
 {
     private static final int ROUNDS = 3;
@@ -20,10 +23,10 @@ record BackupPause(ClusterSetup setup)
 
     private static final String TOOL = System.getProperty("synod.bench.tool", "./synod");
 
-    /** Returns a sentence for the report. */
+    /** Takes several backups of a store while requests are in flight, and returns the result as a sentence. */
     String measure(final String store, final Supplier<CompletableFuture<?>> request) throws InterruptedException
     {
-        // The first call may build the tool, which must not be measured.
+        // The script may build the tool on its first call. Keep that time out of the measurement.
         run(List.of(TOOL, "--version"));
         final List<String> command = new ArrayList<>(List.of(TOOL, "backup", setup.directory() + "/backup",
             "--replace", "--log", store, "--members", "0=127.0.0.1:" + setup.port(0)));

@@ -15,7 +15,7 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 /** The options of the commands that compare systems under the same loads. */
 final class BenchOptions extends ClusterOptions
 {
-    /** The warm-up on operating systems that do not report the CPU time of the JIT compilers. */
+    /** The default warm-up time if the operating system does not report the CPU time of the JIT compilers. */
     private static final int FIXED_WARM_UP_SECONDS = 10;
     private static final Set<String> SYNOD_BASED =
         Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
@@ -73,13 +73,13 @@ final class BenchOptions extends ClusterOptions
         return isWithoutSynod ? against : Stream.concat(Stream.of("synod"), against.stream()).toList();
     }
 
-    /** A load that keeps a number of commands in flight, for the times that these options give. */
+    /** Returns a load that keeps {@code window} commands in flight, with the configured warm-up and duration. */
     Load window(final int payload, final int window)
     {
         return new Load(Load.Kind.WINDOW, payload, window, 0, warmUpSeconds, seconds);
     }
 
-    /** A load on the cluster that these options describe. */
+    /** Combines a load with the cluster settings from these options. */
     Case caseOf(final Load load)
     {
         return caseOf(load, FailOver.DEFAULT);
@@ -108,9 +108,9 @@ final class BenchOptions extends ClusterOptions
     }
 
     /**
-     * Returns the settings that apply to a contender. A setting with the prefix {@code bench.} applies to all
-     * contenders, and one with a contender's name as its prefix applies only to that contender. The others apply to
-     * Synod and to the contenders built on it.
+     * Returns the settings that apply to a contender, which is one of the compared systems. A setting with the prefix
+     * {@code bench.} applies to all contenders. A setting prefixed with a contender's name applies only to that
+     * contender. All other settings apply to Synod and to the contenders built on it.
      */
     Map<String, String> settingsOf(final String contender)
     {

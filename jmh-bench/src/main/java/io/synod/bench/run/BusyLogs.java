@@ -22,7 +22,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     private static final int MANY = 64;
     /** The number of logs for the CPU measurement. It is divisible by 3 and 6, so that leaders can be spread evenly. */
     private static final int SPREAD = 12;
-    /** The paced rate, which is low enough for six members on two cores. */
+    /** The commands per second during the CPU measurement. The rate is low enough for six members on two cores. */
     private static final int PACED_RATE = 1000;
     private static final int LATER_WARM_UP_DIVISOR = 4;
 

@@ -6,8 +6,8 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
 /**
- * One row of a comparison, the same for each contender. The fields are as in
- * {@link io.synod.bench.system.ClusterSetup}.
+ * A load and the cluster settings under which every compared system runs it. Each case is one row of the report. The
+ * settings have the same meaning as in {@link io.synod.bench.system.ClusterSetup}.
  */
 record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile)
 {

@@ -14,8 +14,8 @@ import io.synod.bench.system.Contender;
 import io.synod.protocol.ConfigException;
 
 /**
- * Locates a contender's classes: in this program, or in a separate directory of jars, which keeps the contenders'
- * libraries from conflicting.
+ * Locates the classes of a contender, which is one of the compared systems. They are either in this program or in a
+ * directory of jars for that contender. Separate directories keep the contenders' libraries from conflicting.
  */
 record ClassPaths(Path contenders)
 {

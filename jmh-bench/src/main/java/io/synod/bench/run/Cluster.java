@@ -35,7 +35,10 @@ import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
-/** The processes of one system on the loopback address: its members, and the clients that a scenario adds. */
+/**
+ * A running cluster of one benchmarked system, on the loopback address. It owns the member processes, and any client
+ * processes that a benchmark starts.
+ */
 final class Cluster implements AutoCloseable
 {
     private static final int FIRST_PORT = 10_000;
@@ -71,8 +74,9 @@ final class Cluster implements AutoCloseable
     }
 
     /**
-     * Starts the members, runs a measurement, and stops all processes. It then deletes the directory, which may contain
-     * gigabytes of journals. After a failure the directory stays, with the logs.
+     * Starts the members, runs a measurement, and stops all processes. It then deletes the cluster's directory, which
+     * may contain gigabytes of journals. After a failure, the directory is kept, because it contains the processes'
+     * output.
      */
     static void run(
         final Contender contender, final ClusterSetup setup, final List<String> jvmOptions, final ClassPaths classPaths,
@@ -95,7 +99,7 @@ final class Cluster implements AutoCloseable
         return directory;
     }
 
-    /** Returns the first of consecutive ports for this many processes. All are free for both UDP and TCP. */
+    /** Finds a range of ports for this many processes, all free for both UDP and TCP. Returns the first port. */
     static int findPorts(final int processes)
     {
         final int count = processes * ClusterSetup.PORTS;
@@ -114,7 +118,7 @@ final class Cluster implements AutoCloseable
         return Stream.of(shipped, jvmOptions.stream(), contender.jvmOptions().stream()).flatMap(each -> each).toList();
     }
 
-    /** Every flag that a member's or client's JVM gets, including those that it takes from the environment. */
+    /** Lists the JVM flags of the members and clients, including flags from environment variables. */
     static String describeFlags(final List<String> jvmOptions, final Contender contender)
     {
         final List<String> command = JavaProcess.command(flags(jvmOptions, contender), "", "").command();
@@ -199,12 +203,15 @@ final class Cluster implements AutoCloseable
         return Stream.concat(members.stream(), others.stream()).mapToLong(Child::compilersNs).sum();
     }
 
-    /** The largest disk usage of any member, in MiB. Files may be sparse, and Java does not report their blocks. */
+    /**
+     * The largest disk usage of any member, in MiB. Runs {@code du}, because Java does not report how much space a
+     * sparse file occupies.
+     */
     double diskMebibytes() throws IOException, InterruptedException
     {
         final ProcessBuilder du = new ProcessBuilder("du", "-sk");
         IntStream.range(0, setup.members()).forEach(id -> du.command().add(setup.directoryOf(id).toString()));
-        // Other lines are errors about files that a member has deleted meanwhile.
+        // Skip lines that do not start with a size. They report files that a member deleted while du was running.
         return Pattern.compile("(?m)^\\d+").matcher(JavaProcess.outputOf(du)).results()
             .mapToLong(kib -> Long.parseLong(kib.group())).max().orElseThrow() / 1024.0;
     }

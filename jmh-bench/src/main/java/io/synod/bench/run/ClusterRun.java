@@ -22,7 +22,7 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
-    /** Later loads get the warm-up limit divided by this, because the JIT has compiled most code during the first. */
+    /** Divides the warm-up limit of every load but the first, because the JIT compiles most code during the first. */
     private static final int LATER_LOAD_DIVISOR = 3;
 
     private final Cluster cluster;
@@ -34,7 +34,7 @@ final class ClusterRun
     /**
      * Starts the clients.
      *
-     * @param warmUpLimit for loads with {@link Load#UNTIL_WARM}.
+     * @param warmUpLimit the longest warm-up of a load that uses {@link Load#UNTIL_WARM}.
      * @param kills       the number of leaders that a failover load kills.
      */
     ClusterRun(final Cluster cluster, final int clientCount, final Duration warmUpLimit, final int kills)
@@ -61,7 +61,7 @@ final class ClusterRun
 
     private WarmUp warmUpNewCluster(final Load load)
     {
-        // Call each probe once before the measurement, because the first call spends about 100 ms loading classes.
+        // Read each statistic once before the measurement, because the first call spends about 100 ms loading classes.
         cluster.membersCpuNs();
         cluster.compilersNs();
         membersAllocated();
@@ -120,7 +120,10 @@ final class ClusterRun
         return times.stream().mapToLong(CpuTime::userNs).sum();
     }
 
-    /** Suspends some followers until the measurement ends. Returns the machine's longest pause during it. */
+    /**
+     * Waits until the measurement ends, and keeps the given number of followers suspended meanwhile. Returns the
+     * machine's longest pause during the wait.
+     */
     private long awaitEnd(final int suspended, final Duration limit)
     {
         try (MachinePauses pauses = new MachinePauses())

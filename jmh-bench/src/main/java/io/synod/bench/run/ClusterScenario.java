@@ -10,7 +10,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 
-/** A command that runs its own measurement on a cluster that {@link ClusterOptions} describe. */
+/** A benchmark command that runs a custom measurement on a cluster configured by {@link ClusterOptions}. */
 abstract class ClusterScenario extends Scenario
 {
     @Mixin

@@ -25,7 +25,7 @@ final class CompareCommand extends LoadCommand
     private static final int FAIL_OVER_RATE = 1000;
     /** The warm-up of a cluster that only measures failover. Failover time depends on timeouts, not on the JIT. */
     private static final int FAIL_OVER_WARM_UP_SECONDS = 8;
-    /** A fixed warm-up is this many times as long with few commands in flight, because the JIT then starts later. */
+    /** Multiplies a fixed warm-up time for loads with few commands in flight, under which the JIT starts later. */
     private static final int SLOWER = 3;
 
     @Option(
@@ -33,7 +33,7 @@ final class CompareCommand extends LoadCommand
         description = "What to measure: ${COMPLETION-CANDIDATES} (default: all).")
     private List<Section> sections = List.of(Section.values());
 
-    /** The parts of a comparison, in the order in which they run. Neighbors share a cluster where they can. */
+    /** The parts of a comparison, in the order in which they run. Adjacent parts share a cluster if possible. */
     enum Section
     {
         DEFAULT, FAILOVER, EQUAL_FAILOVER, CREDENTIALS, WRITTEN, TUNED, OPENLOOP, TUNED_CREDENTIALS, FAST_FAILOVER;
@@ -61,7 +61,10 @@ final class CompareCommand extends LoadCommand
         return List.of("synod", Targets.BARE, Floor.NAME);
     }
 
-    /** After other loads, kills only one leader, because it would have gigabytes to recover before the next kill. */
+    /**
+     * Returns 1 if the failover load can share its cluster with earlier loads. The killed leader would then have to
+     * recover gigabytes of journal before the next kill.
+     */
     @Override
     int kills()
     {

@@ -13,7 +13,8 @@ import static io.synod.bench.run.Text.format;
  * @param stolen share of all CPUs' time that the hypervisor gave to other virtual machines.
  * @param others     share of all CPUs' time that other programs used.
  * @param compiling  share of one CPU that the JIT compilers of all processes used.
- * @param rateSpread the fastest quarter of the measurement minus the slowest, as a share of the mean rate.
+ * @param rateSpread the difference in rate between the fastest and the slowest quarter of the measurement, as a share
+ *     of the mean rate.
  */
 record Conditions(WarmUp warmUp, long pauseNs, double stolen, double others, double compiling, double rateSpread)
 {

@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.StringJoiner;
 
-/** The figures of one network case, each with its target if it has one. */
+/** The measured values of one case of {@code synod bench network}. Each value may have a target to meet. */
 final class Figures
 {
     private final StringJoiner text = new StringJoiner("; ");
@@ -18,13 +18,13 @@ final class Figures
         return this;
     }
 
-    /** Adds a figure with an upper limit, which is NaN if none applies. */
+    /** Adds a figure that should not exceed the target. A target of NaN means that there is none. */
     Figures atMost(final String label, final double value, final double target)
     {
         return judge(label, value, "<= ", target, value <= target);
     }
 
-    /** Adds a figure with a lower limit, which is NaN if none applies. */
+    /** Adds a figure that should not fall below the target. A target of NaN means that there is none. */
     Figures atLeast(final String label, final double value, final double target)
     {
         return judge(label, value, ">= ", target, value >= target);

@@ -104,7 +104,10 @@ final class KeysCommand extends Scenario
         return putUntil(keyspace, () -> System.nanoTime() - endNs >= 0);
     }
 
-    /** Puts keys at the requested rate. Reports the longest put, and the longest delay from due time to completion. */
+    /**
+     * Puts keys at the requested rate. Reports the duration of the slowest put, and the longest time from a put's
+     * scheduled start to its completion.
+     */
     private String putUntil(final Keyspace keyspace, final BooleanSupplier isDone)
     {
         long longestNs = 0;

@@ -24,7 +24,7 @@ import static io.synod.bench.run.LogsClient.await;
 import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.secondsSince;
 
-/** Measures how long the partitions of a killed consumer wait for the surviving one. */
+/** Kills one of a topic's two consumers, and measures how long the other takes to resume its partitions. */
 record KilledConsumer(BiConsumer<String, String> rows)
 {
     private static final int PARTITIONS = 16;

@@ -22,8 +22,8 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /**
- * A command that runs all contenders under all its loads. The contenders alternate in rounds (A B A B), so that a noisy
- * period affects all of them.
+ * A benchmark command that runs a list of loads on each compared system (contender). The contenders alternate in rounds
+ * (A B A B), so that a noisy period affects all of them.
  */
 abstract class LoadCommand extends Scenario
 {
@@ -104,8 +104,8 @@ abstract class LoadCommand extends Scenario
     }
 
     /**
-     * Runs cases on one cluster. If a case fails or loses commands, the rest get a new cluster. A failed case leaves a
-     * gap in the table, and its logs on disk.
+     * Runs cases on one cluster. If a case fails or loses commands, the remaining cases get a new cluster. A failed
+     * case has no result in the table, and the output of its processes stays on disk.
      */
     private void measure(final Contender contender, final List<Case> group, final int round) throws Exception
     {
@@ -144,7 +144,7 @@ abstract class LoadCommand extends Scenario
             left.remove();
             results.all().add(result);
             print(result.describe());
-            // Saved after each measurement, so that even a run that is killed leaves what it has measured.
+            // Save after each measurement, so that the results survive if the benchmark is killed.
             report.writeTables();
         }
         while (!left.isEmpty() && result.clients().neverAcked() == 0);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 import io.synod.bench.load.Load;
 import io.synod.bench.system.ClusterSetup.FailOver;
 
-/** The commands that only choose the loads of a {@link LoadCommand}. */
+/** The subclasses of {@link LoadCommand} that differ only in which loads they run. */
 final class LoadCommands
 {
     private LoadCommands()

@@ -65,7 +65,7 @@ abstract class LoadedScenario extends ClusterScenario
         });
     }
 
-    /** Reads a counter from the file of a running member. */
+    /** Reads a counter from the counters file of a running member. */
     final long counter(final int memberId, final String name)
     {
         try
@@ -78,7 +78,7 @@ abstract class LoadedScenario extends ClusterScenario
         }
     }
 
-    /** Returns the commands that the leader decides per second, over {@code --seconds}. */
+    /** Returns the leader's rate of decided commands per second, measured for {@code --seconds}. */
     final double sampleRate() throws Exception
     {
         return rateDuring(unused -> writer.letRun(Duration.ofSeconds(seconds)));

@@ -44,7 +44,7 @@ record LogsClient(Cluster cluster)
         return CompletableFuture.allOf(names.stream().map(this::append).toArray(CompletableFuture[]::new));
     }
 
-    /** Retries after transient failures. */
+    /** Appends a command to a log, and retries after transient failures. */
     private CompletableFuture<Long> append(final String name)
     {
         return cluster.client().logs().logAsync(name).thenCompose(log -> log.appendAsync(new byte[Scenario.PAYLOAD]))

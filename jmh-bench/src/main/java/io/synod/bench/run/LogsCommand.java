@@ -28,7 +28,7 @@ import static io.synod.bench.run.Text.row;
         "Needs Linux.")
 final class LogsCommand extends Scenario
 {
-    /** The maximum number of logs, which leaves space for the few others that the sections create. */
+    /** The limit of {@code --logs}. It is below the cluster's limit, because the sections create a few extra logs. */
     private static final int MAX_COUNT = NamedLogs.MAX_LOGS - 100;
 
     /** The parts of the benchmark. The first four share a cluster. */

@@ -18,7 +18,10 @@ import io.synod.Appender;
 import io.synod.OrderedLog;
 import io.synod.bench.load.RunFailure;
 
-/** One thread that keeps a number of commands in flight on each of several logs, independently of the others. */
+/**
+ * A load that keeps a number of commands in flight on each of several logs. The calling thread drives all the logs, and
+ * no log waits for another.
+ */
 final class LogsLoad implements AutoCloseable
 {
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);
@@ -35,7 +38,7 @@ final class LogsLoad implements AutoCloseable
     private long nowNs;
     private long acks;
 
-    /** Returns when all logs accept commands. */
+    /** Opens an appender on each log, and waits until all are connected. */
     LogsLoad(final List<OrderedLog> logs, final int windowEach)
     {
         this.windowEach = windowEach;
@@ -43,7 +46,7 @@ final class LogsLoad implements AutoCloseable
         runUntil(() -> writers.stream().allMatch(writer -> writer.appender.isConnected()), "the logs have no leaders");
     }
 
-    /** Limits the total rate. The logs take turns, so that each command is sent separately. */
+    /** Limits the total rate. The logs' send times are staggered, so that each command is sent separately. */
     void pace(final int commandsPerSecond)
     {
         intervalNs = TimeUnit.SECONDS.toNanos(writers.size()) / commandsPerSecond;
@@ -54,7 +57,7 @@ final class LogsLoad implements AutoCloseable
         }
     }
 
-    /** Returns the number of commands that were acknowledged meanwhile. */
+    /** Runs the load for the given time, and returns the number of commands acknowledged during it. */
     long run(final Duration time)
     {
         final long before = acks;

@@ -122,7 +122,7 @@ final class ManyLogs
             rows.accept("member killed: all logs commit again", format("%.2f s", await(all)));
         }
 
-        // A client that is connected to every log would keep them awake.
+        // Close the client, because its connections would keep all logs from going idle.
         cluster.closeClient();
         final long returnedNs = System.nanoTime();
         final Child returned = cluster.launcher.start(victim);

@@ -95,7 +95,7 @@ final class ManyNodesCommand extends ZooKeeperScenario
         }
     }
 
-    /** The resident memory, and the live heap after the garbage collection that {@code jcmd} causes. */
+    /** Describes a member's resident memory and live heap. Measuring the heap with {@code jcmd} causes a full GC. */
     private static String memory(final Child member) throws IOException, InterruptedException
     {
         final String total = JavaProcess.outputOf(new ProcessBuilder(System.getProperty("java.home") + "/bin/jcmd",

@@ -8,7 +8,7 @@ import io.synod.bench.load.Load;
 
 import static io.synod.bench.run.Text.format;
 
-/** A figure of a result, by which contenders are compared. */
+/** A quantity, such as latency or throughput, by which the report compares the benchmarked systems. */
 enum Metric
 {
     P50("p50, us", "%,.1f", result -> result.micros(50)),

@@ -17,7 +17,10 @@ import io.synod.bench.network.Traffic;
 
 import static io.synod.bench.run.Text.secondsSince;
 
-/** The measurements of {@code synod bench network} and their targets. They share one warm cluster where they can. */
+/**
+ * The measurements of {@code synod bench network}, and their targets. They run on a {@link Rig}, which is an emulated
+ * wide-area network. Consecutive measurements share a warm cluster if possible.
+ */
 final class NetworkCases implements AutoCloseable
 {
     private static final double NO_TARGET = Double.NaN;
@@ -35,7 +38,7 @@ final class NetworkCases implements AutoCloseable
     private final NetworkOptions options;
     private final RigHosts hosts;
     private final Rig rig;
-    /** MB/s of the saturating loads so far, to which later targets refer. */
+    /** The throughput of each saturating load so far, in MB/s. Some later targets are computed from these rates. */
     private final Map<Saturation, Double> rates = new HashMap<>();
     private RigCluster cluster;
     private RigClient client;
@@ -86,8 +89,8 @@ final class NetworkCases implements AutoCloseable
     }
 
     /**
-     * Returns the number of commands to keep in flight. A limited link gets 8 s of data, so that the last commands do
-     * not take minutes.
+     * Returns the number of commands to keep in flight. On a link with limited bandwidth, they amount to at most 8 s of
+     * traffic, so that draining them does not take minutes.
      */
     private static int inFlight(final Shape shape, final int length)
     {
@@ -179,7 +182,7 @@ final class NetworkCases implements AutoCloseable
         }
     }
 
-    /** Measures the effect of a NAT that changes its mappings under a steady load. */
+    /** Measures how a steady load is affected when the client's NAT changes its mappings. */
     Figures nat()
     {
         prepare(distant());
@@ -198,15 +201,15 @@ final class NetworkCases implements AutoCloseable
     }
 
     /**
-     * Measures how member 2 catches up after missing part of the log. The time is measured from its startup, so it
-     * includes the slow start.
+     * Measures how member 2 catches up after missing part of the log. The time is measured from the member's startup,
+     * so it includes the slow start of congestion control.
      */
     Figures catchUp()
     {
         prepare(Shape.CLEAR);
         final long first = cluster.ask(0, "decided");
         cluster.launcher.stop(2);
-        // The rate is limited so that the load does not overshoot much.
+        // Limit the rate, so that the amount written stays close to --transfer.
         client.write(KIB, KIB, 40_000);
         client.awaitMore(options.transferMegabytes * 1_000_000L / KIB);
         client.finish();
@@ -257,7 +260,7 @@ final class NetworkCases implements AutoCloseable
             .add("link bytes per byte %s", (double)rig.traffic().since(before).bytesTo(2) / bytes);
     }
 
-    /** Returns the seconds from a start until this many bytes were sent to member 2. */
+    /** Waits until this many bytes have been sent to member 2, and returns the seconds since {@code startNs}. */
     private double awaitSent(final Traffic before, final long bytes, final long startNs)
     {
         RigHosts.await(
@@ -314,7 +317,7 @@ final class NetworkCases implements AutoCloseable
         }
     }
 
-    /** Measures throughput once the rig bypasses its relay. */
+    /** Measures throughput over plain veth links. The caller must have called {@link Rig#bypassRelay}. */
     Figures overVeth(final int length)
     {
         prepare(Shape.CLEAR);
@@ -337,7 +340,10 @@ final class NetworkCases implements AutoCloseable
         return cluster.launcher.members().stream().mapToLong(Child::cpuNs).sum() + client.process().cpuNs();
     }
 
-    /** Provides an idle, warm cluster that member 0 leads, and shapes its links. */
+    /**
+     * Ensures that an idle, warm cluster is running with member 0 as its leader. Then applies the given delay, loss and
+     * limits to its links.
+     */
     private void prepare(final Shape shape)
     {
         if (cluster == null)

@@ -25,7 +25,7 @@ import io.synod.bench.network.Shape;
     "each figure with its target. Needs root on Linux, cc and ip. Exits with 1 if a case could not be completed.")
 final class NetworkCommand extends Scenario
 {
-    /** The cases, in the order in which they run. Those that restart members or change the rig come last. */
+    /** The cases, in the order in which they run. Those that restart members or rewire the network come last. */
     enum Kind
     {
         baseline, saturate, narrow, single, tcp, nat, catchup, failover, mtu, snapshot, etcd, veth

@@ -51,7 +51,10 @@ final class PausesCommand extends ClusterScenario
         description = "Count pauses longer than this many milliseconds; at least 5 (default: ${DEFAULT-VALUE}).")
     private int limitMs = 20;
 
-    /** A gap or a safepoint, in {@link System#nanoTime}, which all processes of a machine share. */
+    /**
+     * A gap between acknowledgements, or a JVM safepoint. The times are {@link System#nanoTime} values, which are
+     * comparable between the processes of one machine.
+     */
     record Pause(String cause, long fromNs, long toNs)
     {
         double millis()
@@ -74,7 +77,7 @@ final class PausesCommand extends ClusterScenario
             new Case(Load.open(payload, rate, warmUpSeconds, seconds), false, 0, FailOver.DEFAULT, Profile.CUSTOM);
         final Path logs = options.out().resolve("synod");
         final List<String> jvmOptions = new ArrayList<>(options.tunedJvmOptions());
-        // Log asynchronously, or a busy disk would block the logging thread, and with it all others.
+        // Log asynchronously. A busy disk would otherwise block the thread that logs, and with it all other threads.
         jvmOptions.addAll(List.of("-Xlog:async", "-Xlog:safepoint:file=" + logs + "/%p.log:timenanos:filecount=0"));
         onCluster("synod", options.settings(), jvmOptions, cluster ->
         {
@@ -108,7 +111,7 @@ final class PausesCommand extends ClusterScenario
             .sorted(Comparator.comparingDouble(Pause::millis).reversed()).toList();
         output("Above %d ms: %d times without an acknowledgement.%n%n%s", limitMs,
             gaps.stream().filter(gap -> gap.millis() > limitMs).count(), header("at", "ms", "safepoints in it"));
-        // The local time of day, so that the machine's own logs can be searched for the cause.
+        // Print the local time of day, so that the user can search the machine's logs for the cause of a gap.
         gaps.stream().limit(SHOWN).forEach(gap -> output("| %tT.%<tL | %.1f | %s |",
             LocalTime.now(ZoneId.systemDefault()).minusNanos(System.nanoTime() - gap.fromNs), gap.millis(),
             safepoints.stream().filter(gap::overlaps).map(each -> format("%s, %.1f ms", each.cause, each.millis()))

@@ -26,7 +26,7 @@ import io.synod.bench.load.Load;
 /**
  * Draws SVG plots with transparent backgrounds, for light and dark pages:
  * <ul>
- * <li>latency by percentile for each load, with all rounds of a contender as one line;
+ * <li>latency by percentile for each load, with one line per compared system that combines all rounds;
  * <li>throughput by command length for each profile, if there is more than one length.
  * </ul>
  */
@@ -98,7 +98,7 @@ final class Plots
             chart.addSeries(Summary.title(contender), lengths, rates);
             greatest = Math.max(greatest, Collections.max(rates));
         }
-        // Leave space for the figures above the bars.
+        // Leave space for the value labels above the bars.
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(greatest * 1.15).setYAxisTicksVisible(false);
         final String suffix = profile == Profile.CUSTOM || profile == Profile.DEFAULT ? "" :
             "-" + profile.name().toLowerCase(Locale.ROOT).replace('_', '-');

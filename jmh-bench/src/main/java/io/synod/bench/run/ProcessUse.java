@@ -4,7 +4,7 @@ package io.synod.bench.run;
 import io.synod.bench.pause.CpuTime;
 
 /**
- * What one process used during a measurement.
+ * The CPU time and heap allocation of one process during a measurement.
  *
  * @param allocated bytes allocated in its heap.
  */

@@ -6,7 +6,7 @@ import java.util.Map;
 /** A named configuration of a cluster and its JVMs. {@code --set}, {@code --mtu} and {@code --jvm} override it. */
 enum Profile
 {
-    /** The configuration from the command line, on top of the benchmark's tuned JVM flags and yielding threads. */
+    /** The settings from the command line. They are applied on top of tuned JVM flags and {@code idleMode=YIELD}. */
     CUSTOM("tuned"),
     DEFAULT("default options"),
     WRITTEN("default options without fsync"),

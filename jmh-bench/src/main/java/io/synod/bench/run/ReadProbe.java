@@ -26,7 +26,10 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.bench.load.RunFailure;
 
-/** Reads a log from its start in one way, and measures the throughput, then the latency, and then the idle CPU time. */
+/**
+ * Measures one {@link Way} of reading a log, for {@code synod bench listener}. It reads the log from its start to
+ * measure throughput, then measures the latency of single commands, and finally the CPU time while idle.
+ */
 final class ReadProbe implements CommandHandler
 {
     private static final int POLL_LIMIT = 1024;
@@ -43,12 +46,12 @@ final class ReadProbe implements CommandHandler
     double rate;
     double bytesPerCommand;
     double latencyNs;
-    /** The share of a core that the reader's threads use together. */
+    /** The share of a core that all the reader's threads use while no commands arrive. */
     double idleShare;
 
     private final OrderedLog writer;
     private final long last;
-    /** The times at which the handler got the last command of the backlog, and each later one. */
+    /** The times at which commands were handled, starting with the last command that existed before the run. */
     private final BlockingQueue<Long> handledNs = new LinkedBlockingQueue<>();
     private long firstNs;
     private long firstAllocated;
@@ -119,7 +122,7 @@ final class ReadProbe implements CommandHandler
             .orElseThrow(() -> new RunFailure("the reader did not get its commands within a minute"));
     }
 
-    /** Polls on a new thread, until the result is closed. */
+    /** Polls the subscription on a new thread, until the returned object is closed. */
     private AutoCloseable poll(final Subscription subscription)
     {
         final Duration wait = Duration.ofSeconds(1);

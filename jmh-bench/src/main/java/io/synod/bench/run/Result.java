@@ -14,12 +14,14 @@ import io.synod.bench.load.RunSpec;
 import static io.synod.bench.run.Text.format;
 
 /**
- * The measurements of one load on one cluster. Figures are NaN if nothing was acknowledged, because 0 would look good.
+ * The measurements of one load on one cluster. Per-command values and latencies are NaN if nothing was acknowledged,
+ * because 0 would look like a good result.
  *
  * @param round the number of the round, starting at 1.
- * @param clients      the sum of all clients.
+ * @param clients      the combined results of all clients.
  * @param membersCpuNs CPU time of all members during the measurement.
- * @param processes    what each process used in that time, leader first; empty if a leader was killed.
+ * @param processes    the resource usage of each process during the measurement, leader first; empty if a leader was
+ *     killed.
  * @param recoveriesNs for each killed leader, the time until a command offered after the kill was acknowledged.
  */
 record Result(
@@ -31,25 +33,25 @@ record Result(
         return clients.acks() / (double)row.load().seconds();
     }
 
-    /** CPU time of all members and clients. The figure equals microseconds per command. */
+    /** The CPU seconds of all members and clients per million commands, which equals microseconds per command. */
     double cpuSecondsPerMillion()
     {
         return perCommand(membersCpuNs + clients.cpuNs()) / 1e3;
     }
 
-    /** Bytes per command of the process that allocated most, which is usually the leader. */
+    /** Bytes allocated per command by the process that allocated most, which is usually the leader. */
     double allocatedMostPerCommand()
     {
         return perCommand(processes.stream().mapToLong(ProcessUse::allocated).max().orElse(0));
     }
 
-    /** Bytes per command of all other members and clients together. */
+    /** Bytes allocated per command by all members and clients together, except the process that allocated most. */
     double allocatedByOthersPerCommand()
     {
         return perCommand(processes.stream().mapToLong(ProcessUse::allocated).sum()) - allocatedMostPerCommand();
     }
 
-    /** Bytes per command of the member that allocated most. */
+    /** Bytes allocated per command by the member that allocated most. */
     double allocatedByMemberPerCommand()
     {
         return processes.stream().filter(each -> each.role() != ProcessUse.Role.CLIENT)

@@ -4,10 +4,13 @@ package io.synod.bench.run;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The table of a comparison: a column for each contender, a row for each case, and a result for each round. */
+/**
+ * The results of a comparison, as a table. It has a column for each compared system (contender) and a row for each
+ * case. Each cell holds one result per round.
+ */
 record Results(List<String> contenders, List<Case> cases, List<Result> all)
 {
-    /** The rounds of one cell; empty if it was not measured. */
+    /** The results in one cell of the table, one per round; empty if the cell was not measured. */
     List<Result> of(final Case row, final String contender)
     {
         return all.stream().filter(each -> each.row().equals(row) && each.spec().contender().equals(contender))

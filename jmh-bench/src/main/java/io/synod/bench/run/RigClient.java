@@ -7,7 +7,7 @@ import io.synod.bench.load.Child;
 import io.synod.bench.network.RigWriter;
 import io.synod.bench.network.RigWriter.Interval;
 
-/** Controls a {@link RigWriter} process. */
+/** Controls a {@link RigWriter} process, which generates the load for {@code synod bench network}. */
 record RigClient(Child process) implements AutoCloseable
 {
     /** Starts a load. A rate of 0 means no limit. */
@@ -16,7 +16,7 @@ record RigClient(Child process) implements AutoCloseable
         process.ask("write " + length + " " + inFlight + " " + perSecond);
     }
 
-    /** Returns the acknowledgements since the previous mark. */
+    /** Returns statistics on the acknowledgements since the previous call, and starts a new interval. */
     Interval mark()
     {
         return Interval.parse(process.ask("mark"));

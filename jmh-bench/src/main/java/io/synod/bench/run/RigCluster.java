@@ -19,7 +19,10 @@ import io.synod.bench.network.RigMember;
 import io.synod.bench.network.RigWriter;
 import io.synod.testkit.ClusterLauncher;
 
-/** Three Synod members in a rig. Closing it deletes their data, and keeps their logs. */
+/**
+ * Three Synod members on a {@link Rig}, which is an emulated wide-area network. Closing the cluster deletes the
+ * members' data, but keeps the files with their output.
+ */
 final class RigCluster implements AutoCloseable
 {
     private static final String MEMBERS = IntStream.range(0, Rig.MEMBERS)
@@ -59,7 +62,7 @@ final class RigCluster implements AutoCloseable
         settle();
     }
 
-    /** Starts a client that knows only the members' addresses, and the options that it shares with them. */
+    /** Starts a client on a host. It is given only the members' addresses, transport options and key file. */
     RigClient connect(final int host)
     {
         final List<String> args = new ArrayList<>(List.of("synod", "members=" + MEMBERS));
@@ -87,7 +90,7 @@ final class RigCluster implements AutoCloseable
             () -> askAll("decided").distinct().count() == 1);
     }
 
-    /** Waits until a member's response to a request of {@link RigMember} reaches a value. */
+    /** Repeats a request to a member's {@link RigMember} process until the response is at least {@code value}. */
     void awaitAtLeast(final int id, final String request, final long value)
     {
         RigHosts.await("member " + id + " reports '" + request + "' of " + value, launcher.member(id),
@@ -119,7 +122,7 @@ final class RigCluster implements AutoCloseable
     @Override
     public void close()
     {
-        // Stop them cleanly, because a killed process would leave its buffers in shared memory.
+        // Stop the processes cleanly, because a killed process would leave its buffers in shared memory.
         CloseHelper.closeAll(() -> CloseHelper.closeAll(clients), launcher::stopAll, launcher);
         IntStream.range(0, Rig.MEMBERS).forEach(id -> IoUtil.delete(launcher.dataOf(id).toFile(), true));
     }

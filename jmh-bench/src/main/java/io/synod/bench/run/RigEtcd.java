@@ -13,11 +13,14 @@ import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigWriter;
 import io.synod.testkit.ClusterLauncher;
 
-/** Three etcd members with default options in a rig, and a client on the leader's host. */
+/**
+ * Three etcd members with default options, and a client on the leader's host. They run on a {@link Rig}, which is an
+ * emulated wide-area network.
+ */
 final class RigEtcd implements AutoCloseable
 {
     private static final String CLIENT_PORT = "2379";
-    /** A shell script that kills etcd when its input closes, which happens however this process dies. */
+    /** A shell script that runs etcd, and kills it when stdin closes. So etcd cannot outlive this process. */
     private static final String DIES_WITH_ITS_INPUT = "etcd \"$@\" & server=$!; cat > /dev/null; kill -9 $server; wait";
 
     private final RigHosts hosts;
@@ -48,7 +51,7 @@ final class RigEtcd implements AutoCloseable
         return "http://" + Rig.address(id) + ":2380";
     }
 
-    /** Starts the members, and a client with the class path of the etcd contender. */
+    /** Starts the members, and a client with the class path of the benchmark's etcd client. */
     RigClient start(final String classPath)
     {
         launcher.startAll();

@@ -12,7 +12,7 @@ import io.synod.testkit.JavaProcess;
 
 import static io.synod.bench.run.Text.format;
 
-/** Starts processes on the hosts of a rig, and names their files. */
+/** Starts processes on the hosts of a {@link Rig}, an emulated wide-area network, and names their files. */
 final class RigHosts
 {
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(2);

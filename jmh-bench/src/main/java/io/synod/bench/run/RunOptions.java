@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options of all commands that start member processes. */
 class RunOptions
 {
-    /** The flag that {@code synod node} adds to {@code jvm.flags}. */
+    /** Keeps the JVM's counters out of a mapped file, which could stall it. {@code synod node} sets this flag too. */
     static final String NO_PERF_FILE = "-XX:+PerfDisableSharedMem";
 
     @Option(

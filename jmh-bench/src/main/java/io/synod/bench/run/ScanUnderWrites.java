@@ -16,7 +16,10 @@ import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.PartitionedStore;
 
-/** Adds up all accounts of a bank with snapshot reads, and measures how much that delays transfers. */
+/**
+ * Measures how much snapshot reads delay writes to a partitioned store. The store holds bank accounts. Each read sums
+ * all balances, while the writers transfer money between accounts.
+ */
 final class ScanUnderWrites
 {
     private static final String STORE = "scanned";
@@ -24,7 +27,7 @@ final class ScanUnderWrites
     private static final int WRITERS = 16;
     private static final int KEYS_AT_ONCE = 5_000;
     private static final long BALANCE = 100;
-    /** Phases with and without scans alternate, so that a drift of the machine affects both. */
+    /** Phases with and without scans alternate, so that a change in the machine's speed affects both. */
     private static final int ROUNDS = 3;
 
     private final NamedLogs logs;

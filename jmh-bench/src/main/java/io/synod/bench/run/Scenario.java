@@ -19,7 +19,7 @@ import static io.synod.bench.run.Text.format;
 @Command(mixinStandardHelpOptions = true)
 abstract class Scenario implements Callable<Integer>
 {
-    /** The size of a command in bytes, wherever no option sets it. */
+    /** The size of a command in bytes, unless an option sets another size. */
     static final int PAYLOAD = 100;
 
     @Spec
@@ -76,7 +76,7 @@ abstract class Scenario implements Callable<Integer>
         spec.commandLine().getOut().flush();
     }
 
-    /** Adds text to the report. The file is written at once, so that a run that is killed leaves its results. */
+    /** Adds text to the report. The file is written at once, so that the results survive if the run is killed. */
     final void save(final String text)
     {
         report.append(text);

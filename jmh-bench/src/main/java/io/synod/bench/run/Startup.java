@@ -17,7 +17,7 @@ import io.synod.bench.load.Child;
 import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.secondsSince;
 
-/** Measures the startup of a one-member cluster through {@code synod} scripts, which alternate. */
+/** Measures the startup of a one-member cluster. To compare builds, several {@code synod} scripts run in turn. */
 record Startup(List<Path> scripts, Path directory, BiConsumer<String, String> rows)
 {
     private static final int ROUNDS = 5;
@@ -39,7 +39,7 @@ record Startup(List<Path> scripts, Path directory, BiConsumer<String, String> ro
         }
         IntStream.range(0, scripts.size()).forEach(script ->
         {
-            // Skip the first round, which builds Synod, creates the class archive and formats the directory.
+            // Skip the first round, which builds Synod, creates the CDS archive and formats the data directory.
             final List<Sample> ofScript = samples.stream().filter(sample -> sample.script == script).skip(1).toList();
             rows.accept("startup of one member with " + scripts.get(script),
                 format("ready after %.2f s and %.2f s of CPU time; %.0f MiB resident",

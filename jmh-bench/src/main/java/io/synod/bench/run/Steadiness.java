@@ -43,7 +43,8 @@ final class Steadiness
         final Sample from = samples.get(last - INTERVALS);
         final Sample middle = samples.get(last - INTERVALS / 2);
         final Sample to = samples.get(last);
-        // The total falls when an idle compiler thread exits, which hides the work of the remaining threads.
+        // The compilers' total CPU time drops when an idle compiler thread exits. A negative difference hides the work
+        // of the remaining threads, so it does not count as steady.
         final long compilingNs = to.compilersNs - from.compilersNs;
         final double earlier = middle.rateSince(from);
         return compilingNs >= 0 && compilingNs <= MAX_COMPILING * (to.atNs - from.atNs) &&

@@ -29,7 +29,7 @@ import io.synod.transport.aeron.TransportDriver;
 final class SubscribersCommand extends LoadedScenario
 {
     private static final int POLL_LIMIT = 100;
-    /** A small term length, so that a client has enough memory for many subscriptions. */
+    /** The length of Aeron's term buffers. It is small, so that a client has memory for many subscriptions. */
     private static final int TERM_LENGTH = 256 << 10;
 
     @Option(names = "--subscriptions", description = "Number of subscriptions (default: ${DEFAULT-VALUE}).")

@@ -35,7 +35,7 @@ record Summary(Results results)
         return results.contenders().stream().map(cell).toList();
     }
 
-    /** One figure for each case that has a named profile; empty if there is none. */
+    /** Returns a table with the main metric of each case, except for custom profiles; empty if no case remains. */
     String medians(final boolean hasOverrides)
     {
         final StringBuilder rows = new StringBuilder();
@@ -52,7 +52,7 @@ record Summary(Results results)
         return rows.isEmpty() ? "" : header("Measurement", "Settings", perContender(Summary::title)) + rows;
     }
 
-    /** The rate in the first seconds of new clusters; NaN if the case has run only on warm ones. */
+    /** The median rate in the first seconds after a cluster starts; NaN if the case ran only on warm clusters. */
     private double firstRate(final Case row, final String contender)
     {
         return Metric.median(results.of(row, contender).stream().map(each -> each.conditions().warmUp().firstRate())
@@ -93,7 +93,7 @@ record Summary(Results results)
         };
     }
 
-    /** Rounds to three significant digits, because the rounds differ by more than that. Returns "" for NaN. */
+    /** Rounds to three significant digits, because further digits vary between runs. Returns "" for NaN. */
     private static String rounded(final double number, final String unit)
     {
         if (Double.isNaN(number))
@@ -104,7 +104,7 @@ record Summary(Results results)
         return format("%,." + Math.max(0, rounded.scale()) + "f", rounded) + unit;
     }
 
-    /** Medians with their ranges, and the ratios of the first contender to each other one. */
+    /** Returns a table of the medians and their ranges, with the ratio of the first system to each of the others. */
     String ranges()
     {
         final List<String> others = results.contenders().stream().skip(1).toList();
@@ -132,7 +132,7 @@ record Summary(Results results)
             " (" + metric.toText(rounds.getMin()) + " to " + metric.toText(rounds.getMax()) + ")");
     }
 
-    /** CPU time by role, and the allocation of the member that allocates most. */
+    /** Returns a table of the CPU time per role, and of the highest heap allocation of any member. */
     String costs()
     {
         final String rows = results.inTableOrder().filter(each -> !each.processes().isEmpty())

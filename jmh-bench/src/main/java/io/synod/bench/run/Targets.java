@@ -8,11 +8,14 @@ import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.header;
 import static io.synod.bench.run.Text.row;
 
-/** The project's performance targets for the named profiles, as a Markdown table of those that were measured. */
+/**
+ * Checks the results of a comparison against the project's performance targets, and builds a Markdown table of the
+ * outcome. Cases with a custom profile have no targets.
+ */
 record Targets(Results results, StringBuilder rows)
 {
     static final String RIVAL = "aeron-cluster";
-    /** The contender that has no protocol and no disk. */
+    /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
     static final String BARE = "aeron";
 
     /** Returns the table; empty if nothing with a target was measured. */
@@ -49,7 +52,8 @@ record Targets(Results results, StringBuilder rows)
                 profile.isTuned() ? Profile.TUNED : Profile.DEFAULT);
             atLeast(row, "rate relative to no credentials", synod(Metric.RATE, row) / synod(Metric.RATE, plain), 0.85);
         }
-        // Encryption allocates per datagram, and its target is for the tuned datagram size.
+        // With credentials, the allocation target applies only to the tuned datagram size, because encryption allocates
+        // for each datagram.
         if (isShort && (profile.isTuned() || !profile.hasCredentials()))
         {
             atMost(row, "bytes that a member allocates per command", synod(Metric.ALLOCATION, row),

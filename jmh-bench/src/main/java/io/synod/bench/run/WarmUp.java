@@ -10,9 +10,10 @@ import io.synod.bench.load.Load;
 import static io.synod.bench.run.Text.secondsSince;
 
 /**
- * The warm-up of a cluster's client processes before a measurement.
+ * The outcome of the warm-up before a measurement. The static methods run the warm-up, during which the client
+ * processes keep the cluster under load.
  *
- * @param isCutShort whether it reached its time limit before the cluster was warm.
+ * @param isCutShort whether the warm-up reached its time limit before the cluster was warm.
  * @param firstRate  commands per second in the first {@link #FIRST_SECONDS} of a new cluster; NaN if not measured.
  */
 record WarmUp(double seconds, boolean isCutShort, double firstRate)
@@ -20,7 +21,10 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
     static final int FIRST_SECONDS = 10;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-    /** As {@link #await}, for the first load of a cluster. It also measures the first seconds, if the limit allows. */
+    /**
+     * Like {@link #await}, but for the first load on a cluster. Also measures {@link #firstRate}, if the time limit is
+     * long enough.
+     */
     static WarmUp awaitFirst(final Cluster cluster, final Load load, final Duration limit)
     {
         final Duration first = Duration.ofSeconds(FIRST_SECONDS);
@@ -40,7 +44,8 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
      * Lets the clients run their load until the cluster is warm, and then tells them to measure. Returns at once if the
      * load has a fixed warm-up, which the clients time themselves.
      *
-     * @param startsWide whether to wait first with {@link Load#WARM_WINDOW} commands in flight.
+     * @param startsWide whether the clients first warm up with {@link Load#WARM_WINDOW} commands in flight, before they
+     *     switch to the load's own window.
      */
     static WarmUp await(final Cluster cluster, final Load load, final boolean startsWide, final Duration limit)
     {

@@ -24,7 +24,7 @@ import static io.synod.bench.run.Text.header;
 final class ZooKeeperCommand extends ZooKeeperScenario
 {
     private static final int WARM_UP_PARTS = 3;
-    /** The warm-up uses many clients, because one would take long to run the code often enough for the JIT. */
+    /** The number of clients in the warm-up. A single client would take too long to trigger JIT compilation. */
     private static final int WARM_CLIENTS = 60;
     private static final int WARM_IN_FLIGHT = 10;
 

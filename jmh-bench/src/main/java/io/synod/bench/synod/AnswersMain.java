@@ -22,12 +22,13 @@ import io.synod.recipes.HeldLock;
 import io.synod.store.Store;
 
 /**
- * Measures appends, submits and queries from one thread, with futures and with polling. It runs each kind for some
- * seconds, both one at a time and with many in flight, and prints the cells of a table row for each.
+ * The client process of {@code synod bench answers}. It measures several kinds of request (appends, submits and
+ * queries) from one thread, with futures and with polling. Each kind runs both one at a time and with many in flight.
+ * The results are printed as one table row per kind.
  */
 public final class AnswersMain
 {
-    /** All kinds, in the order in which they are measured. */
+    /** The kinds of request for members without a store, in the order in which they are measured. */
     public static final List<String> KINDS = List.of(
         "append", "produce", "submit", "query-linearizable", "query-local",
         "polled-append", "polled-query-linearizable", "polled-query-local");
@@ -38,7 +39,7 @@ public final class AnswersMain
     private static final int WINDOW = 1024;
     private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The time for which a kind runs before the next. They alternate, so that other load affects all equally. */
+    /** The length of one measurement. The kinds of request alternate, so that background load affects all equally. */
     private static final long TURN_NS = 200_000_000L;
 
     private AnswersMain()
@@ -91,7 +92,10 @@ public final class AnswersMain
         }
     }
 
-    /** The arguments are a {@link Load} and the kinds, all separated by commas, and a {@link RunSpec}. */
+    /**
+     * Runs the measurements. The first argument is a comma-separated list of a {@link Load} and the kinds of request.
+     * The remaining arguments are a {@link RunSpec}.
+     */
     public static void main(final String[] args) throws InterruptedException, ExecutionException
     {
         final List<String> words = List.of(args[0].split(",", -1));
@@ -113,7 +117,7 @@ public final class AnswersMain
         }
     }
 
-    /** Acquires and releases uncontended locks in turn. */
+    /** Returns a sender that acquires and releases a lock. It cycles through many locks, so none is contended. */
     private static Calls.Sender locking(final Store store)
     {
         final List<Acquirable> locks =

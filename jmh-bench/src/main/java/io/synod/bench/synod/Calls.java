@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 
-/** Sends requests of one kind from one thread, which waits for an answer or for space in the window. */
+/** Sends benchmark requests of one kind from one thread. The thread waits while too many requests are in flight. */
 interface Calls extends AutoCloseable
 {
     @FunctionalInterface
@@ -46,7 +46,8 @@ interface Calls extends AutoCloseable
                 sender.send().get();
                 return;
             }
-            // Acquire the permits beyond the window once, and release them at the end.
+            // Reserve all permits in excess of the window, so that at most that many requests are in flight. Only the
+            // first call has any to reserve, and await() releases them.
             final int beyond = CAPACITY - window - reserved;
             permits.acquire(beyond + 1);
             reserved += beyond;

@@ -14,7 +14,10 @@ import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
-/** A consumer in a separate process. It prints {@link #ASSIGNED} when it has partitions, and runs until input ends. */
+/**
+ * A topic consumer in a separate process, which a benchmark can kill. It prints {@link #ASSIGNED} when it is assigned
+ * partitions, and runs until stdin closes.
+ */
 public final class ConsumerMain
 {
     public static final String TOPIC = "bench";
@@ -26,7 +29,7 @@ public final class ConsumerMain
     {
     }
 
-    /** The arguments are an unused one and a {@link RunSpec}. */
+    /** Runs the consumer. The first argument is ignored, and the remaining ones are a {@link RunSpec}. */
     public static void main(final String[] args) throws Exception
     {
         final ConsumerOptions options = OPTIONS.withListener(new AssignmentListener()

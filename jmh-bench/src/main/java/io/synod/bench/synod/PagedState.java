@@ -14,8 +14,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.ReplicatedStateMachine.Query;
 
 /**
- * A state machine with a large off-heap array of numbers, one of which each command increases. Snapshots are
- * copy-on-write: while one is being written, a page is copied before its first change.
+ * A state machine for benchmarks with a large state. The state is an off-heap array of numbers, and each command
+ * increases one of them. Snapshots are copy-on-write: while a snapshot is being written, a page is copied before its
+ * first change.
  */
 final class PagedState implements ReplicatedStateMachine
 {
@@ -87,7 +88,10 @@ final class PagedState implements ReplicatedStateMachine
         }
     }
 
-    /** A frozen state. The snapshot thread and the state machine's thread compete to claim each page. */
+    /**
+     * The state at the time of a snapshot. The snapshot thread reads each page, and the state machine's thread copies a
+     * page before changing it. Whichever comes first claims the page, and the other waits.
+     */
     private final class Frozen implements Snapshot
     {
         private static final int UNCHANGED = 0;
@@ -102,7 +106,7 @@ final class PagedState implements ReplicatedStateMachine
             this.digestThen = digestThen;
         }
 
-        /** Copies the page that is going to change, unless one of the two threads has done so. */
+        /** Saves a page that is about to change, unless it has already been saved or read for the snapshot. */
         private void beforeChange(final int page)
         {
             if (claims.compareAndSet(page, UNCHANGED, CLAIMED))

@@ -16,7 +16,7 @@ import io.synod.Appender;
 import io.synod.Consistency;
 import io.synod.Querier;
 
-/** Requests whose responses the sending thread polls for. */
+/** Sends benchmark requests through the polling API. The sending thread also polls for the responses. */
 final class PolledCalls implements Calls
 {
     private final IdleStrategy idle = new YieldingIdleStrategy();

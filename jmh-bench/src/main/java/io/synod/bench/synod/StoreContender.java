@@ -11,7 +11,10 @@ import io.synod.bench.system.Member;
 import io.synod.node.SynodClient;
 import io.synod.store.StoreMachine;
 
-/** Synod's key-value store, through its API of futures. It accepts the same options as Synod. */
+/**
+ * Benchmarks Synod's key-value store through its asynchronous API. It accepts the same options as {@link
+ * SynodContender}.
+ */
 public final class StoreContender implements Contender
 {
     private final SynodContender synod = new SynodContender();

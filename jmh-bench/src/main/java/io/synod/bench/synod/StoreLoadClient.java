@@ -18,7 +18,8 @@ import io.synod.node.SynodClient;
 import io.synod.store.Store;
 
 /**
- * Puts keys in turn, or reads them. Like an application, it waits for the oldest future if it has nothing else to do.
+ * A benchmark client that cycles through the keys of a store, and either puts or gets them. Like an application, it
+ * waits for the oldest future when it has nothing else to do.
  */
 final class StoreLoadClient implements Client
 {

@@ -22,15 +22,15 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 
 /**
- * Runs Synod as a contender. Options that begin with {@code transport.} apply to members and clients, and all others
- * only to members.
+ * Runs Synod's members and clients for a benchmark. The option {@code keys} and those that begin with {@code
+ * transport.} apply to members and clients. All others apply only to members.
  */
 public final class SynodContender implements Contender
 {
-    /** The key of an option: the size in MiB of the state machine on each member. */
+    /** The name of the option that sets the size of each member's state machine, in MiB. */
     public static final String STATE = "bench.state";
 
-    /** The key of an option: if it is present, each member serves HTTP on the port after its own. */
+    /** The name of the option that makes each member serve HTTP, on its Synod port plus one. The value is ignored. */
     public static final String HTTP = "bench.http";
 
     @Override
@@ -42,7 +42,7 @@ public final class SynodContender implements Contender
     @Override
     public List<String> jvmOptions()
     {
-        // The state machine keeps its state outside the heap, twice while it writes a snapshot.
+        // The state machine needs direct memory for its state, and as much again for copies during a snapshot.
         return List.of("-XX:MaxDirectMemorySize=4g");
     }
 
@@ -68,7 +68,7 @@ public final class SynodContender implements Contender
         return asMember(launch(setup, memberId, mebibytes == 0 ? null : new PagedState(mebibytes)), memberId, null);
     }
 
-    /** Wraps a node, and the gateway in front of it if that is not null. */
+    /** Adapts a node to {@link Member}. Closing the member also closes the gateway, which may be null. */
     public static Member asMember(final SynodNode node, final int memberId, final AutoCloseable gateway)
     {
         return Member.of(() -> node.leaderMemberId() == memberId, () -> CloseHelper.closeAll(gateway, node));

@@ -14,7 +14,7 @@ import io.synod.Appender;
 import io.synod.bench.system.Client;
 import io.synod.node.SynodClient;
 
-/** A client of Synod: one connection with one appender. */
+/** A benchmark client that appends commands to Synod through one connection and one {@link Appender}. */
 final class SynodLoadClient implements Client, AckHandler
 {
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);

@@ -26,12 +26,12 @@ import io.synod.topics.Topic;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
-/** A topic on Synod, under a {@link TopicLoad}. */
+/** Benchmarks a Synod topic, with a {@link TopicLoad} as the client. */
 public sealed class TopicContender implements Contender
 {
     private final SynodContender synod = new SynodContender();
 
-    /** The same topic, with a producer that has a stable identity. */
+    /** A variant that sends through a {@link NumberedProducer}, which has a stable identity. */
     public static final class Numbered extends TopicContender
     {
         @Override

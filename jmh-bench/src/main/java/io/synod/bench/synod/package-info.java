@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 /**
- * Synod as a contender, and the measurements that apply only to Synod.
+ * The adapters that let the benchmarks run Synod, and the measurements that apply only to Synod.
  *
  * <p>May import {@code load} and {@code system}.
  */

@@ -7,8 +7,9 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
 
 /**
- * A client whose acknowledgements arrive on a library's threads. The client's own thread sleeps while it has nothing to
- * do: with fewer cores than threads, polling would take CPU time from the library and from the members' JIT compilers.
+ * The base of benchmark clients whose library delivers acknowledgements on its own threads. The client's thread sleeps
+ * while it has nothing to do. With fewer cores than threads, polling would take CPU time from the library and from the
+ * members' JIT compilers.
  */
 public abstract class AsyncClient implements Client
 {
@@ -19,7 +20,7 @@ public abstract class AsyncClient implements Client
     private int inFlight;
     private volatile Thread sleeper;
 
-    /** Creates a client with up to {@code limit} commands in flight, which must be a power of two. */
+    /** Creates a client with up to {@code limit} commands in flight. The limit must be a power of two. */
     protected AsyncClient(final int limit)
     {
         this.limit = limit;
@@ -62,7 +63,7 @@ public abstract class AsyncClient implements Client
         }
     }
 
-    /** Reports the command as acked when its response arrives, or as lost if that is an error. */
+    /** Reports the command as acknowledged when {@code answer} completes normally, or as lost if it fails. */
     protected final void follow(final long number, final CompletionStage<?> answer)
     {
         answer.whenComplete((ignored, error) ->

@@ -3,17 +3,24 @@ package io.synod.bench.system;
 
 import org.agrona.DirectBuffer;
 
-/** Offers commands and receives their acknowledgements. Used by one thread; only {@link #awaitAck} may block. */
+/**
+ * A benchmark's connection to the system under test. It offers commands and receives their acknowledgements. Only one
+ * thread uses it, and only {@link #awaitAck} may block.
+ */
 public interface Client extends AutoCloseable
 {
-    /** Called before each load, with nothing in flight, so that a system can switch to its low-latency settings. */
+    /**
+     * Announces how many commands the next load keeps in flight, so that the client can switch to low-latency settings.
+     * Nothing is in flight during the call.
+     */
     default void onLoad(final int window)
     {
     }
 
     /**
-     * Offers a command of at least 8 bytes from offset 0, which is copied before the call returns. Commands are
-     * numbered from 0, and the next one is offered only after this one was accepted.
+     * Offers a command, and returns whether it was accepted. The command starts at offset 0, has at least 8 bytes, and
+     * is copied before the call returns. Commands are numbered from 0. The next command is offered only after this one
+     * was accepted.
      */
     boolean offer(long number, DirectBuffer command, int length);
 
@@ -24,9 +31,9 @@ public interface Client extends AutoCloseable
     int poll(Acks acks);
 
     /**
-     * Called when there is nothing to offer for {@code atMostNs}. A client that receives acknowledgements on other
-     * threads may sleep until one arrives, to leave them the CPU. Returns whether there is something to poll; false if
-     * it does not wait.
+     * May wait for an acknowledgement. Called when there is nothing to offer for {@code atMostNs}. A client that
+     * receives acknowledgements on other threads may sleep here, to leave the CPU to those threads. Returns whether
+     * there is something to poll. A client that never waits returns false.
      */
     default boolean awaitAck(final long atMostNs)
     {

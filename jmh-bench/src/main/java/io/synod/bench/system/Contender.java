@@ -6,13 +6,15 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * A replicated system that can be put under load: how to run one member, and how to connect a client. Found by
- * {@link java.util.ServiceLoader}. Each member and client is a separate process with its own instance.
+ * A replicated system that the benchmarks can put under load. An implementation defines how to run one member and how
+ * to connect a client, and is found by {@link java.util.ServiceLoader}. Each member and each client is a separate
+ * process with its own instance of this interface.
  */
 public interface Contender
 {
     /**
-     * The key of an option in {@link ClusterSetup#options}. If true, clients write their data once and then read it.
+     * The name of a boolean option in {@link ClusterSetup#options}. If it is true, clients write their data once, and
+     * the load consists of reads.
      */
     String READS = "bench.reads";
 
@@ -50,7 +52,7 @@ public interface Contender
         return false;
     }
 
-    /** One line for the report with the chosen settings, in the system's own notation. */
+    /** Describes the chosen settings in one line for the report, in the system's own notation. */
     String settings(ClusterSetup setup);
 
     /**

@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 import org.agrona.CloseHelper;
 
-/** A member that runs in this process. */
+/** A cluster member of a benchmarked system, which this process runs. */
 public interface Member extends AutoCloseable
 {
     /** Whether this member believes that it leads. Not called on the member's own threads. */
@@ -18,7 +18,9 @@ public interface Member extends AutoCloseable
     @Override
     void close();
 
-    /** Runs another system's server as a child that dies with this process, however this process dies. */
+    /**
+     * Runs another system's server as a child process. The server is killed when this process ends, even in a crash.
+     */
     static Member ofProgram(final List<String> command, final Path log, final BooleanSupplier isLeader)
         throws IOException
     {

@@ -36,7 +36,7 @@ public abstract class TopicLoad extends AsyncClient
     /** Sends a record without waiting for it, and passes the outcome to {@link #onSent}. */
     protected abstract void send(byte[] key, byte[] value) throws Exception;
 
-    /** Returns this client when a record with each key has reached the consumer. */
+    /** Sends one record with each key, and waits until the consumer has received them all. Returns this client. */
     public final Client ready() throws Exception
     {
         for (final byte[] key : keys)

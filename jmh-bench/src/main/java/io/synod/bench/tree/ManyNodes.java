@@ -6,7 +6,10 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/** A client that creates, watches and changes many znodes, in directories of a thousand. */
+/**
+ * A client that creates, watches and changes many znodes for {@code synod bench znodes}. Each parent znode has a
+ * thousand children.
+ */
 public final class ManyNodes implements AutoCloseable
 {
     private static final int BATCH = 100;

@@ -15,8 +15,8 @@ import org.HdrHistogram.Histogram;
 import org.agrona.CloseHelper;
 
 /**
- * Runs many clients on one thread, each with its own session and znode. They resend the same bytes and parse as little
- * of each reply as possible, to leave the CPU to the servers.
+ * A load generator that runs many ZooKeeper clients on one thread, each with its own session and znode. The clients
+ * reuse their request buffers and parse as little of each reply as possible, to leave the CPU to the servers.
  */
 public final class TreeLoad implements AutoCloseable
 {
@@ -102,8 +102,8 @@ public final class TreeLoad implements AutoCloseable
     private final List<Client> clients = new ArrayList<>();
 
     /**
-     * Opens sessions at all servers in turn, with {@code payload} bytes of data in each node. The leader is listed
-     * first, so that a single client connects to it.
+     * Connects {@code count} clients, round-robin across the servers. Each client gets a znode with {@code payload}
+     * bytes of data. The leader must be listed first, so that a single client connects to it.
      */
     public TreeLoad(final List<InetSocketAddress> servers, final int count, final int payload) throws IOException
     {
