@@ -17,7 +17,7 @@ record RequestHead(String method, URI uri, String protocol, Headers headers)
     private static final Pattern REQUEST_LINE = Pattern.compile("(" + TOKEN + ") ([!-~]+) (HTTP/1\\.[01])");
     private static final Pattern FIELD = Pattern.compile("(" + TOKEN + "):([\\t -~\\x80-\\xff]*)");
 
-    /** Parses the text before the empty line; null if it is malformed. */
+    /** Parses a request's text up to the empty line that ends its headers. Returns null if the text is malformed. */
     static RequestHead parse(final String text)
     {
         final String[] lines = text.strip().split("\\r?\\n");
@@ -48,7 +48,9 @@ record RequestHead(String method, URI uri, String protocol, Headers headers)
         }
     }
 
-    /** Whether another request may follow. A body is never read, so a request with one is the last. */
+    /**
+     * Whether the connection may carry another request. Bodies are never read, so a request with a body is the last.
+     */
     boolean keepsConnection()
     {
         return "HTTP/1.1".equals(protocol) && !headers.containsKey("Transfer-Encoding") &&

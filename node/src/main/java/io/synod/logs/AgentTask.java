@@ -6,12 +6,15 @@ import java.util.function.Consumer;
 
 import org.agrona.concurrent.Agent;
 
-/** Runs the syncer, feeder or applier of one log. The agent's first exception is a fault of that log. */
+/**
+ * Runs one agent of a named log (its syncer, feeder or applier) on a thread that the logs share. If the agent throws,
+ * the exception is reported as a fault of that log, and the agent is not run again.
+ */
 class AgentTask extends Task
 {
     /**
-     * How long the task gets ticks after its last work. This exceeds the agents' intervals for sending digests, and
-     * heartbeats to subscribers.
+     * How long the scheduler keeps running the task periodically after it last had work. This exceeds the intervals at
+     * which the agents send state digests and subscriber heartbeats.
      */
     private static final long LINGER_NS = 500_000_000L;
 
@@ -94,7 +97,7 @@ class AgentTask extends Task
         }
         finally
         {
-            // An interrupt left by one state machine would silently stop the thread of all logs.
+            // Clear the interrupt flag. If one state machine left it set, the shared thread would silently stop.
             Thread.interrupted();
         }
     }

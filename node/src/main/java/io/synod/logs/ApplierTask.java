@@ -9,9 +9,10 @@ import io.synod.member.storage.RevocableReader;
 import io.synod.member.storage.StuckCallDetector;
 
 /**
- * Runs the applier of one log, whose state machine may never return. While the task is <i>detached</i>, the scheduler
- * skips it, and the thread that was running it serves only this task. If a detached task must stop and its state
- * machine does not return, it is <i>abandoned</i>: it loses access to the journal, and its thread is interrupted.
+ * Runs the applier of one log, and copes with a state machine that does not return. After a slow step, the watchdog in
+ * {@link ApplierThreads} <i>detaches</i> the task: the scheduler skips it, and the thread that was running it serves
+ * only this task. If a detached task must stop and its state machine does not return, the task is <i>abandoned</i>: it
+ * loses access to the journal, and its thread is interrupted.
  */
 final class ApplierTask extends AgentTask
 {
@@ -21,7 +22,10 @@ final class ApplierTask extends AgentTask
     /** Null unless the task is detached. */
     private volatile StuckCallDetector detached;
     private volatile long stepsAlone;
-    /** When the watchdog first saw the detached task stopping. {@link ApplierThreads} guards these two fields. */
+    /**
+     * When the watchdog first saw that the detached task must stop. The lock of {@link ApplierThreads} guards this
+     * field and the next.
+     */
     private long stoppingNs;
     private boolean isSeenStopping;
 
@@ -40,7 +44,7 @@ final class ApplierTask extends AgentTask
     @Override
     void onFault(final Throwable fault)
     {
-        // An abandoned state machine is interrupted, and what it throws then is expected.
+        // Ignore the exceptions of an abandoned state machine. They are expected, because its thread was interrupted.
         if (!isAbandoned)
         {
             super.onFault(fault);
@@ -92,7 +96,7 @@ final class ApplierTask extends AgentTask
         return !isStopping() && super.work(nowNs) > 0;
     }
 
-    /** Returns the task to the scheduler. The scheduler may have ended, so a task that must stop is closed here. */
+    /** Hands the task back to the scheduler. A task that must stop is closed here, as the scheduler may have ended. */
     void attach()
     {
         if (isStopping())
@@ -108,7 +112,7 @@ final class ApplierTask extends AgentTask
         wake();
     }
 
-    /** Watches a detached task. If it must stop, and its state machine does not return in time, abandons it. */
+    /** Checks a detached task, and abandons it if it must stop and its state machine does not return in time. */
     void check(final Thread thread, final long nowNs)
     {
         if (isAbandoned || reader == null)
@@ -135,7 +139,7 @@ final class ApplierTask extends AgentTask
         return isAbandoned;
     }
 
-    /** Describes where the state machine is stuck; null if it is not. For any thread. */
+    /** Describes where the state machine is stuck; null if it is not. Any thread may call this. */
     String stall()
     {
         final StuckCallDetector watch = detached;

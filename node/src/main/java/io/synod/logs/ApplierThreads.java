@@ -17,17 +17,21 @@ import io.synod.failure.Reason;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs the state machines of named logs, normally on one shared thread. If a step takes long, a watchdog leaves that
- * thread to the step's log, and starts a new shared thread. The old thread exits when its log has no more work.
+ * Runs the state machines of named logs, normally on one shared thread. If one log's step is slow, a watchdog ({@link
+ * #check}) dedicates the thread to that log, and starts a new shared thread for the other logs. The old thread exits
+ * when its log has no more work.
  */
 public final class ApplierThreads implements AutoCloseable
 {
-    /** With this many threads in slow or stuck state machines, the other logs wait until one returns. */
+    /**
+     * The most threads that slow or stuck state machines may occupy. At this limit, the other logs wait until one of
+     * these threads ends.
+     */
     static final int MAX_THREADS = 64;
 
     /**
-     * A step is slow if it lasts this many checks. The watchdog counts checks, and not time, so that a pause of the
-     * whole process is not taken for a slow step.
+     * A step is slow if this many consecutive checks find it still running. The watchdog counts checks rather than
+     * time, so that a pause of the whole process is not mistaken for a slow step.
      */
     static final int SLOW_CHECKS = 10;
 
@@ -76,7 +80,7 @@ public final class ApplierThreads implements AutoCloseable
         checks = 0;
     }
 
-    /** The watchdog. Call this every 20 ms. */
+    /** Runs the watchdog once. Call this every 20 ms. */
     public synchronized void check(final long nowNs)
     {
         if (shared != null)
@@ -112,7 +116,7 @@ public final class ApplierThreads implements AutoCloseable
         return detachedWorkers.size();
     }
 
-    /** Whether state machines wait because the limit of threads is reached. */
+    /** Whether the thread limit is reached, so that the remaining state machines have to wait. */
     synchronized boolean isExhausted()
     {
         return detachedWorkers.size() >= MAX_THREADS;
@@ -130,7 +134,10 @@ public final class ApplierThreads implements AutoCloseable
         worker.task.attach();
     }
 
-    /** Closes all appliers, and abandons those that do not return within seconds, so that none reads a journal. */
+    /**
+     * Closes all appliers, and abandons those that do not return within a few seconds. Afterward, no applier reads a
+     * journal.
+     */
     @Override
     public void close()
     {
@@ -145,7 +152,10 @@ public final class ApplierThreads implements AutoCloseable
         await(() -> detachedWorkers.stream().allMatch(worker -> worker.task.isAbandoned()), deadlineNs);
     }
 
-    /** Runs the watchdog while it waits, because the node's observer stops after a fault. */
+    /**
+     * Waits for a condition, and runs the watchdog meanwhile. The node's observer thread normally runs the watchdog,
+     * but stops after a fault.
+     */
     private void await(final BooleanSupplier isDone, final long deadlineNs)
     {
         for (long pauseNs = CHECK_INTERVAL_NS / 32; ; pauseNs = Math.min(CHECK_INTERVAL_NS, 2 * pauseNs))
@@ -167,7 +177,9 @@ public final class ApplierThreads implements AutoCloseable
         }
     }
 
-    /** Unwinds a detached thread out of the scheduler, which by then belongs to another thread. */
+    /**
+     * Thrown to make a detached thread leave the scheduler's loop, because another thread has taken over the scheduler.
+     */
     private static final class Detached extends RuntimeException
     {
         private static final long serialVersionUID = 1;
@@ -183,7 +195,10 @@ public final class ApplierThreads implements AutoCloseable
     {
         private final IdleStrategy idle;
         private final BooleanSupplier isNodeFaulted;
-        /** Counts the starts and ends of steps, so it is odd during one. The watchdog races the end to change it. */
+        /**
+         * Incremented at the start and at the end of each step, so it is odd during a step. The watchdog's change to
+         * {@code DETACHED} races with the increment at the end, and only one of them succeeds.
+         */
         private final AtomicLong steps = new AtomicLong();
         /** The task of the current step. Published by {@link #steps}. */
         private ApplierTask task;

@@ -7,7 +7,7 @@ import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
 
 /**
- * What a member's replica of a named log knew at one moment. It may be behind the leader.
+ * What a member's replica of a named log knew at one moment. The replica may lag behind the leader.
  *
  * @param leaderBallot    the ballot of the log's leader; 0 if none is known.
  * @param firstSequence   the oldest retained command; at least 1.
@@ -16,7 +16,7 @@ import io.synod.protocol.Ballot;
 @Internal
 public record LocalReplica(long leaderBallot, long firstSequence, long decidedSequence)
 {
-    /** Reads the replica's published metrics, which neither blocks nor wakes it. */
+    /** Reads the replica's published metrics. This neither blocks nor wakes the replica. */
     public static LocalReplica of(final MemberMetrics metrics)
     {
         return new LocalReplica(metrics.get(Metric.LEADER_BALLOT), Math.max(1, metrics.get(Metric.FIRST_SEQUENCE)),

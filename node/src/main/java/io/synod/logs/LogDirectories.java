@@ -25,8 +25,8 @@ import io.synod.journal.WriteAhead;
 import io.synod.member.membership.ChecksummedText;
 
 /**
- * The directories {@code logs/<id>} of a node. Each has the same contents as a member's directory, and the file {@code
- * plan}:
+ * Manages the directories {@code logs/<id>} of a node, one for each replica of a named log. Each has the same contents
+ * as a member's directory, plus the file {@code plan}, which stores the {@link LogPlan}:
  * <pre>
  *   synod-log 1
  *   id 7
@@ -36,8 +36,9 @@ import io.synod.member.membership.ChecksummedText;
  *   options replicas=3
  *   crc 5e1f09aa
  * </pre>
- * {@code <id>.old} is a directory that was set aside. A recovery works in {@code <id>.scratch}, and its complete result
- * is {@code <id>.new} until it has taken the old directory's place.
+ * {@code <id>.old} is a directory that was <i>set aside</i>: it is out of use, but not yet deleted. A recovery builds a
+ * new directory in {@code <id>.scratch}. When complete, the result is renamed to {@code <id>.new}, and then replaces
+ * the old directory.
  */
 public final class LogDirectories
 {
@@ -54,7 +55,10 @@ public final class LogDirectories
 
     private final Path root;
 
-    /** Creates a replica's directory. It may use the scratch file, which does not exist. */
+    /**
+     * Creates a replica's directory. {@code scratch} is an unused path, at which the builder may create a temporary
+     * file.
+     */
     @FunctionalInterface
     interface Builder
     {
@@ -73,7 +77,7 @@ public final class LogDirectories
         return root.resolve(Integer.toString(id));
     }
 
-    /** The ids of the logs that have a plan, in ascending order. A directory without one was never opened. */
+    /** The ids of the logs that have a plan, in ascending order. A directory without a plan was never opened. */
     public List<Integer> ids() throws IOException
     {
         return allIds().stream().filter(id -> Files.exists(of(id).resolve(PLAN))).sorted().toList();
@@ -187,7 +191,10 @@ public final class LogDirectories
         }
     }
 
-    /** Renames the directory of a closed log. Each log keeps only one such directory, which bounds the disk usage. */
+    /**
+     * Renames the directory of a closed log to {@code <id>.old}. Any previous directory of that name is deleted, which
+     * bounds the disk usage.
+     */
     void setAside(final int id) throws IOException
     {
         if (Files.exists(of(id)))
@@ -197,7 +204,9 @@ public final class LogDirectories
         }
     }
 
-    /** Replaces the directory of a closed log, and sets the old one aside once the new one is complete. */
+    /**
+     * Builds a new directory for a closed log. Once it is complete, it replaces the old directory, which is set aside.
+     */
     void rebuild(final LogPlan plan, final Builder builder) throws IOException
     {
         final Path scratch = root.resolve(plan.id() + SCRATCH);
@@ -217,7 +226,7 @@ public final class LogDirectories
         finishRebuild(plan.id());
     }
 
-    /** Puts the result of a rebuild in its place, if there is one. */
+    /** If a complete rebuild exists, sets the log's directory aside and replaces it with the rebuilt directory. */
     void finishRebuild(final int id) throws IOException
     {
         final Path rebuilt = root.resolve(id + REBUILT);
@@ -229,8 +238,8 @@ public final class LogDirectories
     }
 
     /**
-     * Opens the file that the journals share, and restores their last records from it. Call this before any of them is
-     * opened. A node with short segments gets a short file.
+     * Opens the write-ahead file that the journals share, and restores their last records from it. Call this before any
+     * journal is opened. The file is smaller if the node's journal segments are small.
      */
     WriteAhead openWriteAhead(final int nodesSegmentLength) throws IOException
     {

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
 
-/** Logs summaries of the named logs' leader changes and problems, at a rate independent of the number of logs. */
+/**
+ * Writes log messages that summarize the leader changes and problems of the named logs. The rate of messages does not
+ * depend on the number of logs.
+ */
 final class LogEvents
 {
     private static final long LEADERS_INTERVAL_NS = 10_000_000_000L;
@@ -38,7 +41,7 @@ final class LogEvents
     private OptionalLong leadersLoggedNs = OptionalLong.empty();
     private OptionalLong troublesLoggedNs = OptionalLong.empty();
     private OptionalLong troubledSinceNs = OptionalLong.empty();
-    /** The number of troubled logs in the last message. */
+    /** The number of logs with problems that the last warning reported. */
     private int loggedTroubles;
 
     LogEvents(final BiConsumer<Level, String> logger)
@@ -47,7 +50,7 @@ final class LogEvents
         CAUSES.keySet().forEach(metric -> elections.put(metric, new ReplicaTotal(metric)));
     }
 
-    /** The number of elections won, by cause. For any thread. */
+    /** The number of elections won, by cause. Any thread may call this. */
     Map<Metric, Long> elections()
     {
         final Map<Metric, Long> totals = new EnumMap<>(Metric.class);
@@ -78,7 +81,7 @@ final class LogEvents
         }
     }
 
-    /** Logs a warning about lasting problems. The notes are sorted by severity. */
+    /** Logs a warning about lasting problems. {@code troubles} must be sorted by severity. */
     void checkTroubles(final List<LogNote> troubles, final long nowNs)
     {
         if (troubles.isEmpty())

@@ -7,8 +7,8 @@ import io.synod.LogOptions;
 import io.synod.protocol.MemberSet;
 
 /**
- * What a node needs to run a replica of a named log. It is stored with the replica, which therefore starts without the
- * catalog.
+ * The settings that a node needs to run a replica of a named log. The plan is stored in the replica's directory, so
+ * that the replica can start without consulting the catalog.
  *
  * @param id        the {@code groupId} of the log's frames.
  * @param founders  the {@link MemberSet} of the first replicas.
@@ -16,7 +16,7 @@ import io.synod.protocol.MemberSet;
  */
 public record LogPlan(int id, String name, long founders, boolean isJoining, LogOptions options)
 {
-    /** The id of the catalog, which only all of its founders together can form. */
+    /** The id of the catalog, the log that lists all named logs. Forming it requires all of its founders. */
     public static final int CATALOG = 1;
 
     private static final long CATALOG_SNAPSHOT_INTERVAL = 4 << 20;
@@ -30,7 +30,7 @@ public record LogPlan(int id, String name, long founders, boolean isJoining, Log
         Objects.requireNonNull(options, "options must not be null");
         if (id == CATALOG && options.snapshotInterval().isEmpty())
         {
-            // A restore writes the catalog's plan without options.
+            // Supply the catalog's snapshot interval, because a restore writes its plan without options.
             options = options.withSnapshotInterval(CATALOG_SNAPSHOT_INTERVAL);
         }
     }

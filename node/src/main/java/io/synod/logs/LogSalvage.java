@@ -20,7 +20,8 @@ import io.synod.member.config.MemberConfig;
 import io.synod.retention.Survivor;
 
 /**
- * Sets the directories of a {@link ReplicaManager} aside, and rebuilds them for a recovery. The caller must not open or
+ * Repairs and recovers the replicas of a {@link ReplicaManager}. It can set a replica's directory aside (rename it to
+ * {@code <id>.old}), or rebuild the directory so that the replica continues its log alone. The caller must not open or
  * delete a log while a future for that log is incomplete.
  */
 public final class LogSalvage
@@ -69,7 +70,7 @@ public final class LogSalvage
             "the log has had all its replicas for a day"));
     }
 
-    /** Deletes the directory that was set aside, and the log's own if no replica uses it. */
+    /** Deletes the directory that was set aside. Also deletes the log's regular directory if no replica uses it. */
     public CompletableFuture<Void> discardLeftovers(final int id)
     {
         leftovers.remove(id);
@@ -90,7 +91,7 @@ public final class LogSalvage
         }, manager.threads().disk);
     }
 
-    /** Reads a replica's files on a disk thread, even while it runs. */
+    /** Reads a replica's files on a disk thread. The replica may be running. */
     public <T> CompletableFuture<T> inspect(final int id, final Function<Survivor, T> reader)
     {
         return CompletableFuture.supplyAsync(() ->
@@ -107,10 +108,12 @@ public final class LogSalvage
     }
 
     /**
-     * Restores a replica from its own files, and opens it with a plan that has no other founder. This needs free space
-     * for two copies. After a failure or a crash, the log's directory is either the old one or the complete new one.
+     * Restores a replica from its own files, and opens it with a plan in which it is the only founder. This needs free
+     * disk space for two copies of the replica. After a failure or a crash, the log's directory is either the old one
+     * or the complete new one.
      *
-     * @param epoch the log's minimum starting epoch. A directory that was already restored with it is only opened.
+     * @param epoch the log's minimum starting epoch. If the directory was already restored with at least this epoch, it
+     *     is opened without another restore.
      */
     public CompletableFuture<Void> continueAlone(final LogPlan plan, final int epoch)
     {
@@ -134,7 +137,7 @@ public final class LogSalvage
         }
         catch (final StorageFault ex)
         {
-            // The commands can be read without this file.
+            // Treat an unreadable RestoreMark as absent. The restore can read the commands without that file.
             return false;
         }
     }

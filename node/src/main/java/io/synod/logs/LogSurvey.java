@@ -25,14 +25,17 @@ import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ZoneRisk;
 
 /**
- * Summarizes the named logs up to twice a second, for the status, the status page and the metrics. It reads only what
- * the replicas have published, so it wakes no log. Runs on the observer thread.
+ * Summarizes the named logs up to twice a second, for status responses, the status page and the metrics. It reads only
+ * what the replicas have published, so it wakes no log. Runs on the observer thread.
  */
 public final class LogSurvey implements Runnable
 {
     private static final long INTERVAL_NS = 500_000_000L;
 
-    /** With many logs the interval grows by this much for each, up to a limit, so that an idle node stays idle. */
+    /**
+     * The interval between surveys is this time multiplied by the number of logs, but at least {@link #INTERVAL_NS} and
+     * at most {@link #MAX_INTERVAL_NS}. This keeps the CPU usage of an idle node with many logs low.
+     */
     private static final long INTERVAL_PER_LOG_NS = 2_000_000L;
     private static final long QUIET_INTERVAL_PER_LOG_NS = 5_000_000L;
     private static final long MAX_INTERVAL_NS = 5_000_000_000L;
@@ -40,14 +43,14 @@ public final class LogSurvey implements Runnable
     /** An election that ends within this time is not reported. */
     private static final long LEADERLESS_NS = 2_000_000_000L;
 
-    /** The name in a note about all logs. No log can have it. */
+    /** Replaces the log name in a note that concerns all logs. It is not a valid log name. */
     private static final String ALL_LOGS = "(all)";
 
     /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
 
-    /** The logs that make up a topic have a property that starts with this. */
+    /** The prefix of a property key that marks a log as part of a topic. */
     private static final String TOPIC_PROPERTY = "topic.";
 
     /** A log in the catalog. {@code isMissing} means that this node should join the log, but has no replica of it. */
@@ -56,10 +59,10 @@ public final class LogSurvey implements Runnable
     }
 
     /**
-     * The findings from this node's copy of the catalog.
+     * The result of comparing this node's replicas with its copy of the catalog.
      *
      * @param notes       the logs without a majority, and those whose replica this node lacks.
-     * @param unreadiness why another node should not be stopped now; empty if there is no reason.
+     * @param unreadiness why this node is not ready, so that no other node should be stopped; empty if it is ready.
      */
     public record CatalogView(
         List<Listed> logs, List<LogNote> notes, String unreadiness, Map<Integer, String> zones, List<ZoneRisk> risks)
@@ -76,7 +79,7 @@ public final class LogSurvey implements Runnable
     private long surveyedNs = System.nanoTime() - INTERVAL_NS;
     private volatile String unreadiness = "the member's named logs are starting";
 
-    /** {@code catalog} returns the view at a given time, and {@code logger} writes a line to the member's log. */
+    /** {@code catalog} takes the current time and returns the view. {@code logger} writes a log message. */
     public LogSurvey(
         final ReplicaManager manager, final LongFunction<CatalogView> catalog, final BiConsumer<Level, String> logger)
     {
@@ -85,13 +88,16 @@ public final class LogSurvey implements Runnable
         events = new LogEvents(logger);
     }
 
-    /** Why another node should not be stopped now; empty if there is no reason. For any thread. */
+    /**
+     * Why this node is not ready, so that no other node should be stopped; empty if it is ready. Any thread may call
+     * this.
+     */
     public String unreadiness()
     {
         return unreadiness;
     }
 
-    /** The elections that the replicas have won, by the metric of their cause. For any thread. */
+    /** The number of elections that the replicas have won, by cause. Any thread may call this. */
     public Map<Metric, Long> elections()
     {
         return events.elections();
@@ -141,7 +147,9 @@ public final class LogSurvey implements Runnable
                 .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).toList()));
     }
 
-    /** Returns the most serious problem of each log that has any, the most serious first. */
+    /**
+     * Returns one note for each log with problems, which describes its worst problem. The notes are sorted by severity.
+     */
     private List<LogNote> troubles(
         final CatalogView view, final List<NamedReplica> all, final List<NamedReplica> running, final long nowNs)
     {
@@ -184,7 +192,10 @@ public final class LogSurvey implements Runnable
         replicaLags.endRound();
     }
 
-    /** Returns sizes, largest first. A topic's logs are added up: many small partitions may fill the disk. */
+    /**
+     * Returns the disk usage of the logs, largest first. The logs of a topic are summed into one entry, because many
+     * small partitions together may fill the disk.
+     */
     private static List<LogSize> sizes(final List<NamedReplica> open)
     {
         final Map<LogSize, Long> sums = new HashMap<>();

@@ -28,7 +28,7 @@ public final class LogThreads
     private static final long LONG_SLEEP_NS = SWEEP_NS / 10;
     private static final int VISITS = 64;
 
-    /** Logs are opened in parallel: that mostly waits for fsync, and the file system can batch several fsyncs. */
+    /** Logs are opened in parallel: opening mostly waits for fsync, and the file system can batch several fsyncs. */
     private static final int DISK_THREADS = 4;
     private static final long DISK_THREAD_IDLE_S = 2;
 
@@ -41,7 +41,7 @@ public final class LogThreads
     final Scheduler feeders;
     final ApplierThreads appliers;
     final SnapshotThreads snapshots;
-    /** Runs the tasks of {@link io.synod.MachineContext#executor}. Has no thread while there are none. */
+    /** Runs the tasks of {@link io.synod.MachineContext#executor}. Its thread exists only while there are tasks. */
     final ScheduledExecutorService background;
     /** Counts the errors that have not stopped a replica. */
     final AtomicLong errors = new AtomicLong();
@@ -79,7 +79,10 @@ public final class LogThreads
         return thread;
     }
 
-    /** {@code afterVisits} completes the work of the tasks that were just visited. */
+    /**
+     * Adds the agent for one shared thread. The agent calls {@code afterVisits} after each pass of its scheduler, to
+     * complete the work that the tasks have begun.
+     */
     private Scheduler addThread(final String role, final IntSupplier afterVisits)
     {
         final SharedSleeper sleeper = new SharedSleeper();
@@ -119,7 +122,9 @@ public final class LogThreads
         }
     }
 
-    /** All schedulers. The syncers' comes first, because commands wait for it. */
+    /**
+     * The schedulers of the shared threads. The syncer's scheduler comes first, because commands wait for the fsync.
+     */
     Scheduler[] schedulers()
     {
         return new Scheduler[]{syncers, appliers.scheduler, feeders};
@@ -145,7 +150,7 @@ public final class LogThreads
         snapshots.check(nowNs);
     }
 
-    /** The agents, each for a dedicated thread, in the order in which they must be closed. */
+    /** The agents, in the order in which they must be closed. Each needs a dedicated thread. */
     public List<SharedAgent> agents()
     {
         return List.copyOf(agents);

@@ -32,8 +32,8 @@ public final class NamedConfig
     private static final int INDEX_PAGE_SLOTS = 1 << 13;
 
     /**
-     * A retention size of at least this means "keep everything". It is the default for an atomic appender's target, and
-     * is ignored if the log has a retention age.
+     * A retention size of at least this many bytes means "keep everything". It is the default for a log that an {@code
+     * AtomicAppender} writes to (its target). Such a size is ignored if the log has a retention age.
      */
     private static final long EVERYTHING = 1L << 60;
     private static final String ATOMIC_TARGET = "atomic-target";
@@ -46,7 +46,8 @@ public final class NamedConfig
     {
         final int memberId = node.memberId();
         final Membership alone = new Membership(1, MemberSet.of(memberId), MemberSet.EMPTY, Quorum.majority(1));
-        // A replica may have formed its log just before it was opened again with another plan.
+        // Prefer the founders stored in the directory to those in the plan. The replica may have formed its log just
+        // before it was reopened with another plan.
         final long formed = Member.foundersOf(directory);
         final long planned = plan.isJoining() ? ALL_MEMBERS : plan.founders();
         return new MemberConfig(
@@ -55,19 +56,22 @@ public final class NamedConfig
             node.listen(),
             directory,
             new ClientIdentity(node.identity().clusterId(), plan.id()),
-            // The replica takes its members from the directory.
+            // This membership is a placeholder: the replica reads the real one from its directory.
             new ReplicaConfig(memberId, alone, node.replica().timing(), node.replica().limits(), 0,
                 (long)plan.id() * Long.SIZE + memberId),
             journal(node.journal(), node.replica().limits(), plan.id()),
             node.desk(),
             node.transport(),
             live(node.live(), plan.options()),
-            // All founders form a log, and the catalog decides who is admitted later.
+            // Forming the log requires all founders. The catalog decides which members are admitted later.
             new StartRules(plan.isJoining(), false, false, 0),
             node.readLeaseNs());
     }
 
-    /** Uses short segments that still fit two of the longest batches. Other sizes grow on demand, up to the node's. */
+    /**
+     * Returns the journal configuration of a named log. Its segments are short, but still fit two batches of the
+     * maximum length. Other sizes grow on demand, up to the sizes configured for the node.
+     */
     public static JournalConfig journal(final JournalConfig node, final Limits limits, final int id)
     {
         final int needed = Math.max(SEGMENT_LENGTH, BitUtil.findNextPositivePowerOfTwo(3 * limits.maxBatchLength()));
@@ -75,7 +79,7 @@ public final class NamedConfig
             node.durability(), 0, Math.min(node.indexPageSlots(), INDEX_PAGE_SLOTS));
     }
 
-    /** The node's options with the log's own retention. */
+    /** Returns the node's options, with the retention settings replaced by those of the log. */
     static LiveOptions live(final LiveOptions node, final LogOptions options)
     {
         // Unlike other logs with a state machine, an atomic appender's target keeps everything unless it has a limit.
@@ -90,8 +94,9 @@ public final class NamedConfig
     }
 
     /**
-     * Named logs reach their peers through the streams of log 0. Their memberships contain fixed addresses that are
-     * never resolved, so that a node can move without a membership change in every log.
+     * Returns fixed dummy addresses for a named log's membership. They are never resolved, because named logs reach
+     * their peers through the streams of log 0. A node can therefore change its address without a membership change in
+     * every log.
      */
     private static MemberAddresses placeholders(final long members)
     {

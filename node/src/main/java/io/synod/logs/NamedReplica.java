@@ -40,15 +40,18 @@ import io.synod.server.LogScope;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * This node's replica of a named log. A fault closes the replica and keeps its directory, so that the node tries again
- * at its next startup; other logs continue. Any thread may call the public methods.
+ * This node's replica of a named log. A fault closes only this replica. Its directory is kept, and the node opens it
+ * again at the next startup. Any thread may call the public methods.
  */
 public final class NamedReplica
 {
     /** The value in {@link #lags} of a reader whose lag cannot be measured. */
     public static final long UNKNOWN_LAG = -1;
 
-    /** Further errors of a replica within an hour are only counted, because the node's error log has a fixed size. */
+    /**
+     * The most errors that a replica logs per hour. The rest are only counted, because the node's error log has a fixed
+     * size.
+     */
     private static final int MAX_LOGGED_ERRORS = 20;
     private static final long ERRORS_PERIOD_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -84,16 +87,20 @@ public final class NamedReplica
         replica = new ReplicaTask(threads, router, plan.id(), this::fail);
         syncer = new AgentTask(threads.syncers, this::fail);
         feeder = new AgentTask(threads.feeders, this::fail);
-        // The catalog must work whatever the other state machines do, so it runs on the feeders' thread, which runs no
-        // application code.
+        // The catalog's applier runs on the feeder thread, which runs no application code. A stuck state machine of
+        // another log therefore cannot block the catalog.
         applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::fail) :
             new ApplierTask(threads.appliers, this::fail, this::report);
         executor = new ReplicaExecutor(threads.background, this::report);
-        // Registers the replica, so that early frames from other founders are buffered.
+        // The first wake-up registers the replica with its scheduler, so that early frames from other founders are
+        // buffered.
         replica.wake();
     }
 
-    /** Opens the files and starts the tasks. For a disk thread. The machine is null if the log has none. */
+    /**
+     * Opens the files and starts the tasks. Runs on a disk thread. {@code machine} is null if the log has no state
+     * machine.
+     */
     void open(final MemberConfig config, final ReplicatedStateMachine machine)
     {
         isRestored = RestoreMark.read(config.directory()).origin() != 0;
@@ -122,8 +129,8 @@ public final class NamedReplica
     }
 
     /**
-     * Creates the duty. The membership comes from the directory, so a {@link ConfigException} means that the journal
-     * was lost or swapped.
+     * Creates the {@link MemberDuty}, which runs the replica. A {@link ConfigException} cannot be a configuration error
+     * here, because the membership comes from the directory. It means that the journal was lost or swapped.
      */
     private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
     {
@@ -157,8 +164,8 @@ public final class NamedReplica
     }
 
     /**
-     * Lets the replica thread apply the state machine's short commands. No watchdog can replace that thread, so this
-     * is only for Synod's own state machines. Call it while the state machine is created.
+     * Lets the replica thread apply the state machine's short commands. No watchdog can replace that thread, so this is
+     * only for Synod's own state machines. Call it from the factory that creates the state machine.
      */
     public void trustMachine()
     {
@@ -228,8 +235,8 @@ public final class NamedReplica
     }
 
     /**
-     * Stops the replica because of an exception, for example of its state machine. A failed disk, or a JVM without
-     * memory, stops the whole node, and not only this log.
+     * Stops the replica because of an exception, such as one that its state machine has thrown. A disk failure or a
+     * lack of memory stops the whole node instead.
      */
     public void fail(final Throwable thrown)
     {
@@ -250,7 +257,8 @@ public final class NamedReplica
     {
         if (fault.compareAndSet(null, error))
         {
-            // No error to report: a new node that finds an existing catalog, instead of founding one, joins it next.
+            // A new node may try to found the catalog and discover that it exists. That is not reported as an error,
+            // because the node then joins the catalog.
             final boolean isLateFounder = plan.id() == LogPlan.CATALOG && !plan.isJoining() && duty != null &&
                 !takesPart() && error instanceof ConfigException;
             if (!isRemoved() && !isLateFounder)
@@ -263,7 +271,9 @@ public final class NamedReplica
         }
     }
 
-    /** Begins to stop the tasks and to close the files, once the attempt to open them has ended. */
+    /**
+     * Asynchronously stops the tasks and closes the files. If the files are still being opened, that finishes first.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // The last step reports its errors, and completes closed().
     void close()
     {
@@ -280,7 +290,7 @@ public final class NamedReplica
         return closed;
     }
 
-    /** Call this only when no thread uses the replica any more. Later calls do nothing. */
+    /** Closes the files. Call this only when no thread uses the replica any more. Repeated calls do nothing. */
     void closeFiles()
     {
         ended.complete(null);
@@ -335,7 +345,7 @@ public final class NamedReplica
         return plan;
     }
 
-    /** Sets new options, and applies their retention. May block on the disk. */
+    /** Sets new options, and applies the retention settings in them. May block on the disk. */
     void alter(final LogOptions options, final LiveOptions nodeOptions)
     {
         plan = new LogPlan(plan.id(), plan.name(), plan.founders(), plan.isJoining(), options);
@@ -359,15 +369,15 @@ public final class NamedReplica
     }
 
     /**
-     * Whether the replica is opening its files or replaying its journal, and not waiting for other members. It is also
-     * true of a restored replica that waits, because it must not be mistaken for an empty one.
+     * Whether the replica is opening its files or replaying its journal. A replica that waits for other members does
+     * not count, unless it was restored from a backup: a restored replica must not be mistaken for an empty one.
      */
     public boolean isRecovering()
     {
         return duty == null || ((isRestored || !duty.isFirstStart()) && !duty.takesPart());
     }
 
-    /** As {@link io.synod.member.metrics.MemberControl#change}. */
+    /** Asks the replica to propose a change; see {@link io.synod.member.metrics.MemberControl#change}. */
     public void change(final int epoch, final MemberOrder order)
     {
         metrics.control().change(epoch, order);
@@ -379,7 +389,10 @@ public final class NamedReplica
         return !ended.isDone() && metrics.get(Metric.ROLE) == Role.LEADER.ordinal();
     }
 
-    /** The lags that the state machine has reported, by reader. The machine may change the map at any time. */
+    /**
+     * The number of commands that each reader has yet to process, as reported by the state machine. The state machine
+     * may change the map at any time.
+     */
     public Map<String, Long> lags()
     {
         return lags;
@@ -409,7 +422,10 @@ public final class NamedReplica
         return fault() instanceof ConfigException refusal && refusal.prospect() == Prospect.REMOVED;
     }
 
-    /** Runs an action once when the replica stops, or at once if it has. It must not block; its errors are logged. */
+    /**
+     * Runs an action once when the replica stops, or immediately if it has already stopped. The action must not block.
+     * Its exceptions are logged.
+     */
     public void onClose(final Runnable action)
     {
         ended.thenRun(action).exceptionally(ex ->
@@ -419,7 +435,10 @@ public final class NamedReplica
         });
     }
 
-    /** Reads this replica's journal from a sequence on. The subscription is closed with the replica. */
+    /**
+     * Subscribes to this replica's journal, starting at {@code fromSequence}. The subscription is closed with the
+     * replica.
+     */
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         if (duty == null || ended.isDone())

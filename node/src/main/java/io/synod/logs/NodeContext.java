@@ -14,10 +14,10 @@ import io.synod.member.config.MemberConfig;
  *
  * @param node        the configuration of log 0.
  * @param heap        the heap that the state machines of all logs share.
- * @param divergences creates the exception for members whose states differ.
+ * @param divergences creates the exception to throw when the members' states differ.
  * @param reports     receives errors that do not stop the node.
  * @param nodeFaults  receives errors that stop the node.
- * @param isUpgraded  as in {@link io.synod.member.clients.MemberWiring}.
+ * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
  */
 public record NodeContext(
     MemberConfig node,

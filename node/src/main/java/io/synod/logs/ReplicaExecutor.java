@@ -18,7 +18,10 @@ import org.agrona.LangUtil;
 import io.synod.member.storage.StuckCallDetector;
 import io.synod.support.Daemon;
 
-/** One replica's view of the node's thread for background work. It reports the tasks that throw or do not return. */
+/**
+ * Runs the background tasks of one replica on a thread that all logs of the node share. It reports tasks that throw or
+ * do not return.
+ */
 final class ReplicaExecutor extends AbstractExecutorService implements ScheduledExecutorService
 {
     private final ScheduledExecutorService shared;
@@ -43,7 +46,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
         return executor;
     }
 
-    /** Describes where a task is stuck; null if none is. For any thread. */
+    /** Describes where a task is stuck; null if none is. Any thread may call this. */
     String stall(final long nowNs)
     {
         final StuckCallDetector watch = running;
@@ -129,7 +132,7 @@ final class ReplicaExecutor extends AbstractExecutorService implements Scheduled
     @Override
     public void shutdown()
     {
-        // Other logs use the thread too, so this has no effect, as for the JDK's common pool.
+        // Does nothing, like shutdown() of the JDK's common pool, because all logs share the thread.
     }
 
     @Override

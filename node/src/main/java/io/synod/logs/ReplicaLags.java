@@ -4,12 +4,15 @@ package io.synod.logs;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Finds the replicas that lack what their leader had decided ten seconds ago. A busy log always lags a little. */
+/**
+ * Finds the replicas that are behind: they still lack a slot that their leader had decided ten seconds ago. A shorter
+ * delay is ignored, because the replicas of a busy log always lag a little.
+ */
 final class ReplicaLags
 {
     static final long BEHIND_NS = 10_000_000_000L;
 
-    /** A slot that a replica's leader had decided at some time. */
+    /** A slot that a replica has to reach. Its leader had decided the slot by {@code sinceNs}. */
     private record Goal(long slot, long sinceNs)
     {
     }
@@ -17,7 +20,10 @@ final class ReplicaLags
     private Map<Integer, Goal> goals = Map.of();
     private Map<Integer, Goal> unreached = new HashMap<>();
 
-    /** Compares the last decided slots of a replica and its leader. Call this once per round. */
+    /**
+     * Whether a replica is behind, given its own and its leader's last decided slot. Call this once for each replica,
+     * and then call {@link #endRound}.
+     */
     boolean isBehind(final int id, final long slot, final long leadersSlot, final long nowNs)
     {
         if (slot >= leadersSlot)

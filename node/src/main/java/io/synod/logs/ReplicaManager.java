@@ -36,8 +36,9 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.NamedLogsStatus;
 
 /**
- * The replicas of named logs on this node. It starts the replicas that have a directory, and opens and deletes others
- * on request. Any thread may call it. Its futures complete on the node's threads, so their actions must not block.
+ * Manages the replicas of named logs on this node. It starts the replicas that have a directory, and opens and deletes
+ * others on request. Any thread may call it. Its futures complete on the node's threads, so their callbacks must not
+ * block.
  */
 public final class ReplicaManager
 {
@@ -73,7 +74,7 @@ public final class ReplicaManager
     {
         this.context = context;
         this.nodeMetrics = nodeMetrics;
-        // Clients would take a status without a summary to mean that the member lacks the option.
+        // Publish an empty summary. Without a summary, clients would conclude that named logs are disabled here.
         nodeMetrics.namedLogs(new NamedLogsStatus(0, 0, 0, 0, 0, 0, 0, 0, List.of()));
         options = context.node().live();
         directories = new LogDirectories(context.node().directory());
@@ -103,8 +104,8 @@ public final class ReplicaManager
     }
 
     /**
-     * Begins to open the logs that have a directory, and returns when {@link #logs} lists them. A log whose plan is
-     * damaged is reported and skipped, until {@link #open} supplies the plan.
+     * Begins to open the logs that have a directory, and returns as soon as {@link #logs} lists them. A log whose plan
+     * is damaged is reported and skipped, until {@link #open} supplies the plan.
      *
      * @param newMachines creates the state machine of a replica, on a disk thread; returns null for a log without one.
      */
@@ -170,13 +171,18 @@ public final class ReplicaManager
         return (known == null ? startReplica(plan, preparation) : known).opened().copy();
     }
 
-    /** Like {@link #open}, but first closes an existing replica, which keeps its files and uses the new plan. */
+    /**
+     * Like {@link #open}, but first closes any existing replica. The new replica uses the same files and the new plan.
+     */
     public CompletableFuture<Void> reopen(final LogPlan plan)
     {
         return reopen(plan, () -> directories.write(plan));
     }
 
-    /** {@code preparation} must leave a directory with the plan. If it throws, the new replica fails. */
+    /**
+     * Reopens a replica, and runs {@code preparation} while it is closed. Afterward the directory must exist and
+     * contain the plan. If {@code preparation} throws, the new replica fails.
+     */
     synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
         final NamedReplica old = logs.get(plan.id());
@@ -184,7 +190,7 @@ public final class ReplicaManager
         {
             return open(plan, preparation);
         }
-        // On a disk thread, so that the log's close actions do not run under this lock.
+        // Close on a disk thread, so that the log's onClose() actions do not run under this lock.
         threads.disk.execute(old::close);
         return old.closed().thenCompose(closed -> replace(old, plan, preparation));
     }
@@ -221,8 +227,8 @@ public final class ReplicaManager
     }
 
     /**
-     * Gives a replica new options, and only then stores them in its plan, because a full disk needs the shorter
-     * retention first. The caller must not open or delete the log until the future completes.
+     * Applies new options to a replica, and then stores them in its plan. The order matters on a full disk, where a
+     * shorter retention must free space first. The caller must not open or delete the log until the future completes.
      */
     public synchronized CompletableFuture<Void> alter(final NamedReplica log, final LogOptions newOptions)
     {
@@ -248,7 +254,7 @@ public final class ReplicaManager
         return remove(id, () -> directories.delete(id));
     }
 
-    /** Closes a replica, if there is one, and then runs the removal of its directory. */
+    /** Closes a replica, if there is one, and then runs {@code removal} to delete or rename its directory. */
     synchronized CompletableFuture<Void> remove(final int id, final FileWork removal)
     {
         if (isClosing)
@@ -258,7 +264,7 @@ public final class ReplicaManager
         if (!deletions.containsKey(id))
         {
             deletions.put(id, new CompletableFuture<>());
-            // On a disk thread, so that the log's close actions do not run under this lock.
+            // Close on a disk thread, so that the log's onClose() actions do not run under this lock.
             threads.disk.execute(() -> closeAndDelete(id, removal));
         }
         return deletions.get(id).copy();
@@ -297,7 +303,7 @@ public final class ReplicaManager
         return deletions.remove(id);
     }
 
-    /** Reports the number of replicas to the heap budget. As in the status, the catalog is not counted. */
+    /** Reports the number of replicas to the heap budget. As in status responses, the catalog is not counted. */
     private void countReplicas()
     {
         context.heap().onReplicas(logs.size() - (logs.containsKey(LogPlan.CATALOG) ? 1 : 0));
@@ -316,8 +322,9 @@ public final class ReplicaManager
     }
 
     /**
-     * Whether the replicas have caught up since the node started. Failed replicas are ignored, and after half a minute
-     * so are replicas that have no leader or are stuck: one log must not keep the node from being ready.
+     * Whether the replicas have caught up since the node started. Failed replicas are ignored. After half a minute,
+     * replicas that have no leader or are stuck are ignored too, because one log must not keep the node from being
+     * ready.
      */
     public boolean hasCaughtUp()
     {
@@ -332,7 +339,7 @@ public final class ReplicaManager
         return hasCaughtUp;
     }
 
-    /** The heap budget of the logs. It limits new replicas, but never those that already have a directory. */
+    /** The heap budget of the logs. It may refuse a new replica, but never a replica that already has a directory. */
     public HeapBudget heap()
     {
         return context.heap();
@@ -344,7 +351,7 @@ public final class ReplicaManager
         return nodeMetrics;
     }
 
-    /** Applies reloaded options of the node. May wait for the disk. */
+    /** Applies the node's reloaded options to the running replicas. May wait for the disk. */
     public void use(final LiveOptions newOptions)
     {
         options = newOptions;

@@ -14,7 +14,10 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.PulseChannel;
 import io.synod.transport.aeron.Sleeper;
 
-/** The replica thread's side of the named logs: passes each frame to its log, and runs the replicas that have work. */
+/**
+ * Runs the named logs on the replica thread. It passes each incoming frame to the replica of its log, and runs the
+ * replicas that have work.
+ */
 public final class ReplicaRouter
 {
     /** Sleeping replicas are visited this often, in case the wall clock has jumped past a timer. */
@@ -81,7 +84,7 @@ public final class ReplicaRouter
         timeNs = wallClockNs;
         undecidedSlots = 0;
         final int workCount = starts.work(nowNs) + replicas.work(nodes.get(Metric.MEMBERS), nowNs);
-        // One fsync then covers the records of all logs in this step.
+        // Wake the other threads only at the end of the step, so that one fsync covers the records of all logs.
         for (final Scheduler other : otherThreads)
         {
             other.flushWakeUp();
@@ -112,13 +115,13 @@ public final class ReplicaRouter
         undecidedSlots = Math.max(undecidedSlots, slots);
     }
 
-    /** Whether the last step has visited so many replicas that their frames may fill more than a datagram. */
+    /** Whether the last step ran so many replicas that their outgoing frames may not fit in one datagram. */
     public boolean isCrowded()
     {
         return replicas.scheduler.visits() >= MANY_VISITS;
     }
 
-    /** The most entries in flight among the leaders that the last step has visited. */
+    /** The largest number of undecided entries of any leader that ran in the last step. */
     public long undecidedSlots()
     {
         return undecidedSlots;

@@ -13,12 +13,15 @@ import io.synod.protocol.Ballot;
 import io.synod.replica.Replica;
 import io.synod.transport.FrameSink;
 
-/** The work of a named log's replica on the replica thread. Its first exception is a fault of that log. */
+/**
+ * Runs the replica of one named log on the shared replica thread. If the replica throws, the exception is reported as a
+ * fault of that log, and the replica is not run again.
+ */
 final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.Entry
 {
     /**
-     * A command is stamped with the time of the replica's last step, so the replica steps first if that is older than
-     * this. The time is then as accurate as for log 0.
+     * If the replica's last step is older than this, it does a step before it handles a client's frame. Commands get
+     * the time of the last step, so this keeps their timestamps as accurate as in log 0.
      */
     private static final long MAX_CLOCK_AGE_NS = 1_000_000L;
 
@@ -30,7 +33,10 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     private Member member;
     /** Null until the log is open. Written after {@link #member}. */
     private volatile MemberDuty duty;
-    /** Null until the log stops. Completes when its other tasks have stopped, after which the streams may be closed. */
+    /**
+     * Completes when the log's other tasks have stopped, so that its streams may be closed. Null until {@code stop} is
+     * requested.
+     */
     private volatile CompletableFuture<Void> othersStopped;
     private volatile boolean hasFailed;
     private boolean isQueued;
@@ -76,7 +82,10 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
         return !hasFailed && othersStopped == null;
     }
 
-    /** Whether the replica waits for its files or for its turn to start. Either event wakes it. */
+    /**
+     * Whether the replica is waiting for its files to be opened, or for its turn in the {@link StartQueue}. It is woken
+     * when the wait ends.
+     */
     private boolean isWaiting()
     {
         return duty == null || isQueued;
@@ -120,7 +129,10 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
         }
     }
 
-    /** Returns false if the frame must be delivered again later. A replica that does not participate drops it. */
+    /**
+     * Returns false if the frame must be delivered again later. The frame is dropped if the replica is still starting
+     * or has stopped.
+     */
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         if (starting != null || !isRunning())
@@ -199,7 +211,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
             return 0;
         }
         starting = null;
-        // The replica needs the time before its first message.
+        // Do a step first, so that the replica knows the current time when it handles the buffered frames.
         stepMember(nowNs);
         start.passRest(duty);
         return 1;

@@ -20,7 +20,10 @@ final class ReplicaTotal
         this.metric = metric;
     }
 
-    /** Returns the replicas whose counter has grown since the last call. For one thread. */
+    /**
+     * Updates the total, and returns the replicas whose counter has grown since the last call. Only one thread may call
+     * this.
+     */
     List<NamedReplica> update(final List<NamedReplica> open)
     {
         final Map<NamedReplica, Long> counts = new HashMap<>();
@@ -45,7 +48,7 @@ final class ReplicaTotal
         return grown;
     }
 
-    /** For any thread. */
+    /** Any thread may call this. */
     long get()
     {
         return total;

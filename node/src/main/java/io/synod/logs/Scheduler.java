@@ -10,16 +10,17 @@ import org.agrona.collections.ArrayListUtil;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs the tasks of many logs on one thread, round-robin. A <i>visit</i> runs one step of a task. Only tasks that may
- * have work are visited: those that were woken, those that had work at their last visit, and at each periodic
- * <i>tick</i> those that need ticks or whose alarm is due. A slow <i>sweep</i> visits all tasks. A task joins when it
- * is first woken. Takes no lock, and allocates only when the number of tasks grows.
+ * Runs the tasks of many logs on one thread, round-robin. A <i>visit</i> runs one step of a task. A task is visited if
+ * it was woken, or had work at its last visit. At each periodic <i>tick</i>, the scheduler also visits the tasks that
+ * ask for ticks, and those whose <i>alarm</i> (a one-time timer) is due. A slow <i>sweep</i> visits all tasks. A task
+ * is registered when it is first woken. Takes no lock, and allocates only when the number of tasks grows.
  */
 final class Scheduler
 {
     /**
-     * With many ticking tasks, as after a restart, the tick interval is stretched, so that there is time for the work
-     * that lets the tasks sleep. The longest interval is still too short for a replica to treat as a pause.
+     * The tick interval grows by its base length for every this many tasks that need ticks. After a restart, this
+     * leaves time for the elections that let the tasks sleep. Even the longest interval is too short for a replica to
+     * conclude that the process was paused.
      */
     private static final int TASKS_PER_STRETCH = 100;
     private static final int MAX_STRETCH = 8;
@@ -39,15 +40,15 @@ final class Scheduler
     private boolean isStarted;
     private int visits;
 
-    /** The thread whose wake-ups wait for {@link #flushWakeUp}; null for none. */
+    /** The thread that has called {@link #deferWakeUps}; null if none has. */
     private volatile Thread deferring;
 
     /** Used only by the deferring thread. */
     private boolean isWakeUpDue;
 
     /**
-     * {@code sweepNs} is the time in which even the tasks that need no ticks are all visited once. {@code maxVisits}
-     * bounds a call of {@link #work}, because the thread has other duties too.
+     * Every task is visited at least once per {@code sweepNs}, even if it needs no ticks. {@code maxVisits} limits the
+     * visits per call of {@link #work}, because the thread has other work too.
      */
     Scheduler(final Sleeper thread, final long tickNs, final long sweepNs, final int maxVisits)
     {
@@ -57,7 +58,7 @@ final class Scheduler
         this.sweepNs = sweepNs;
     }
 
-    /** Schedules a visit. For any thread. */
+    /** Schedules a visit. Any thread may call this. */
     void wake(final Task task)
     {
         if (!task.isWoken.getAndSet(true))
@@ -81,8 +82,8 @@ final class Scheduler
     }
 
     /**
-     * From now on, the tasks that the calling thread wakes may wait until it calls {@link #flushWakeUp}. With few
-     * cores, this scheduler's thread would otherwise preempt the caller for each task.
+     * Batches the calling thread's wake-ups: when it wakes a task, this scheduler's thread is not woken until {@link
+     * #flushWakeUp}. With few cores, the scheduler's thread would otherwise preempt the caller for each task.
      */
     void deferWakeUps()
     {
@@ -116,7 +117,7 @@ final class Scheduler
     /** Schedules a visit at the first tick after a delay, replacing the task's previous alarm. */
     void setAlarm(final Task task, final long nowNs, final long delayNs)
     {
-        // A longer delay needs no alarm, because the sweep visits the task first.
+        // A delay of sweepNs or more needs no alarm, because the sweep visits the task first.
         task.hasAlarm = delayNs < sweepNs;
         task.alarmNs = nowNs + Math.min(delayNs, sweepNs);
         if (task.hasAlarm && !task.isInAlarms)
@@ -160,7 +161,7 @@ final class Scheduler
         return ready.size();
     }
 
-    /** Whether a task waits for a tick or an alarm. Otherwise only a wake-up or the sweep brings work. */
+    /** Whether any task waits for a tick or an alarm. If none does, only a wake-up or the sweep can create work. */
     boolean hasTimers()
     {
         return !ticking.isEmpty() || !alarms.isEmpty();
@@ -221,7 +222,7 @@ final class Scheduler
         }
     }
 
-    /** Spreads the visits evenly over the sweep's time, and forgets the tasks that have ended. */
+    /** Advances the sweep, whose visits are spread evenly over {@code sweepNs}. Drops the tasks that have ended. */
     private void sweep(final long nowNs)
     {
         final int size = all.size();
@@ -259,7 +260,7 @@ final class Scheduler
         }
     }
 
-    /** Call this on the thread when it stops. */
+    /** Ends all remaining tasks. Call this when the scheduler's thread stops. */
     void onThreadEnd()
     {
         takeWoken();

@@ -13,9 +13,9 @@ import io.synod.transport.PulseChannel;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs the replicas of a node's named logs, and lets idle ones sleep. Nodes exchange <i>pulses</i>, each of which
- * replaces the heartbeats of all sleeping logs ({@code docs/internals/idle-logs.md}). Has no thread, socket or clock,
- * so the simulator runs it too.
+ * Runs the replicas of a node's named logs, and lets idle ones sleep. Sleeping replicas send no heartbeats. Instead,
+ * the nodes exchange <i>pulses</i>, each of which counts as a heartbeat of every sleeping log ({@code
+ * docs/internals/idle-logs.md}). This class uses no thread, socket or clock directly, so the simulator can run it too.
  */
 public final class SleepingReplicas
 {
@@ -43,7 +43,7 @@ public final class SleepingReplicas
      * What the replicas need from their node.
      *
      * @param seed         must differ from one start of the node to the next.
-     * @param maxCampaigns how many logs may replace a lost leader at one time.
+     * @param maxCampaigns how many logs may run an election for a lost leader at the same time.
      * @param peers        receives the frames for other nodes.
      */
     public record Node(long clusterId, int memberId, Timing timing, long seed, int maxCampaigns, FrameSink peers)
@@ -68,7 +68,10 @@ public final class SleepingReplicas
         channel.onFrame(buffer, offset, length);
     }
 
-    /** Sends pulses to a {@code MemberSet} of nodes, and runs replicas. Returns 0 only if none has work left. */
+    /**
+     * Sends pulses to {@code nodes} (a {@code MemberSet}), and runs replicas. Returns 0 only if no replica has work
+     * left.
+     */
     public int work(final long nodes, final long now)
     {
         nowNs = now;
@@ -98,8 +101,8 @@ public final class SleepingReplicas
     }
 
     /**
-     * Wakes the sleeping replicas that know a peer. The wake-ups are spread over time, which limits the campaigns that
-     * compete for the disk at one time.
+     * Wakes the sleeping replicas that have a link to the given peer. The wake-ups are spread over time, which limits
+     * the campaigns that compete for the disk at one time.
      */
     private void wakeAll(final int peer, final long firstDelayNs)
     {
@@ -125,7 +128,7 @@ public final class SleepingReplicas
         @Override
         public void onLost(final int peer)
         {
-            // The logs that clients use are awake, and run their elections first.
+            // Delay the wake-ups, so that the logs that clients are using, which are awake, run their elections first.
             wakeAll(peer, timing.leaderTimeoutNs() / 2);
         }
 

@@ -5,8 +5,9 @@ import io.synod.replica.Replica;
 import io.synod.role.StandingLinks;
 
 /**
- * Runs a replica that sleeps while it has nothing to do: it gets no ticks until an input arrives, its own deadline
- * passes, or a peer's pulses change. Except for its construction and {@link #wake}, it belongs to the replica thread.
+ * Runs a replica that sleeps while it has nothing to do. A sleeping replica gets no ticks until an input arrives, its
+ * next timer is due, or a peer's pulses (node-wide heartbeats) change. Any thread may construct the task and call
+ * {@link #wake}; everything else is only for the replica thread.
  */
 public abstract class SleepingTask extends Task
 {
@@ -30,7 +31,7 @@ public abstract class SleepingTask extends Task
     /** Does one step of the replica, and returns 0 if it had no work. */
     protected abstract int step(long nowNs);
 
-    /** After a step without work: for how long no step is needed, as in {@link Replica#restNs}. */
+    /** Returns how long the replica may sleep, as {@link Replica#restNs} does. Called after a step without work. */
     protected abstract long restNs();
 
     /** The links on which the node's pulses replace this replica's heartbeats. */
@@ -39,7 +40,10 @@ public abstract class SleepingTask extends Task
         return standing;
     }
 
-    /** Call this before each input. It steps the replica first if its clock is older than the given age. */
+    /**
+     * Call this before passing an input to the replica. If the replica is asleep, or its last step is older than {@code
+     * maxAgeNs}, this does a step to update its clock.
+     */
     public final void beforeInput(final long maxAgeNs)
     {
         final long nowNs = replicas.nowNs();
@@ -53,7 +57,10 @@ public abstract class SleepingTask extends Task
         }
     }
 
-    /** Call this when the replica has stopped. Its peers then no longer take this node's pulses as its heartbeats. */
+    /**
+     * Call this when the replica has stopped. Peers then no longer count this node's pulses as heartbeats of this
+     * replica.
+     */
     public final void onStopped()
     {
         if (!isStopped)
@@ -92,7 +99,7 @@ public abstract class SleepingTask extends Task
         {
             activeNs = nowNs;
         }
-        // Linger first, because a busy log is idle between any two messages.
+        // Stay awake for a short time after the last work, because even a busy log is idle between two messages.
         final long restNs = isEnded || nowNs - activeNs < replicas.lingerNs ? 0 : restNs();
         isAsleep = restNs > 0;
         if (isAsleep)

@@ -8,13 +8,14 @@ import org.agrona.collections.ArrayListUtil;
 
 /**
  * Lets a node's stored replicas start a few at a time. If a thousand started together, their frames would queue up for
- * longer than a heartbeat interval, and retransmissions would leave little time for elections. For the replica thread.
+ * longer than a heartbeat interval, and retransmissions would leave little time for elections. Used only by the replica
+ * thread.
  */
 final class StartQueue
 {
     static final int MAX_STARTING = 32;
 
-    /** A replica that has not settled within this time no longer blocks the others. */
+    /** A replica that has not {@linkplain Entry#hasSettled settled} within this time no longer blocks the others. */
     static final long SETTLE_TIMEOUT_NS = 10_000_000_000L;
 
     interface Entry
@@ -37,7 +38,7 @@ final class StartQueue
         waiting.add(replica);
     }
 
-    /** Returns the number of replicas that got their turn. */
+    /** Lets waiting replicas start, up to the limit, and returns how many have started. */
     int work(final long nowNs)
     {
         for (int i = starting.size() - 1; i >= 0; i--)

@@ -15,8 +15,9 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Runs a replica until it participates. Forming a log syncs files, and replaying its journal can take long, so these
- * steps run on a disk thread. The replica thread owns the streams, and passes copies of the frames in both directions.
+ * Runs a replica during its startup, until it takes part in the protocol. Forming a log syncs files, and replaying its
+ * journal can take long, so these steps run on a disk thread. The replica thread owns the streams, and passes copies of
+ * the frames in both directions.
  */
 final class StartingReplica
 {
@@ -46,7 +47,7 @@ final class StartingReplica
         this.faults = faults;
     }
 
-    /** Keeps a frame of a peer for the next step. */
+    /** Buffers an incoming frame until the next step. */
     void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         if (incoming.size() < MAX_FRAMES)
@@ -57,7 +58,7 @@ final class StartingReplica
         }
     }
 
-    /** Keeps a frame for a peer, for {@link #send}. */
+    /** Buffers an outgoing frame until {@link #send}. */
     void offer(
         final int to,
         final DirectBuffer head,
@@ -125,7 +126,10 @@ final class StartingReplica
         }
     }
 
-    /** Passes on the frames that arrived during the last step, such as the first leader's. */
+    /**
+     * Delivers the remaining buffered frames once the replica has started. They may include the first leader's
+     * messages.
+     */
     void passRest(final MemberDuty duty)
     {
         for (DirectBuffer frame = incoming.poll(); frame != null; frame = incoming.poll())

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.synod.transport.aeron.Sleeper;
 
-/** One log's work on a thread that many logs share. To the rest of the log it looks like a thread that can be woken. */
+/**
+ * One log's work on a thread that many logs share, run by a {@code Scheduler}. The log's other components wake the task
+ * as they would wake a dedicated thread.
+ */
 public abstract class Task extends Sleeper
 {
     private final Scheduler scheduler;
@@ -18,7 +21,7 @@ public abstract class Task extends Sleeper
     boolean isReady;
     boolean isTicking;
     boolean isEnded;
-    /** Whether the task is due at {@link #alarmNs}, and whether it is in the scheduler's list of alarms. */
+    /** Whether the task must be visited at {@link #alarmNs}. */
     boolean hasAlarm;
     boolean isInAlarms;
     long alarmNs;
@@ -44,7 +47,7 @@ public abstract class Task extends Sleeper
     /** Does one step. A task that returns more than 0 is visited again after the other ready tasks. */
     abstract int work(long nowNs);
 
-    /** Whether the task needs the scheduler's ticks, for timers or for work that nothing announces. */
+    /** Whether the task needs the scheduler's ticks, for timers or to poll for work that does not wake it. */
     abstract boolean needsTicks(long nowNs);
 
     /** Called when the thread stops, unless the task has ended. */

@@ -9,7 +9,8 @@ import io.synod.transport.client.BatchCursor;
 
 /**
  * The command passed to a state machine: a view of the cursor's current command. Its buffer ends with the command, and
- * is emptied after the call. A machine that reads beyond it would diverge between members, so it fails at once.
+ * is emptied after the call. A machine that reads past the end, or after the call, therefore fails at once instead of
+ * diverging between members.
  */
 final class AppliedCommand implements ReplicatedStateMachine.Command
 {
@@ -22,7 +23,7 @@ final class AppliedCommand implements ReplicatedStateMachine.Command
         this.batch = batch;
     }
 
-    /** Points this view at the cursor's command, with a replicated time. */
+    /** Points this view at the cursor's current command, and sets the command's replicated time. */
     AppliedCommand at(final long newTimeNs)
     {
         timeNs = newTimeNs;

@@ -21,8 +21,8 @@ import io.synod.protocol.Verify;
 import io.synod.transport.client.BatchCursor;
 
 /**
- * Applies the decided log to a state machine, entry by entry, while there is space for its replies. Time comes from the
- * entries, so there is no clock. One thread at a time may use it.
+ * Applies the decided log to a state machine, entry by entry. It pauses while the {@link ReplySink} has no space for
+ * replies. It reads no clock, and takes the time from the entries. One thread at a time may use it.
  */
 public final class Applier
 {
@@ -53,14 +53,17 @@ public final class Applier
     private boolean isAnswered;
     private long machineDigest;
 
-    /** The digest of all skipped commands and timers. Each digest includes it, to detect differing skip lists. */
+    /**
+     * A hash of all skipped commands and timers. It is mixed into each state digest, so that members with different
+     * skip lists are detected.
+     */
     private long skippedDigest;
 
     /**
      *
      * @param digests keeps the digests of the machine's state.
-     * @param skips   commands and timers that the machine does not get.
-     * @param answers keeps what the machine replies, for clients that ask for it again.
+     * @param skips the commands and timers that are not passed to the machine.
+     * @param answers caches the machine's replies, for clients that ask for them again.
      */
     public Applier(
         final EntryReader reader,
@@ -80,7 +83,7 @@ public final class Applier
         machine.onStart(timers);
     }
 
-    /** Applies up to {@code entryLimit} decided entries, but none after the slot of {@link #stopAfter}. */
+    /** Applies up to {@code entryLimit} decided entries, but none after the slot passed to {@link #stopAfter}. */
     public int work(final long decidedThrough, final int entryLimit)
     {
         Verify.that(isStateWhole, "no snapshot could be restored: another one must be, before commands are applied");
@@ -101,7 +104,7 @@ public final class Applier
 
     /**
      * Whether {@link #work} would apply the next entry within microseconds. False if there is no next entry, or the
-     * machine does not declare it short.
+     * machine does not declare the entry quick to apply.
      */
     public boolean isShort(final long decidedThrough)
     {
@@ -118,8 +121,8 @@ public final class Applier
         timeNs = entry.timeNs();
         if (timedSlot != nextSlot)
         {
-            // Only once per entry. Timers set by this entry's commands must fire at the next entry on every member,
-            // even if this member was interrupted by back pressure within the entry.
+            // Fire timers only once per entry. Timers set by this entry's commands must fire at the next entry on every
+            // member, even if this member was interrupted by back pressure within the entry.
             timedSlot = nextSlot;
             if (entry.kind() == EntryKind.RESTORED)
             {
@@ -179,8 +182,8 @@ public final class Applier
     }
 
     /**
-     * Caches and sends a reply. A client that has asked for answers gets all of them, including empty ones, and answers
-     * from before this member led.
+     * Caches and sends a reply. If the client has asked this member for every answer ({@link ReplyCache#onAsked}), it
+     * also gets answers to commands without a reply, and to commands from before this member became leader.
      */
     private void sendResult(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -219,7 +222,8 @@ public final class Applier
 
     /**
      * Notifies the machine that the log was restored from a backup. This runs before the timers that have become due
-     * since the backup, because they too may hand out numbers that the machine must now skip.
+     * since the backup, because a timer may issue versions or fencing tokens, and the machine must first skip those
+     * that were issued after the backup.
      */
     private void applyRestored()
     {
@@ -284,8 +288,8 @@ public final class Applier
     }
 
     /**
-     * Makes {@link #work} stop after a slot, for {@link #takeSnapshot}. If it is already past that slot, it stops at
-     * the next entry boundary. {@link Long#MAX_VALUE} lets it continue without a snapshot.
+     * Makes {@link #work} stop after a slot, for {@link #takeSnapshot}. If the applier is already past that slot, it
+     * stops at the next entry boundary. {@link Long#MAX_VALUE} lets it continue without a snapshot.
      */
     public void stopAfter(final long slot)
     {
@@ -302,7 +306,7 @@ public final class Applier
     /**
      * Takes a snapshot at the last applied slot, and lets {@link #work} continue. Call it when {@link #isStopped} is
      * true. An exception from the machine is deferred to {@link MachineState#writeTo}. Any thread may write and close
-     * the result, which is null if the machine does not support snapshots.
+     * the result. Returns null if the machine does not support snapshots.
      */
     public MachineState takeSnapshot()
     {
@@ -395,8 +399,8 @@ public final class Applier
 
     /**
      * The deadline of the next timer in nanoseconds since 1970; {@link Long#MAX_VALUE} if no timer is set, or decided
-     * entries are left to apply. Timers are called only at entries, so at that time the leader must append one even if
-     * no client does.
+     * entries are left to apply. Timers fire only when an entry is applied, so the leader must append an entry at the
+     * deadline even if no client does.
      */
     public long awaitedTimeNs(final long decidedThrough)
     {

@@ -11,19 +11,20 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The {@link Applier}'s own state at a slot, which a snapshot stores before the state machine's.
+ * The {@link Applier}'s own state at a slot. A snapshot begins with this state, followed by the state machine's data.
  * <p>
  * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
  * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Version 3
- * is written only if an answer is too long for earlier releases, which then reject the snapshot with an error.
+ * is written only if an answer is too long for releases that know only version 2, so that those releases reject the
+ * snapshot.
  *
  * @param appliedThrough the last applied slot.
  * @param lastSequence   the last applied sequence.
  * @param timeNs         the replicated time of that slot.
  * @param machineDigest  the machine's digest after the last command that it applied.
  * @param skippedDigest  the digest of all skipped commands and timers.
- * @param timers         from {@link ReplicatedTimers#copy}.
- * @param answers        from {@link ReplyCache#copy}; empty for none.
+ * @param timers the pending timers, from {@link ReplicatedTimers#copy}.
+ * @param answers the cached replies, from {@link ReplyCache#copy}; empty for none.
  */
 record ApplierState(
     long appliedThrough,

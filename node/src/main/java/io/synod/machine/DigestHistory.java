@@ -4,8 +4,8 @@ package io.synod.machine;
 import java.util.Arrays;
 
 /**
- * The state's digest after each of the latest commands, for comparison between members. There are none for the commands
- * that a restored snapshot covers. One thread at a time may use it.
+ * Keeps the digest (hash) of the state after each recent command, so that members can compare their states. It has no
+ * digests for the commands that a restored snapshot covers. One thread at a time may use it.
  */
 public final class DigestHistory
 {
@@ -15,7 +15,7 @@ public final class DigestHistory
 
     private final int capacity;
 
-    /** The ring grows with the sequences until it reaches the capacity. */
+    /** A ring indexed by sequence. It grows on demand, up to {@link #capacity}. */
     private long[] digests;
     private long lastSequence;
     private long restoredThrough;
@@ -31,7 +31,9 @@ public final class DigestHistory
         digests = new long[firstLength];
     }
 
-    /** A history for one of many logs. It keeps fewer digests, and takes memory only for the commands so far. */
+    /**
+     * Creates a history for a named log, of which a node may have many. It keeps fewer digests, and grows on demand.
+     */
     public static DigestHistory small()
     {
         return new DigestHistory(0, SMALL_CAPACITY);
@@ -42,7 +44,10 @@ public final class DigestHistory
         return capacity < CAPACITY;
     }
 
-    /** Extends a ring that has not wrapped around yet, if it is too short for a sequence. */
+    /**
+     * Returns the ring, or a longer copy if the ring is too short for the sequence. A ring grows only until it first
+     * wraps around.
+     */
     static long[] fitted(final long[] ring, final int capacity, final long sequence)
     {
         final int index = (int)sequence & capacity - 1;

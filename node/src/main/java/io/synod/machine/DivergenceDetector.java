@@ -6,12 +6,12 @@ import java.util.Arrays;
 import io.synod.protocol.Ballot;
 
 /**
- * Compares members' digests. It finds the first command after which they differ, and the member that differs from a
- * majority, which must stop. Single-threaded.
+ * Detects that the members' state machines have diverged, by comparing their state digests. It finds the first command
+ * after which the digests differ, and the member that differs from a majority. That member must stop. Single-threaded.
  */
 public final class DivergenceDetector
 {
-    /** No difference. */
+    /** The sequence that is returned if no difference is known. */
     public static final long NONE = 0;
 
     private static final int REMEMBERED = 1 << 12;
@@ -76,7 +76,7 @@ public final class DivergenceDetector
         memberCount = count;
     }
 
-    /** Copies digests of a peer: one for each command up to {@code lastSequence}, in the order of the log. */
+    /** Stores a peer's digests for {@code count} consecutive commands, of which the last is {@code lastSequence}. */
     public void onDigests(final int from, final long lastSequence, final long[] digests, final int count)
     {
         if (digestsOfPeer[from] == null)
@@ -90,8 +90,8 @@ public final class DivergenceDetector
     }
 
     /**
-     * Compares the digests that are known of several members. Returns the sequence of the first command after which
-     * this member is known to differ from a majority, or {@link #NONE}.
+     * Compares this member's digests with those received from its peers. Returns the sequence of the first command
+     * after which this member is known to differ from a majority, or {@link #NONE}.
      */
     public long judge()
     {
@@ -116,8 +116,8 @@ public final class DivergenceDetector
         {
             return diverged;
         }
-        // Members send each digest once. This member may have missed some for the suspect command, for example during
-        // startup, and then finds no majority there. Diverged states also differ after later commands.
+        // No majority was found for the suspect command, so try a later one: diverged states differ there too. Members
+        // send each digest only once, and this member may have missed some, for example during startup.
         final long later = lastReportedByMajority();
         return later > suspectSequence && own.has(later) ? findDiverged(later) : NONE;
     }

@@ -95,9 +95,9 @@ final class MachineInput extends InputStream
     }
 
     /**
-     * Skips the rest, and returns whether the machine left too much unread. A machine that reads through a buffer may
-     * leave less than one buffer: {@link java.util.zip.GZIPInputStream} reads its checksum only when it is asked for
-     * more data than there is.
+     * Skips the rest of the stream, and returns whether the machine left too much unread. If the machine reads through
+     * a buffer, less than one buffer of unread data is tolerated. For example, {@link java.util.zip.GZIPInputStream}
+     * reads its trailing checksum only when its caller reads past the end of the data.
      */
     boolean skipUnread() throws IOException
     {

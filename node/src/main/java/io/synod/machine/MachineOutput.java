@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.LangUtil;
 
 /**
- * The buffered stream to which a state machine writes its snapshot. Closing it does nothing, because more may follow in
- * the file. If the machine swallows an exception, as {@link java.io.PrintStream} does, {@link #finish} rethrows it, so
- * that a partial snapshot is never taken for a complete one.
+ * The buffered stream to which a state machine writes its snapshot. Closing it does nothing, because more data may
+ * follow in the file. If the machine swallows an exception, as {@link java.io.PrintStream} does, {@link #finish}
+ * rethrows it, so that a partial snapshot is never taken for a complete one.
  */
 final class MachineOutput extends OutputStream
 {
@@ -72,7 +72,7 @@ final class MachineOutput extends OutputStream
         }
     }
 
-    /** The number of writes to the underlying stream. For any thread. */
+    /** The number of writes to the underlying stream. Any thread may call this. */
     long writes()
     {
         return writes.get();

@@ -58,7 +58,10 @@ public final class MachineState implements Closeable
         }
     }
 
-    /** Rejects a snapshot that could not be restored, because the log would be truncated up to it. */
+    /**
+     * Throws if the machine does not implement {@code restore}. Otherwise the log would be truncated up to a snapshot
+     * that cannot be restored.
+     */
     private static void checkRestores(final Class<?> machine) throws NoSuchMethodException
     {
         if (machine.getMethod("restore", InputStream.class).getDeclaringClass() == ReplicatedStateMachine.class)
@@ -81,7 +84,7 @@ public final class MachineState implements Closeable
     }
 
     /**
-     * Whether commands may be applied while this is written. If not, neither {@link Applier#work} nor
+     * Whether commands may be applied while this snapshot is being written. If not, neither {@link Applier#work} nor
      * {@link Applier#restore} may be called until {@link #writeTo} has returned.
      */
     public boolean isFrozen()
@@ -93,8 +96,8 @@ public final class MachineState implements Closeable
      * Writes everything that {@link Applier#restore} reads, buffered. Flushes the stream, and does not close it. Call
      * this once.
      *
-     * @throws IOException if {@code out} throws it, or if the machine throws anything, as the message then states.
-     *     Other exceptions from {@code out} propagate unchanged.
+     * @throws IOException if {@code out} throws it, or if the machine throws anything; the message then blames the
+     *     machine. Other exceptions from {@code out} propagate unchanged.
      */
     public void writeTo(final OutputStream out) throws IOException
     {
@@ -121,14 +124,19 @@ public final class MachineState implements Closeable
         buffered.finish();
     }
 
-    /** A number that grows while the machine writes; negative before and after that. For any thread. */
+    /**
+     * A counter that grows while the machine writes the snapshot; negative at other times. Any thread may call this.
+     */
     public long progress()
     {
         final MachineOutput output = writing;
         return output == null ? -1 : output.writes();
     }
 
-    /** Lets the machine release this snapshot, once. Anything that it throws becomes an {@link IOException}. */
+    /**
+     * Lets the machine release this snapshot. Repeated calls do nothing. Anything that the machine throws becomes an
+     * {@link IOException}.
+     */
     @Override
     public void close() throws IOException
     {

@@ -12,7 +12,7 @@ public final class MemoryAdvice
     {
     }
 
-    /** Describes the error's cause, and the option that helps. */
+    /** Describes which resource has run out, and which setting to raise. */
     public static String of(final Throwable error)
     {
         if (SystemErrors.isOutOfThreads(error))

@@ -9,18 +9,19 @@ import org.agrona.collections.LongArrayList;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * Timers in the order of their deadlines, and then of their ids, so that the order is the same on every member. A
- * binary heap with an index by timer id. It allocates only when more timers are set than ever before.
+ * Holds a state machine's pending timers. They are ordered by deadline and then by id, so that they fire in the same
+ * order on every member. This is a binary heap with an index by timer id. It allocates only when more timers are set
+ * than ever before.
  */
 final class ReplicatedTimers implements ReplicatedStateMachine.Timers
 {
-    /** No timer is set. */
+    /** The next deadline if no timer is set. */
     static final long NEVER = Long.MAX_VALUE;
 
     private static final int NONE = -1;
     private static final int INITIAL_CAPACITY = 64;
 
-    /** The parent of the timer at {@code index} is at {@code (index - 1) / 2}, and is due no later. */
+    /** The heap. The parent of the timer at {@code index} is at {@code (index - 1) / 2}, and is not due later. */
     private long[] timerIds = new long[INITIAL_CAPACITY];
     private long[] deadlinesNs = new long[INITIAL_CAPACITY];
     private int size;
@@ -93,7 +94,10 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return timerId;
     }
 
-    /** Sifts a timer up or down, from a free position or its current one, until the heap is in order. */
+    /**
+     * Places a timer in the heap, by sifting it up or down from {@code free}: a vacant index, or the timer's current
+     * one.
+     */
     private void sift(final int free, final long timerId, final long deadlineNs)
     {
         int index = free;

@@ -15,14 +15,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Retains the state machine's latest answers to each session, on every member, so that the next leader can resend them.
- * A client never has more unanswered requests than are retained here, and confirms the answers that it has received. A
- * command without a reply has an empty answer. One thread at a time may use it.
+ * The cache has space for as many answers per session as a client may have unanswered requests. An answer is dropped
+ * when the client confirms that it has received it. A command without a reply has an empty answer. One thread at a time
+ * may use this class.
  * <p>
- * Long answers would use too much memory, so each session also has a byte limit. An answer is dropped once it and the
- * later ones exceed that limit. This depends only on the log, so all members drop the same answers, whatever the client
- * has confirmed to them. Answers up to {@link #SHORT_LENGTH} never reach the limit. Clients keep fewer requests in
- * flight when answers are long ({@code ReplyLengths}), but cannot predict an answer's length. A client that asks for a
- * dropped answer is notified that it is lost.
+ * Long answers would use too much memory, so each session also has a byte limit. The oldest answers are dropped while
+ * the total exceeds that limit. This depends only on the log, so all members drop the same answers, even if the client
+ * has confirmed them to only some members. Answers up to {@link #SHORT_LENGTH} never reach the limit. Clients keep
+ * fewer requests in flight when answers are long ({@code ReplyLengths}), but cannot predict an answer's length. A
+ * client that asks for a dropped answer is notified that it is lost.
  */
 public final class ReplyCache
 {
@@ -30,7 +31,7 @@ public final class ReplyCache
     private static final int SEQUENCE_OFFSET = 8;
     private static final int HEADER_LENGTH = 16;
 
-    /** The longest answer that earlier releases support. */
+    /** The longest answer in a snapshot of version 2 (see {@link ApplierState}), which older releases can read. */
     static final int SHORT_LENGTH = 16 << 10;
 
     /** The minimum of a session's byte limit. */
@@ -38,7 +39,7 @@ public final class ReplyCache
 
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
-    /** The memory that a session keeps while it has no answers. */
+    /** The most buffer capacity that a session keeps while it has no answers. */
     private static final int IDLE_BYTES = 1 << 12;
 
     private static final class Session
@@ -49,7 +50,7 @@ public final class ReplyCache
         private long bytes;
         /** The client has the answers up to this request. */
         private long takenThrough;
-        /** Whether its client has asked this member for every answer. */
+        /** Whether the client has asked this member for every answer; see {@link ReplyCache#onAsked}. */
         private boolean isAsked;
         /** The next request whose answer is resent. */
         private long resendFrom;
@@ -93,7 +94,10 @@ public final class ReplyCache
         sessions.remove(sessionId);
     }
 
-    /** Keeps the answer to a command. Returns whether the client wants to have it even if it is empty. */
+    /**
+     * Stores the answer to a command. Returns whether the answer must be sent even if it is empty, because the client
+     * has asked for every answer.
+     */
     boolean add(
         final long sessionId,
         final long requestId,
@@ -102,7 +106,8 @@ public final class ReplyCache
         final int offset,
         final int length)
     {
-        // A session is unknown if it was opened before a snapshot in the old format, which lacks this table.
+        // Create the session if it is unknown. That happens after restoring a snapshot of version 1, which lists no
+        // sessions for this cache.
         final Session session = sessions.computeIfAbsent(sessionId, id -> new Session());
         session.bytes += length;
         drop(session, requestId - window);
@@ -110,11 +115,11 @@ public final class ReplyCache
         scratch.putLong(SEQUENCE_OFFSET, sequence);
         scratch.putBytes(HEADER_LENGTH, buffer, offset, length);
         session.answers.append(scratch, 0, HEADER_LENGTH + length);
-        // A member that replays its log applies commands whose answers the client already has.
+        // Leave out the answers that the client already has, which a member produces again when it replays its log.
         return session.isAsked && requestId >= session.resendFrom;
     }
 
-    /** A client has all answers up to a request, inclusive. */
+    /** Called when a client confirms that it has all answers up to a request, inclusive. Drops those answers. */
     public void onTaken(final long sessionId, final long throughRequest)
     {
         final Session session = sessions.get(sessionId);
@@ -145,8 +150,8 @@ public final class ReplyCache
     }
 
     /**
-     * Called when a client asks for every answer from a request on. {@link Applier#work} resends the retained ones
-     * before it applies more commands.
+     * Called when a client asks for every answer starting at a request. {@link Applier#work} resends the retained
+     * answers before it applies more commands.
      */
     public void onAsked(final long sessionId, final long fromRequest)
     {
@@ -205,7 +210,8 @@ public final class ReplyCache
         }
         if (requestId > repeated.resendFrom)
         {
-            // A session has no gaps, so the answers in between were dropped.
+            // Report the answers in between as lost. A session's request ids have no gaps, so those answers were
+            // dropped.
             sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, EMPTY, 0, 0);
             repeated.resendFrom = requestId;
             return repeat(buffer, offset, length, headOffset);
@@ -265,7 +271,7 @@ public final class ReplyCache
         }
     }
 
-    /** Whether any answer is too long for earlier releases. */
+    /** Whether a result of {@link #copy} has an answer longer than {@link #SHORT_LENGTH}. */
     static boolean hasLongReply(final DirectBuffer copy)
     {
         return longestRecord(copy) > HEADER_LENGTH + SHORT_LENGTH;
@@ -288,7 +294,7 @@ public final class ReplyCache
         return copy;
     }
 
-    /** The length of the longest record in a copy; -1 if its counts and lengths do not add up to its own length. */
+    /** The length of the longest answer, with its header, in a result of {@link #copy}; -1 if the data is malformed. */
     private static int longestRecord(final DirectBuffer copy)
     {
         int longest = 0;

@@ -6,12 +6,12 @@ import org.agrona.DirectBuffer;
 /** Receives the replies of a state machine. */
 public interface ReplySink
 {
-    /** A pseudo sequence, which means that the replies up to this request are no longer retained. */
+    /** A special sequence for {@link #onResultAgain}: the replies up to the given request are no longer retained. */
     long LOST = 0;
 
     /**
-     * Flushes a reply that is waiting for space, and returns false if it is still blocked. Called before each command,
-     * which is applied only if this returns true.
+     * Tries to pass on a previous reply that was back-pressured, and returns false if it is still blocked. Called
+     * before each command, which is applied only if this returns true.
      */
     default boolean ensureSpace()
     {

@@ -7,7 +7,10 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.transport.client.BatchCursor;
 
-/** Determines whether a decided entry can be applied within microseconds. */
+/**
+ * Determines whether a decided entry can be applied within microseconds. The replica thread may apply such an entry
+ * itself, instead of waking the applier thread.
+ */
 final class ShortWork
 {
     private static final int MAX_COMMANDS = 16;
@@ -25,7 +28,10 @@ final class ShortWork
         this.machine = machine;
     }
 
-    /** Whether an entry has only a few commands, all of them short, and fires no timer. */
+    /**
+     * Whether an entry has only a few commands, all of them quick to apply, and fires no timer. {@code deadlineNs} is
+     * the deadline of the next timer.
+     */
     boolean isShortEntry(final long slot, final long deadlineNs)
     {
         return reader.read(slot, entry) && entry.timeNs() < deadlineNs && entry.kind() != EntryKind.RESTORED &&
@@ -55,7 +61,8 @@ final class ShortWork
         }
         catch (final Throwable ex)
         {
-            // Leave the error to onCommand, which reports it with the sequence, unless the command is skipped.
+            // Ignore the error here. Unless the command is skipped, it goes to onCommand, whose failure is reported
+            // with the sequence.
             return false;
         }
     }

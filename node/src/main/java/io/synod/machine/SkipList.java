@@ -18,8 +18,8 @@ import io.synod.protocol.ConfigException;
  * text file in each member's directory: a line {@code 17} for a command, {@code timer 5 at 1766000000000000000} for a
  * timer.
  * <p>
- * The file must be the same on every member. A line must stay as long as any member's log has that command, because it
- * may be replayed at each restart. Snapshots contain the digest of what was skipped before them.
+ * The file must be the same on every member. A line must stay as long as any member's log has that command, because the
+ * command may be replayed at each restart. Snapshots contain the digest of what was skipped before them.
  */
 public final class SkipList
 {
@@ -36,7 +36,7 @@ public final class SkipList
         this.file = file;
     }
 
-    /** A list for a member without a directory. */
+    /** An empty list, for a member without a directory. */
     public static SkipList empty()
     {
         return new SkipList(Path.of(FILE));

@@ -12,9 +12,10 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
 /**
- * Detects when this member has caught up after startup: it has the leader's log, has applied it, votes if it is meant
- * to, and has a two-way link to every running voter. Only then is it safe to stop another member. The links matter
- * because, after an address change, the leader may reach this member long before other followers do.
+ * Detects when this member has caught up after startup, because only then is it safe to stop another member. The member
+ * must have the leader's log and have applied it. If it is a learner that is to become a voter, it must have been
+ * promoted. It also needs a two-way link to every running voter: after an address change, the leader may reach this
+ * member long before other followers do.
  */
 final class CaughtUp
 {
@@ -56,7 +57,8 @@ final class CaughtUp
         {
             return;
         }
-        // Published before CAUGHT_UP, so that a reader of both never mistakes the initial value for a result.
+        // Publish AWAITED_LINKS before CAUGHT_UP, so that a thread that sees CAUGHT_UP cannot read the initial value of
+        // AWAITED_LINKS as "none awaited".
         final long awaited = awaitedLinks();
         metrics.set(Metric.AWAITED_LINKS, awaited);
         if (!hasLog && hasReachedLeader(ballot))

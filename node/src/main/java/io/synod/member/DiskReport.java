@@ -33,19 +33,25 @@ final class DiskReport
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
-    /** The main log reports the whole node's free space, so one slow measurement must not delay the next for long. */
+    /**
+     * The longest interval for log 0. It reports the whole node's free space, so one slow measurement must not delay
+     * the next for long.
+     */
     private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
     /** The disk space that a named log reserves: enough for a snapshot of a few dozen sessions. */
     private static final int NAMED_RESERVE_LENGTH = 256 << 10;
 
-    /** The pause is this multiple of a measurement's duration, because listing a large journal can be slow. */
+    /** The pause after a measurement is this multiple of its duration, because listing a large journal can be slow. */
     private static final int REST_FACTOR = 100;
 
     /** An empty file whose modification time records the last backup. */
     private static final String BACKUP = "backup";
 
-    /** Beyond this many missed snapshots, writing them must be failing or too slow, so the log is not truncated. */
+    /**
+     * If more snapshots than this are overdue, they must be failing or too slow. Forecasts then assume that the log is
+     * not being truncated.
+     */
     private static final int MISSED_SNAPSHOTS_ALLOWED = 1;
 
     private final MemberConfig config;
@@ -84,7 +90,10 @@ final class DiskReport
         metrics.set(Metric.BACKUP_TIME, config.directory().resolve(BACKUP).toFile().lastModified());
     }
 
-    /** Records the time, on disk too, when the count of completed backups changes. */
+    /**
+     * Records the current time as that of the last backup, if the number of completed backups has changed. The time is
+     * also stored on disk.
+     */
     void recordBackups(final long number)
     {
         if (number == backups)
@@ -99,7 +108,8 @@ final class DiskReport
         }
         catch (final IOException ex)
         {
-            // A full disk has a separate alarm. At worst, the time of this backup is forgotten on restart.
+            // Ignore the failure: a full disk has a separate alarm. At worst, the time of this backup is forgotten on
+            // restart.
             return;
         }
     }
@@ -124,7 +134,7 @@ final class DiskReport
         metrics.set(Metric.SNAPSHOT_BYTES, snapshotBytes);
         metrics.set(Metric.FREE_BYTES, freeBytes);
         final long tail = metrics.get(Metric.TAIL_POSITION);
-        // Files are preallocated, so positions grow more evenly than file sizes.
+        // Measure growth by journal positions. File sizes grow in jumps, because files are preallocated.
         final long logLength = Math.max(0, tail - metrics.get(Metric.FIRST_POSITION));
         growth.add(nowNs, tail, logLength + snapshotBytes);
         metrics.set(Metric.DISK_GROWTH, growth.filledPerSecond(retention(), logLength, freeBytes));
@@ -142,7 +152,10 @@ final class DiskReport
         restNs = Math.max(INTERVAL_NS, Math.min(limitNs, REST_FACTOR * (System.nanoTime() - startNs)));
     }
 
-    /** There may be thousands of logs, so one whose files have not changed is measured rarely. */
+    /**
+     * Whether to skip a measurement because the log's files have not changed. An idle log is measured rarely, as a node
+     * may have thousands.
+     */
     private boolean isIdle(final long nowNs)
     {
         return restNs > 0 && state() == measuredState && nowNs - measuredNs < IDLE_INTERVAL_NS;
@@ -165,7 +178,7 @@ final class DiskReport
             (lowWater.mark() >> MIB_SHIFT) + " MiB soon" + advice(metrics, logLength, retention() != null) : null);
     }
 
-    /** Returns advice for whichever uses more space: the named logs or the main log. */
+    /** Returns advice on freeing disk space. It is about the named logs or about log 0, whichever uses more space. */
     static String advice(final MemberMetrics metrics, final long logLength, final boolean isTruncating)
     {
         final NamedLogsStatus named = metrics.namedLogs();
@@ -209,7 +222,7 @@ final class DiskReport
         }
     }
 
-    /** Files that cannot be read have the length 0. The code that depends on the disk reports its failure. */
+    /** Sums the file sizes in a directory. Unreadable files count as 0; other code reports disk failures. */
     private static long lengthOf(final Path directory)
     {
         final File[] files = directory.toFile().listFiles();

@@ -57,8 +57,9 @@ import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no
- * threads. The process runs its agents, and calls {@link MemberDuty} on the media driver's thread.
+ * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no threads.
+ * The node's process runs the member's agents (syncer, feeder and applier), and calls {@link MemberDuty} on the media
+ * driver's thread.
  */
 public final class Member implements AutoCloseable
 {
@@ -100,7 +101,8 @@ public final class Member implements AutoCloseable
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();
         snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
-        // The syncer thread may create a file before the replica thread has set this reserve.
+        // Keep disk space free for snapshots from the start. The syncer thread may create a segment before the replica
+        // thread sets this value.
         journal.syncer().leaveFree(snapshots.store.lackingReserve());
         snapshots.store.beforeEachFile(length -> journal.freeSpaceToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
@@ -123,7 +125,7 @@ public final class Member implements AutoCloseable
         return openJournal(config, null, false);
     }
 
-    /** As {@link #openJournal(MemberConfig)}, for a named log that shares the reserves of its node. */
+    /** As {@link #openJournal(MemberConfig)}, for a named log that shares its node's reserved disk space. */
     public static MappedJournal openJournal(
         final MemberConfig config, final DiskReserves reserves, final boolean isCatalog)
     {
@@ -136,7 +138,10 @@ public final class Member implements AutoCloseable
             config.journal(), new Incarnation(random.nextLong(), random.nextLong()));
     }
 
-    /** The part of the member that the media driver's thread calls. The mailbox is null without a state machine. */
+    /**
+     * Creates the {@link MemberDuty}, which the media driver's thread calls. {@code mailbox} is null if there is no
+     * state machine.
+     */
     public MemberDuty newDuty(final ApplierMailbox mailbox)
     {
         hasMachine = mailbox != null;
@@ -181,8 +186,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Creates the agent, for a dedicated thread, that syncs the journal and preallocates its files. It calls
-     * {@code onForced} whenever the durable position advances.
+     * Creates the syncer, an agent that syncs the journal and preallocates its files. Run it on a dedicated thread. It
+     * calls {@code onForced} whenever the durable position advances.
      */
     public Agent newSyncer(final Runnable onForced)
     {
@@ -190,8 +195,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * The syncer thread, which sleeps while all records are durable. The replica thread wakes it for records that it
-     * does not sync itself.
+     * The syncer thread, which sleeps while all records are durable. The replica thread wakes it, unless the replica
+     * thread syncs the new records itself.
      */
     public Sleeper syncer()
     {
@@ -205,8 +210,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Creates the agent, for a dedicated thread, that sends commands to subscribers. It calls {@code onWork} after any
-     * work, because there may then be frames to transmit. Call this after {@link #newDuty}.
+     * Creates the feeder, an agent that sends commands to subscribers. Run it on a dedicated thread. It calls {@code
+     * onWork} after any work, because there may then be frames to transmit. Call this after {@link #newDuty}.
      */
     public Agent newFeeder(final Runnable onWork)
     {
@@ -225,8 +230,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Creates the agent, for a dedicated thread, that applies the log to a state machine. The mailbox is the one passed
-     * to {@link #newDuty}; {@code divergences} creates the exception for diverged states.
+     * Creates the applier, an agent that applies the log to a state machine. Run it on a dedicated thread. The mailbox
+     * is the one passed to {@link #newDuty}; {@code divergences} creates the exception for diverged states.
      */
     public Agent newApplier(
         final EntryReader reader,
@@ -272,7 +277,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * Reads the member's own journal from a sequence on, which is at least 1. The handler is called during polls.
+     * Subscribes to the member's own journal, starting at {@code fromSequence} (at least 1). The handler is called
+     * during polls.
      *
      * @throws IllegalStateException if the member was closed.
      */
@@ -309,7 +315,9 @@ public final class Member implements AutoCloseable
         changed.set(options);
     }
 
-    /** Returns the options if they have changed since the last call, and otherwise null. For the replica thread. */
+    /**
+     * Returns the options if they have changed since the last call, and otherwise null. Called by the replica thread.
+     */
     LiveOptions takeChanged()
     {
         return changed.get() == null ? null : changed.getAndSet(null);
@@ -336,7 +344,7 @@ public final class Member implements AutoCloseable
         return metrics;
     }
 
-    /** As in {@link MemberWiring}. */
+    /** A flag that is set once the catalog knows that all nodes run release 0.2.0 or later. */
     public AtomicBoolean isUpgraded()
     {
         return wiring.isUpgraded();

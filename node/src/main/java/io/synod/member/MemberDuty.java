@@ -27,8 +27,9 @@ import io.synod.transport.RunningClusterCheck;
 import io.synod.transport.SnapshotAdapter;
 
 /**
- * A member's work on the media driver's thread. At first startup it forms the cluster with the other members, and then
- * it runs the replica. It must not be called again after an exception, because an iteration may be half done.
+ * Performs a member's work on the media driver's thread, one iteration at a time. At the first startup it forms the
+ * cluster with the other members, and then it runs the replica. Do not call it again after an exception, because an
+ * iteration may be half done.
  */
 public final class MemberDuty
 {
@@ -54,7 +55,10 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
-    /** These two deliver to the startup phase until the cluster is formed, and then to the membership manager. */
+    /**
+     * This adapter and the next pass frames to the startup phase until the cluster is formed, and then to the
+     * membership manager.
+     */
     private HelloAdapter hellos;
     private AdmissionAdapter admissions;
     /** Null for log 0. */
@@ -116,7 +120,7 @@ public final class MemberDuty
         standing = newStanding;
     }
 
-    /** After an idle iteration: how long the next one can wait, as in {@code Replica.restNs}. */
+    /** Returns how long the member may sleep after an idle iteration; see {@code Replica.restNs}. */
     public long restNs()
     {
         return state == null || isLeaving ? 0 : state.restNs();
@@ -139,12 +143,16 @@ public final class MemberDuty
         return member.journal.tailPosition();
     }
 
-    /** Syncs the journal if this member was idle and the media driver nearly so. Returns 0 if it did not sync. */
+    /**
+     * Syncs the journal on this thread if {@code isIdle}, which means that the member had no work and the media driver
+     * had little. Returns 0 if it did not sync.
+     */
     public int force(final boolean isIdle)
     {
         if (hasForced)
         {
-            // By now the media driver has sent the vote that waited for the last fsync.
+            // Store the position of the previous fsync in the journal's mark file. This was postponed until the media
+            // driver had sent the vote that waited for that fsync.
             member.journal.syncer().tryMark();
         }
         final boolean isForced = member.journal.durablePosition() >= member.journal.tailPosition();
@@ -169,8 +177,8 @@ public final class MemberDuty
             return 1;
         }
         final long missing = startup.missing();
-        // If none is missing but the cluster has not formed, one member knows another by an older directory, and is
-        // notifying it. Keep the previous set.
+        // Keep the previous set if no member is missing. Formation is then waiting because one member still knows
+        // another by the identity of an old data directory.
         if (missing != MemberSet.EMPTY)
         {
             membersNotMet = missing;
@@ -245,7 +253,7 @@ public final class MemberDuty
         return state != null && state.role() == Role.LEADER;
     }
 
-    /** The current log level. For any thread. */
+    /** The current log level. Any thread may call this. */
     public LogLevel logLevel()
     {
         return member.options().logLevel();
@@ -282,7 +290,7 @@ public final class MemberDuty
         return isFirstStart;
     }
 
-    /** The audit lines for administrative requests and denials. */
+    /** The queue of audit log lines, for administrative requests and denials. */
     public Audit audit()
     {
         return member.links.audit;

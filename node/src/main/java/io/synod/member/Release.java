@@ -6,10 +6,10 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The running release, as named by the build: the version, and the commit if known. */
+/** Provides the name of the running release, which the build has recorded: the version, and the commit if known. */
 public final class Release
 {
-    /** As in {@code 0.1.0-SNAPSHOT+5d31bcc3}. */
+    /** For example {@code 0.1.0-SNAPSHOT+5d31bcc3}. */
     public static final String NAME = read();
 
     private Release()

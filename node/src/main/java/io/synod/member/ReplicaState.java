@@ -52,7 +52,10 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestAdapter;
 import io.synod.transport.client.SnapshotAnswer;
 
-/** The replica of a formed cluster, and the parts that connect it with peers, clients and the state machine. */
+/**
+ * Holds a member's replica, and the components that connect it with peers, clients and the state machine. {@link
+ * MemberDuty} creates it once the cluster has formed.
+ */
 final class ReplicaState
 {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
@@ -81,7 +84,7 @@ final class ReplicaState
     private long durablePosition;
     private boolean hasPassedQueries;
     private boolean isActive;
-    /** Inclusive. The applier and the feeder have been woken for what is decided up to here. */
+    /** The last decided slot for which the applier and the feeder have been woken. */
     private long announcedThrough;
     private Role role = Role.FOLLOWER;
 
@@ -185,7 +188,8 @@ final class ReplicaState
             return 0;
         }
         durablePosition = position;
-        // Published now: an idle replica publishes nothing else, and a stale value would raise an alarm.
+        // Publish the position at once. An idle replica does not call publish(), and a stale value would raise an
+        // alarm.
         metrics.set(Metric.DURABLE_POSITION, position);
         replica.onDurable(position);
         return 1;
@@ -225,7 +229,8 @@ final class ReplicaState
         member.waiters.onStep(announcedThrough);
         isActive = hasNewlyDecided || machineWork + passed + retentionWork > 0 ||
             view.acceptedThrough() > announcedThrough || metrics.get(Metric.LEADER_BALLOT) == Ballot.NONE;
-        // For queries, wake the applier one iteration later, so that the driver first sends the leadership check.
+        // After passing queries to the applier, wake it only in the next iteration, so that the media driver first
+        // sends the leadership check for those queries.
         hasPassedQueries = passed > 0;
         if (mailbox != null && (needsApplier || hadPassedQueries))
         {
@@ -244,19 +249,21 @@ final class ReplicaState
         return isActive;
     }
 
-    /** Makes this the replica of a named log. */
+    /** Configures the replica for a named log, in which the node's pulses replace the heartbeats of an idle replica. */
     void enableStandingHeartbeats(final StandingLinks standing)
     {
         replica.enableStandingHeartbeats(standing);
         replica.treatDemotionsAsRemovals();
     }
 
-    /** After an idle iteration: how long the next one can wait, as in {@link Replica#restNs}. */
+    /** Returns how long the member may sleep after an idle iteration; see {@link Replica#restNs}. */
     long restNs()
     {
-        // The applier's progress is read before the metrics, and the metrics can make the replica ready to lead.
+        // The order matters. Read the applier's progress before publish(), and ask the replica after it, because
+        // publish() can make the replica ready to lead.
         final long retentionNs = retention.restNs();
-        // Without periodic heartbeats, losing a peer causes no work, so nothing else publishes the metrics.
+        // Publish the metrics before sleeping. Without periodic heartbeats, the loss of a peer causes no work, so
+        // work() would not publish it.
         publish();
         final long machineNs = bridge == null ? Replica.UNTIL_WOKEN : bridge.restNs();
         final long partsNs =
@@ -276,8 +283,8 @@ final class ReplicaState
     }
 
     /**
-     * Transfers leadership to the peer with the best priority, and among those the longest log. Returns false if this
-     * member does not lead, or hears from no peer.
+     * Transfers leadership to the peer with the best priority. Among equal priorities, the longest log wins. Returns
+     * false if this member does not lead, or hears from no peer.
      */
     boolean handOver()
     {
@@ -293,7 +300,10 @@ final class ReplicaState
         return best != MemberSet.NOBODY && replica.handOver(best) >= 0;
     }
 
-    /** Compares two successors. The log id breaks ties, so that a stopping node spreads its logs over its peers. */
+    /**
+     * Whether {@code peer} is a better next leader than {@code other}. The log id breaks ties, so that a stopping node
+     * spreads its logs over its peers.
+     */
     private boolean isBetter(final int peer, final int other)
     {
         if (rank(peer) != rank(other))
@@ -329,7 +339,7 @@ final class ReplicaState
         }
     }
 
-    /** Updates the metrics, from which the status is also copied. */
+    /** Updates the metrics. Status responses are copied from them. */
     private void publish()
     {
         publishRole();

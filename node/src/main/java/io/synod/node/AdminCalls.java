@@ -27,7 +27,10 @@ import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
-/** An administrator's requests, as blocking calls. One thread at a time may use it. */
+/**
+ * Sends the requests of a {@link ClusterAdmin} to the members, and blocks until they respond. One thread at a time may
+ * use it.
+ */
 final class AdminCalls implements AutoCloseable
 {
     private static final long REPEAT_NS = 100_000_000L;
@@ -57,7 +60,7 @@ final class AdminCalls implements AutoCloseable
         this(config, new AdminPoller.Caller(config));
     }
 
-    /** The configuration, with the members that this is currently connected to. */
+    /** The configuration, with the members to which the client is currently connected. */
     ClientConfig config()
     {
         return config;
@@ -121,7 +124,10 @@ final class AdminCalls implements AutoCloseable
         return new Answer(address, status == null ? unanswered : Reach.ANSWERED, status);
     }
 
-    /** Asks the cluster's current members, if one of the connected members reports the membership. */
+    /**
+     * Like {@link #askAll}, but if an answer reports a different membership, returns the answers of the current
+     * members.
+     */
     List<Answer> askPresent(final long timeoutNs) throws InterruptedException
     {
         final List<Answer> answers = askAll(timeoutNs);
@@ -130,7 +136,8 @@ final class AdminCalls implements AutoCloseable
     }
 
     /**
-     * Asks one member until its final reply, or a period of silence. Returns the newest reply; null if there was none.
+     * Repeats a request to one member until a reply satisfies {@code isLast}, or the member is silent for {@code
+     * silenceNs}. Returns the newest reply; null if there was none.
      */
     <T> T ask(
         final int memberId, final Sender request, final Class<T> type, final Predicate<T> isLast, final long silenceNs)
@@ -206,7 +213,10 @@ final class AdminCalls implements AutoCloseable
         return leads.get();
     }
 
-    /** Adopts the membership in the newest answer. Returns true if some of its members were not asked or awaited. */
+    /**
+     * Adopts the newest membership that the answers report. Returns true if the caller must ask again, because it has
+     * not asked, or not waited for, some of those members.
+     */
     private boolean follow(final List<Answer> answers)
     {
         final MemberAddresses current = currentMembers(answers);
@@ -230,7 +240,7 @@ final class AdminCalls implements AutoCloseable
         // Members may use addresses that only they can reach, so keep the address at which a member answered.
         addNew(found, answers, Reach.ANSWERED);
         MemberAddresses.parse(newest.members).forEach(address -> addNew(found, address));
-        // A silent node may be waiting to be admitted.
+        // Keep silent nodes too, because they may be waiting to be admitted.
         addNew(found, answers, Reach.SILENT);
         return MemberAddresses.of(found);
     }

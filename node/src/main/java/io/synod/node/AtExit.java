@@ -11,8 +11,8 @@ import io.synod.support.Daemon;
 
 /**
  * Closes resources in order when the JVM exits: on SIGTERM or Ctrl-C, on {@link System#exit}, or when the last
- * non-daemon thread finishes. Without it, an exit looks like a crash to other processes, which must wait for this
- * process's leases to expire and for its member to time out.
+ * non-daemon thread finishes. Without this class, an exit looks like a crash to other processes, which must wait for
+ * this process's leases to expire and for its member to time out.
  * <pre>{@code
  * SynodClient client = SynodClient.builder(members).connect();
  * Store store = Store.on(client);
@@ -40,11 +40,11 @@ public final class AtExit
     }
 
     /**
-     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each, or 1 second if
-     * {@link System#exit} was called from a Synod callback, which then never returns.
+     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each, or 1 second if {@link
+     * System#exit} was called from a Synod callback, because such a callback never returns.
      *
-     * @param parts the resources in closing order, usually the reverse of the order in which they were opened. They are
-     *              closed even if they already are, which is harmless for all Synod classes.
+     * @param parts the resources in closing order, usually the reverse of the order in which they were opened. A
+     *     resource that is already closed is closed again, which is harmless for all Synod classes.
      * @return a handle to cancel the registration.
      * @throws IllegalStateException if the JVM is already shutting down.
      */
@@ -64,7 +64,7 @@ public final class AtExit
         }
         catch (final IllegalStateException ex)
         {
-            // The hook is already closing them.
+            // The hook is already closing the resources.
             return;
         }
     }
@@ -73,7 +73,8 @@ public final class AtExit
     {
         for (final AutoCloseable part : parts)
         {
-            // A failure goes to that thread's uncaught exception handler, and the next part is still closed.
+            // Close each part on a new thread. A failure goes to that thread's uncaught exception handler, and the next
+            // part is still closed.
             await(Daemon.start("at-exit-closes", () -> CloseHelper.close(part)));
         }
     }

@@ -46,7 +46,7 @@ public final class ClientBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
-    /** Sets the local address at which the client receives responses. By default the client finds it. */
+    /** Sets the local address at which the client receives responses. By default it is detected automatically. */
     public ClientBuilder responseHost(final String host)
     {
         return option(NodeOptions.RESPONSE_HOST.name(), host);

@@ -16,9 +16,9 @@ import io.synod.transport.client.ClientIdentity;
  *
  * @param members          the members and their addresses.
  * @param clusterName      must match the members' cluster name.
- * @param responseHost     the name or address of this machine at which the client receives responses. If it is a
- *                         loopback address, as by default, and a member runs on another machine, the client uses the
- *                         address of its route to that member.
+ * @param responseHost the name or address of this machine at which the client receives responses. If it is a loopback
+ *     address, as by default, and a member runs on another machine, the client uses the address of the local interface
+ *     through which it reaches that member.
  * @param times            the client's intervals and timeouts.
  * @param maxCommandLength the command size limit in bytes, used until the leader's limit is known.
  * @param transport        sockets, buffers and the media driver.

@@ -13,7 +13,10 @@ import io.synod.protocol.ConfigException;
 import io.synod.server.ClientLimits;
 import io.synod.transport.keys.Party;
 
-/** Rates by client name, as in {@code 1000,billing=50}. A rate without a name applies to every other client. */
+/**
+ * Parses and formats options that set rate limits by client name, as in {@code 1000,billing=50}. A rate without a name
+ * applies to every other client.
+ */
 final class ClientRates
 {
     static final OptionType<Map<String, Long>> TYPE =

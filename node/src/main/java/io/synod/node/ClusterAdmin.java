@@ -85,7 +85,7 @@ public final class ClusterAdmin implements AutoCloseable
     {
     }
 
-    /** The rights on the log that this administers, and on the cluster. */
+    /** The caller's rights on the administered log. {@link #clusterParty} has its rights on the cluster as a whole. */
     private final Party party;
     private final Party clusterParty;
     private final AdminCalls calls;
@@ -145,8 +145,8 @@ public final class ClusterAdmin implements AutoCloseable
      *
      * @param memberId the member's id.
      * @param silence  how long to wait without any response from the member.
-     * @return the member's last response, which reports a snapshot in progress if the member then stopped responding;
-     *         empty if it never responded.
+     * @return the member's last response; empty if it never responded. If the member stopped responding before it
+     *     finished, the response reports a snapshot in progress.
      * @throws InterruptedException if this thread is interrupted.
      */
     public synchronized Optional<SnapshotAnswer> takeSnapshot(final int memberId, final Duration silence)
@@ -227,7 +227,8 @@ public final class ClusterAdmin implements AutoCloseable
     /** Returns null if no leader has replied in time. */
     private Positioned askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
     {
-        // Retry after other codes: a full journal may have space later. With an older member, no positions exist.
+        // Retry on all other result codes; for example, a full journal may have space later. OLDER_MEMBER is final,
+        // because such a cluster has no saved positions.
         return calls.askLeader(request, Positioned.class,
             reply -> reply.result() == 0 || reply.result() == Proposal.OLDER_MEMBER ||
                 reply.result() == Proposal.NOT_OWNER || reply.result() == Proposal.NO_CHANGE, timeoutNs);

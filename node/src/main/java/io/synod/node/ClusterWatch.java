@@ -39,7 +39,7 @@ final class ClusterWatch implements Supplier<ClusterView>, AutoCloseable
         this.configs = configs;
     }
 
-    /** The latest view, without waiting for another one. */
+    /** Returns the latest view without blocking, and starts polling if needed. */
     @Override
     public synchronized ClusterView get()
     {

@@ -37,7 +37,7 @@ public abstract class FutureLog implements OrderedLog
     abstract LogAccess access();
 
     /**
-     * Returns the connections and rights behind a log, for the tools.
+     * Returns a log's connections and rights. Only Synod's tools use this.
      *
      * @hidden
      */

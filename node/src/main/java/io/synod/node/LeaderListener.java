@@ -8,9 +8,9 @@ public interface LeaderListener
     /**
      * Called when the leader changes, when the same member is re-elected at a new ballot, and when no leader is known.
      * <p>
-     * The notification is a few milliseconds old, so another leader may already have taken over. Use the ballot as a
-     * fencing token: send it with every external action of the leader, and have the receiver reject ballots lower than
-     * the highest it has seen.
+     * The notification arrives a few milliseconds after the change, so another leader may already have taken over. Use
+     * the ballot as a fencing token: send it with every external action of the leader, and have the receiver reject
+     * ballots lower than the highest it has seen.
      *
      * @param memberId the leader; -1 if none is known or the node has stopped.
      * @param ballot   the leader's ballot, which is higher than any earlier leader's; 0 if no leader is known.

@@ -98,7 +98,7 @@ public final class LoopLog extends FutureLog
         return node.access();
     }
 
-    /** Producers use the node's threads. */
+    /** Opens a producer, which runs on the node's threads rather than on the event loop. */
     @Override
     public CompletableFuture<LogProducer> openProducer(final String name, final ProducerOptions options)
     {

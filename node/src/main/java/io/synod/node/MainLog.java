@@ -9,7 +9,7 @@ import io.synod.client.logs.LogConnector;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
 
-/** What nodes and clients have in common: each is the cluster's main log, and leads to its named logs. */
+/** The common base of nodes and clients. Each acts as the cluster's main log, and gives access to the named logs. */
 public abstract class MainLog extends FutureLog
 {
     final LogConnector connector;

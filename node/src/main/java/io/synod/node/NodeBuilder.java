@@ -144,7 +144,10 @@ public final class NodeBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
-    /** Serves the status page, metrics and probes, as at {@code 127.0.0.1:9190}; see {@link NodeSetup#withHttp}. */
+    /**
+     * Serves the status page, metrics and probes at an address such as {@code 127.0.0.1:9190}; see {@link
+     * NodeSetup#withHttp}.
+     */
     public NodeBuilder http(final String address)
     {
         return option(NodeOptions.HTTP.name(), address);
@@ -168,7 +171,7 @@ public final class NodeBuilder
         return option(NodeOptions.LISTEN.name(), address);
     }
 
-    /** Keeps at least this many bytes of the newest log, and deletes older commands. */
+    /** Keeps at least this many bytes of the newest commands, and deletes older ones. */
     public NodeBuilder retainBytes(final long bytes)
     {
         return set(NodeOptions.RETENTION_BYTES, bytes);

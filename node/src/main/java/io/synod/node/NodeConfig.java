@@ -64,7 +64,7 @@ public record NodeConfig(
     /** A frame's overhead in bytes, rounded up. */
     private static final int FRAME_OVERHEAD = 1024;
 
-    /** Aeron's limit. */
+    /** The largest term buffer that Aeron allows. */
     private static final int MAX_TERM_LENGTH = 1 << 30;
 
     private static final int GROUP_ID = 0;
@@ -94,7 +94,8 @@ public record NodeConfig(
             "a part of a state machine's result", MachineReplies.MAX_PART_LENGTH);
         checkFrame("transport.commandsTermLength", transport.commandsTermLength(), "a part of a batch",
             MemberConfig.MAX_PART_LENGTH);
-        // The constructors of these records check the values, so that mistakes are found before anything is opened.
+        // Build the derived configurations only to validate the values, so that mistakes are found before anything is
+        // opened.
         toReplicaConfig(memberId, members, timing, limits, priority);
         toJournalConfig(clusterName, memberId, segmentLength, durability).checkHolds(limits.maxBatchLength());
         toDeskConfig(durability, sessionTimeoutNs, maxConnections, limits);

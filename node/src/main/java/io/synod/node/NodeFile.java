@@ -45,7 +45,7 @@ public final class NodeFile implements AutoCloseable
         return file.memberId();
     }
 
-    /** Whether the process is alive, determined without the wall clock. False if that is not known. */
+    /** Whether the node's process is known to be alive. The check does not rely on the wall clock. */
     boolean isSurelyRunning()
     {
         return file.isSurelyRunning();

@@ -38,15 +38,18 @@ import static io.synod.options.OptionType.TEXT;
  * Declares every option of members and clients. Options files, {@link NodeBuilder}, {@link SynodNode#reload} and
  * {@code docs/reference/options.md} are derived from these declarations.
  * <p>
- * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}. The components
- * of {@link NodeConfig} are released, so nothing is added with {@link #config}. {@code OptionsPageTest} regenerates the
- * manual's page.
+ * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}. Do not use
+ * {@link #config} for a new option: the components of {@link NodeConfig} are released API, and cannot change. {@code
+ * OptionsPageTest} regenerates {@code options.md}.
  */
 final class NodeOptions
 {
     private static final List<Option<?>> OF_MEMBER = new ArrayList<>();
     private static final List<Option<?>> OF_CLIENT = new ArrayList<>();
-    /** For each option that {@link NodeConfig} has a component for, a function that copies its value from there. */
+    /**
+     * Maps each option that is a component of {@link NodeConfig} to a function that copies its value from a
+     * configuration.
+     */
     private static final Map<Option<?>, BiFunction<OptionValues, NodeConfig, OptionValues>> OF_CONFIG =
         new LinkedHashMap<>();
 
@@ -296,7 +299,7 @@ final class NodeOptions
         return client(config(accessor, option));
     }
 
-    /** A time whose default scales with the heartbeat interval. */
+    /** Declares a duration option whose default scales with the heartbeat interval. */
     private static Option<Long> timing(final ToLongFunction<Timing> time, final String name, final String description)
     {
         final long heartbeats = time.applyAsLong(Timing.ofHeartbeat(1));
@@ -329,7 +332,7 @@ final class NodeOptions
         return List.copyOf(OF_CONFIG.keySet());
     }
 
-    /** The values in a configuration that an application has built. */
+    /** Extracts the option values from a {@link NodeConfig} that an application has built. */
     static OptionValues valuesOf(final NodeConfig config)
     {
         OptionValues values = OptionValues.DEFAULTS;

@@ -19,7 +19,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
 
-/** Adapts the logs of a {@link ReplicaManager} for the catalog's agent. */
+/**
+ * Implements {@link Replicas} on top of a {@link ReplicaManager}, so that the catalog's agent can inspect, open and
+ * delete this node's replicas.
+ */
 final class LocalReplicas implements Replicas
 {
     private static final long RETRY_NS = 1_000_000_000L;
@@ -111,7 +114,8 @@ final class LocalReplicas implements Replicas
             return imports.failed(id);
         }
         final Throwable fault = log.fault();
-        // A restored founder waits for the others, which never come if the log was dropped.
+        // A recovering replica is busy, unless its log was dropped: a restored founder would then wait forever for the
+        // other founders.
         if (fault == null && log.isRecovering() && !imports.isDropped(id))
         {
             return Local.BUSY;

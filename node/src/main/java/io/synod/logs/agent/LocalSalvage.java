@@ -17,14 +17,18 @@ import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.protocol.MemberSet;
 
-/** Lets the catalog's agent repair and recover the logs of a {@link ReplicaManager}. For the agent's thread. */
+/**
+ * Lets the catalog's agent repair and recover the logs of a {@link ReplicaManager}. Used only by the agent's thread.
+ */
 final class LocalSalvage implements Salvage
 {
     private final int memberId;
     private final ReplicaManager manager;
     private final LocalReplicas replicas;
     private final NamedLogs logs;
-    /** The reads in flight. Each waits for as long as its log has no leader. */
+    /**
+     * The pending reads that test whether a log is serving, by log id. A read waits as long as its log has no leader.
+     */
     private final Map<Integer, CompletableFuture<?>> probes = new HashMap<>();
 
     LocalSalvage(final int memberId, final ReplicaManager manager, final LocalReplicas replicas, final NamedLogs logs)

@@ -33,7 +33,10 @@ final class NamedMachines
     private final Set<String> builtIn;
     private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
 
-    /** A given kind replaces a service provider with the same name. */
+    /**
+     * Loads the kinds that are registered as service providers. A kind in {@code given} replaces one with the same
+     * name.
+     */
     NamedMachines(final int memberId, final NamedLogs logs, final Collection<MachineKind> given)
     {
         this.memberId = memberId;
@@ -74,7 +77,7 @@ final class NamedMachines
         return machine;
     }
 
-    /** Raises the alarms of the state machines, and submits their own commands. */
+    /** Updates the alarm of each {@link StateLimit}, and appends any command that the limit asks for. */
     void upkeep()
     {
         limited.forEach(Limited::upkeep);
@@ -109,7 +112,7 @@ final class NamedMachines
             }
         }
 
-        /** If the command is lost, the limit returns it again while it is still needed. */
+        /** Appends the limit's command without retrying. If it is lost and still needed, the limit returns it again. */
         private void submit(final byte[] command)
         {
             if (command != null)

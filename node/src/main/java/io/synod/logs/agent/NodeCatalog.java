@@ -22,7 +22,10 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.support.Daemon;
 
-/** Starts the named logs of a node, and runs its {@link CatalogAgent} on a thread. */
+/**
+ * Starts the named logs of a node, and runs its {@link CatalogAgent} on a dedicated thread. The agent opens and deletes
+ * the node's replicas to match the catalog.
+ */
 public final class NodeCatalog implements AutoCloseable
 {
     private static final long UPKEEP_NS = 100_000_000L;
@@ -71,12 +74,13 @@ public final class NodeCatalog implements AutoCloseable
         return agent.catalog();
     }
 
-    /** Compares this node's replicas with the catalog. For the observer thread, after {@link #start}. */
+    /** Compares this node's replicas with the catalog. Call this on the observer thread, after {@link #start}. */
     public LogSurvey.CatalogView view(final long nowNs)
     {
         final NamedReplica own = manager.log(Catalog.ID);
         final boolean isOpen = own != null && own.fault() == null;
-        // Read this before the catalog's copy, which is then at least as new, or empty if the replica was reopened.
+        // Read the metrics before the catalog. The catalog is then at least as new as the metrics, or is empty because
+        // its replica was reopened.
         final boolean hasCaughtUp =
             isOpen && own.metrics().get(Metric.CAUGHT_UP) == 1 && manager.nodes().get(Metric.CAUGHT_UP) == 1;
         final Catalog catalog = catalog();
@@ -125,7 +129,10 @@ public final class NodeCatalog implements AutoCloseable
         }
     }
 
-    /** Stops the thread after its current step. Once the node is closing, the manager rejects that step's requests. */
+    /**
+     * Stops the thread after its current step. It need not wait, because the manager rejects requests once the node is
+     * closing.
+     */
     @Override
     public void close()
     {

@@ -38,11 +38,12 @@ import io.synod.support.Daemon;
 /**
  * Writes the directory of a founder (an initial replica) whose log starts from a backup ({@link ImportSource}). Imports
  * run one at a time, on a thread that exits when idle. A directory is written under {@code logs/restoring}, and renamed
- * when it is complete. So after a crash a founder has either the whole backup, or no directory and starts over.
+ * when it is complete. After a crash, a founder therefore has either the whole backup or no directory. In the latter
+ * case it starts over.
  */
 final class ReplicaImports implements AutoCloseable
 {
-    /** Disk space that a restore leaves to the other logs, in addition to an eighth of its own size. */
+    /** A restore requires free disk space for the backup, an eighth more, and this many bytes for the other logs. */
     private static final long SPARE_BYTES = 16 << 20;
     private static final long CLOSE_TIMEOUT_S = 10;
 
@@ -68,13 +69,16 @@ final class ReplicaImports implements AutoCloseable
             new Daemon("synod-restore-" + node.memberId()), new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Deletes a directory that was not completed. Call this at startup, too. */
+    /** Deletes the files of an unfinished import. Call this at startup too, to clean up after a crash. */
     void deleteIncomplete()
     {
         IoUtil.delete(staging.toFile(), true);
     }
 
-    /** Returns the plan to open, once the directory is ready. For an ordinary log, the future is complete already. */
+    /**
+     * Imports the log's backup, and then completes with the plan to open. Completes at once if the log does not start
+     * from a backup.
+     */
     CompletableFuture<LogPlan> prepare(final LogPlan plan)
     {
         if (!ImportSource.isIn(plan.options()))
@@ -102,7 +106,7 @@ final class ReplicaImports implements AutoCloseable
         return prepared;
     }
 
-    /** The state of a replica whose directory could not be written; null for any other. */
+    /** Returns the state of a replica whose import has failed; null if it has not failed. */
     Replicas.Local failed(final int id)
     {
         final String cause = failures.get(id);
@@ -130,7 +134,8 @@ final class ReplicaImports implements AutoCloseable
         {
             return;
         }
-        // Members deliver messages with all rights, so the client's credentials would not limit the receivers.
+        // Reject a log with an outbox. Members deliver its messages with full rights, so the client could reach logs
+        // that its own credentials do not permit.
         if (plan.options().machine().isPresent() && plan.options().property("outbox").isPresent())
         {
             throw new IOException("a log that sends messages cannot be restored into a running cluster");
@@ -184,8 +189,8 @@ final class ReplicaImports implements AutoCloseable
     }
 
     /**
-     * Rejects a store whose snapshot exceeds the free heap. The store would need even more, and an exhausted heap stops
-     * the node with all its logs.
+     * Rejects a store whose snapshot exceeds the free heap. The restored store would need even more heap than that, and
+     * an exhausted heap stops the node with all its logs.
      */
     private void checkHeap(final LogPlan plan, final BackupSummary backup) throws IOException
     {
@@ -197,7 +202,9 @@ final class ReplicaImports implements AutoCloseable
         }
     }
 
-    /** Ends the restore in progress, and waits for that, so that it does not write to a closed node's directory. */
+    /**
+     * Interrupts any restore in progress and waits for it to end, so that it cannot write to a closed node's directory.
+     */
     @Override
     public void close()
     {

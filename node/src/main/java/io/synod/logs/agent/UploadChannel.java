@@ -13,10 +13,13 @@ import org.agrona.ExpandableArrayBuffer;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
 
-/** Reads the concatenated commands of a log as one file, up to a length. Blocking, and for one thread. */
+/**
+ * Reads a backup that a client has uploaded as the commands of a log. It returns their concatenated bytes, up to a
+ * given length. Reads block, and the class is not thread-safe.
+ */
 final class UploadChannel implements ReadableByteChannel
 {
-    /** How long the upload may be unavailable. */
+    /** How long to wait for the uploaded backup before the restore fails. */
     static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration POLL = Duration.ofMillis(100);

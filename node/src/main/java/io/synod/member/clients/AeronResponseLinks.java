@@ -32,8 +32,9 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * The streams to clients. The replica thread sends responses. It also opens a client's command stream on the first
- * subscription; from then on only the feeder thread uses that stream, until it hands it back to be closed.
+ * Manages a member's Aeron streams to its clients. Each connection has a response stream, on which the replica thread
+ * sends. On a client's first subscription, the replica thread also opens a command stream. From then on only the feeder
+ * thread uses that stream, until the feeder hands it back to be closed.
  */
 public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoCloseable
 {
@@ -50,7 +51,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         private final ReplyStreams.Shared answers;
         private final String channel;
         private final int commandsStreamId;
-        /** The credentials that opened the connection, as in {@link Sender#owner}. */
+        /** The id of the credentials that opened the connection; see {@link Sender#owner}. */
         private final long owner;
         private ReplyStreams.Shared commands;
         private CommandsEncoder commandsOutbox;
@@ -65,7 +66,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         }
     }
 
-    /** The first version of the protocol between members in which sessions have owners. */
+    /** The first version of the peer protocol in which sessions have owners. */
     private static final int SESSION_OWNERS_SINCE_VERSION = 2;
 
     private final ClientIngress ingress;
@@ -82,7 +83,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     private final List<ReplyStreams.Shared> leaving = new ArrayList<>();
     /** Polled only by the feeder thread. */
     public final Queue<Order> orders = new ConcurrentLinkedQueue<>();
-    /** Time searches for the feeder thread; at most one per connection. */
+    /** Searches of the log by timestamp, which the feeder thread runs; at most one per connection. */
     public final Queue<TimeSearch> searches = new ConcurrentLinkedQueue<>();
     /** The feeder thread, which sleeps while it has no orders and nothing to send. */
     public final Sleeper feeder;
@@ -132,8 +133,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     /**
-     * The owner of the session being opened. While clients without credentials are allowed, the cluster may include
-     * older members that reject a session with an owner.
+     * The owner id for a session that is being opened. It is 0 if clients without credentials are allowed and the
+     * cluster has older members, because those members reject a session with an owner.
      */
     public long sessionOwner(final int clusterVersion)
     {
@@ -141,8 +142,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     /**
-     * The sender, as the owner of named subscriptions. While clients without credentials are allowed, they own nothing,
-     * because they will need the same names later, with credentials.
+     * The sender of the current request, as an owner of named subscriptions. A client without credentials is anonymous
+     * and owns nothing, so that it can still use the same names once it has credentials.
      */
     public Claimant claimant()
     {
@@ -161,7 +162,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         return ingress.sender().reaches(logName);
     }
 
-    /** Whether the status for the current request may contain a note. */
+    /** Whether the sender of the current request may see this note in a status response. */
     public boolean maySee(final LogNote note)
     {
         return sender().maySee(note);

@@ -18,7 +18,10 @@ public final class Audit
     /** Equal lines are suppressed for this long, because clients retry requests. */
     private static final long SAME_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /** The lines for administrative requests. They are separate from denials, so no client can crowd them out. */
+    /**
+     * The lines for administrative requests. They have a separate queue, so that a flood of denials cannot displace
+     * them.
+     */
     final Lines orders = new Lines();
     public final Lines refusals = new Lines();
     private final AtomicLong dropped = new AtomicLong();

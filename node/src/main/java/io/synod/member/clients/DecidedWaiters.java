@@ -9,17 +9,18 @@ import java.util.function.LongSupplier;
 import org.agrona.collections.ArrayUtil;
 
 /**
- * The threads that wait in a blocking poll for this member to decide another slot. Without waiters, the replica thread
- * only compares one number per iteration. Otherwise it wakes one thread, which wakes the others.
+ * Lets the threads of local subscriptions wait until this member decides another slot. This costs the replica thread
+ * little: without waiters it only compares one number per iteration, and otherwise it wakes just one thread, which
+ * wakes the others.
  */
 public final class DecidedWaiters
 {
     private static final long NOBODY = Long.MAX_VALUE;
 
     private final LongSupplier decidedThrough;
-    /** One for each open subscription that has waited before. Replaced on every change. */
+    /** One waiter for each open subscription that has ever waited. The array is copied on every change. */
     private volatile Waiter[] waiters = {};
-    /** The lowest decided slot that a waiting thread has seen. */
+    /** A waiting thread must be woken when a slot after this one is decided; {@link #NOBODY} if none is waiting. */
     private final AtomicLong wakeAfter = new AtomicLong(NOBODY);
     /** Whether the next thread that stops waiting must wake the others. */
     private final AtomicBoolean isRelayDue = new AtomicBoolean();
@@ -44,8 +45,8 @@ public final class DecidedWaiters
     }
 
     /**
-     * Called by the replica thread in every iteration, with the slot that it has published. No memory barrier is
-     * needed: if this call misses a waiting thread, the next call sees it.
+     * Called by the replica thread in every iteration, with the last decided slot that it has published. No memory
+     * barrier is needed: if this call misses a waiting thread, the next call sees it.
      */
     public void onStep(final long publishedThrough)
     {

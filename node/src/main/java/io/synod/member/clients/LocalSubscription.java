@@ -14,12 +14,12 @@ import io.synod.protocol.Entry;
 import io.synod.transport.client.BatchCursor;
 
 /**
- * Reads the log from the mapped journal of the node in this process, without copying. The node unmaps the journal only
- * between two polls.
+ * A subscription that reads the log directly from the mapped journal of a node in this process, without copying. The
+ * node never unmaps the journal during a poll.
  */
 public final class LocalSubscription extends WaitingSubscription
 {
-    /** Truncation wakes no reader, so a reader must wake periodically to unmap truncated files. */
+    /** The longest wait. A reader must wake periodically to unmap truncated files, as truncation does not wake it. */
     private static final long MAX_WAIT_NS = 1_000_000_000L;
 
     private final EntryReader reader;

@@ -11,11 +11,16 @@ import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
-/** The streams to peers and clients that all logs of a node share. They belong to the replica thread. */
+/**
+ * Holds the streams to peers and clients, which all logs of a node share. Only the replica thread may use this class.
+ */
 public final class NodeStreams implements AutoCloseable
 {
     final ReplyStreams replies;
-    /** Only the named logs' feeder thread sends on the shared command streams. */
+    /**
+     * The streams that carry commands to subscribers. Named logs share them, and only their feeder thread sends on a
+     * shared stream.
+     */
     final ReplyStreams commands;
     final Senders senders = new Senders();
     final NodeClients clients = new NodeClients();
@@ -31,7 +36,7 @@ public final class NodeStreams implements AutoCloseable
         commands = new ReplyStreams(ingress::openCommands, transport.commandsTermLength());
     }
 
-    /** Binds the address in the configuration of log 0. */
+    /** Opens the streams, and binds the listen address. {@code config} is the configuration of log 0. */
     public static NodeStreams open(final MemberConfig config, final TransportDriver driver)
     {
         final PeerChannels peers = new PeerChannels(driver, config.transport(), config.members(), config.listen());

@@ -7,8 +7,8 @@ import java.util.Map;
 import io.synod.transport.aeron.ResponseLink;
 
 /**
- * A node's streams of one kind, responses or subscription data: one to each client process, shared by its connections
- * to all logs.
+ * Manages a node's outgoing streams to clients. A node has one instance for responses, and one for subscription data.
+ * Each instance opens one stream per client process, which that process's connections to all logs share.
  */
 final class ReplyStreams
 {
@@ -82,7 +82,7 @@ final class ReplyStreams
         return alone;
     }
 
-    /** Removes a connection. The last one closes the stream. */
+    /** Removes a connection from a stream, and closes the stream if it was the last. */
     void leave(final Shared shared)
     {
         shared.connections--;

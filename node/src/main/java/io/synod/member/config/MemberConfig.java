@@ -13,7 +13,7 @@ import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 
 /**
- * The configuration of a member of one log. Each component validates itself.
+ * The configuration of a member of one log. The nested configurations validate their own values.
  *
  * @param identity    the log's cluster and group.
  * @param live        the options that can change while the member runs.

@@ -4,10 +4,13 @@ package io.synod.member.membership;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.aeron.MemberAddresses;
 
-/** Tracks the nodes that apply, repeatedly, to be admitted or to change their address. */
+/**
+ * Tracks applicants: nodes that ask to be admitted to the cluster, or to change their address. An applicant repeats its
+ * request periodically.
+ */
 final class Applicants
 {
-    /** An applicant that has been silent for this long is gone. */
+    /** An applicant that has been silent for this long is considered gone. */
     private static final long SILENCE_NS = 3_000_000_000L;
 
     private final long[] digests = new long[Long.SIZE];
@@ -49,7 +52,7 @@ final class Applicants
         return nowNs - sinceNs[id];
     }
 
-    /** Makes an applicant wait the full time again. */
+    /** Resets {@link #waitedNs} to zero for an applicant. */
     void restartWait(final int id, final long nowNs)
     {
         sinceNs[id] = nowNs;

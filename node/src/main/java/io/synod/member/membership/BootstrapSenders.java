@@ -4,8 +4,8 @@ package io.synod.member.membership;
 import io.synod.transport.AdmissionSender;
 
 /**
- * The senders of messages to members that do not know this one yet. Hellos carry its identity and the identities that
- * it knows; admission messages request or grant membership.
+ * Sends the messages that are used before the members know each other. A hello carries this member's identity and the
+ * identities that it knows. An admission message requests or grants membership.
  */
 public record BootstrapSenders(Formation.HelloSender hellos, AdmissionSender admissions)
 {

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/** Small ASCII files whose last line is the checksum of the others. */
+/** Writes and checks small ASCII files whose last line is a checksum of the other lines. */
 public final class ChecksummedText
 {
     private static final String CRC = "crc ";

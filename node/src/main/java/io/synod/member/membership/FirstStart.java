@@ -9,8 +9,8 @@ import io.synod.quorum.Group;
 
 /**
  * Starts a member that has an empty directory and no {@code --join}. Normally it forms the cluster with the others. If
- * they formed the cluster without it, it applies for admission. If the cluster knows it by a lost directory, it stops,
- * or with {@code autoReplace} applies to replace its previous incarnation.
+ * they formed the cluster without it, it applies for admission. If the cluster knows it with another data directory,
+ * that directory was lost. The member then stops, unless {@code autoReplace} lets it apply to take its old place.
  */
 public final class FirstStart implements StartupPhase
 {
@@ -21,7 +21,10 @@ public final class FirstStart implements StartupPhase
     private final boolean autoReplace;
     /** Whether a peer has reported that this member belongs to its cluster. */
     private boolean isExpected;
-    /** Whether a cluster already exists without this directory. If so, this member must not form another. */
+    /**
+     * Whether a cluster already exists that does not know this data directory. If so, this member must not form
+     * another.
+     */
     private boolean isLate;
 
     public FirstStart(
@@ -45,7 +48,8 @@ public final class FirstStart implements StartupPhase
         {
             return 0;
         }
-        // If the cluster has formed meanwhile, members that know this directory answer applications too.
+        // Apply for admission while still trying to form the cluster. If the cluster has formed meanwhile with this
+        // directory, its members answer the application too.
         final boolean isAsking = (autoReplace || isExpected) && !formation.isFormed();
         return (isLate ? 0 : formation.work(nowNs)) + (isAsking ? joining.work(nowNs) : 0);
     }
@@ -89,7 +93,10 @@ public final class FirstStart implements StartupPhase
         }
     }
 
-    /** Handles a cluster that knows another directory: this member lost its old one, or was absent at formation. */
+    /**
+     * Called if a peer has another digest for this member. Either this member lost its old directory, or it was absent
+     * when the cluster formed.
+     */
     private void takePlace(final int from, final long digest)
     {
         if (digest == MembersFile.NOT_MET)
@@ -123,7 +130,7 @@ public final class FirstStart implements StartupPhase
         final long digest = Group.digestsIn(description)[memberId];
         if (digest == ownDigest && fromSlot == Slot.NONE)
         {
-            // The cluster was formed with this member, which stopped before it learned that.
+            // The cluster was formed with this member, but this member stopped before it learned of the formation.
             formation.adopt(Group.digestsIn(description));
         }
         else if (digest == ownDigest)

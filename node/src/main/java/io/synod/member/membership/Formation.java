@@ -12,11 +12,11 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.aeron.MemberAddresses;
 
 /**
- * Forms the cluster at first startup. Members exchange hellos that carry the identities of their data directories. The
- * member with the lowest id, the founder, decides the membership: it persists the identities once it has heard from all
- * members, or from a majority if that is allowed. The others adopt that list, and participate only then. A member whose
- * directory is wiped later has a new identity, and must not vote as its old self ({@code docs/internals/protocol.md} 1,
- * [OldIdentity]).
+ * Forms the cluster at first startup. Members exchange hellos that carry the identities (digests) of their data
+ * directories. The member with the lowest id, the founder, decides the membership: it persists the identities once it
+ * has heard from all members, or from a majority if that is allowed. The others adopt that list, and participate only
+ * then. A member whose directory is wiped later has a new identity, and must not vote as its old self ({@code
+ * docs/internals/protocol.md} 1, [OldIdentity]).
  */
 public final class Formation implements StartupPhase
 {
@@ -49,7 +49,7 @@ public final class Formation implements StartupPhase
     private long waitingNs;
     private boolean isWaiting;
 
-    /** Resumes from the file, if it exists. */
+    /** If the file exists, the cluster has already formed, and the membership is read from it. */
     public Formation(
         final int memberId,
         final MemberAddresses addresses,
@@ -161,7 +161,8 @@ public final class Formation implements StartupPhase
         final long peerOrigin,
         final long[] known)
     {
-        // Two members that wait for a third would otherwise reply to each other's replies endlessly.
+        // Reply only if the peer would learn something. Otherwise two members that wait for a third would reply to each
+        // other's replies endlessly.
         if (wantsAnswer && (isFormed || known[memberId] != digests[memberId]))
         {
             repliesDue = MemberSet.with(repliesDue, from);
@@ -182,8 +183,9 @@ public final class Formation implements StartupPhase
     }
 
     /**
-     * Members must start with the same log. A member with fewer decided slots than the others could become the leader
-     * and fill those slots with different entries.
+     * Throws unless the peer starts with the same log as this member: empty, or restored from the same backup.
+     * Otherwise a member with fewer decided slots than the others could become the leader and fill those slots with
+     * different entries.
      */
     private void refuseOtherOrigin(final int from, final long peerOrigin)
     {
@@ -199,7 +201,9 @@ public final class Formation implements StartupPhase
         }
     }
 
-    /** A member that joins after the cluster was formed must begin with an empty log. */
+    /**
+     * Throws if this directory was restored. A member that joins after the cluster has formed must have an empty log.
+     */
     void refuseOldLog(final int from)
     {
         if (restored.origin() != 0)
@@ -219,8 +223,8 @@ public final class Formation implements StartupPhase
     }
 
     /**
-     * Only the founder forms the cluster. Otherwise two members could persist different memberships, if only one of
-     * them heard from a third in time.
+     * Forms the cluster once enough members are present. Only the founder calls this. Otherwise two members could
+     * persist different memberships, if only one of them heard from a third in time.
      */
     private void found()
     {
@@ -267,7 +271,7 @@ public final class Formation implements StartupPhase
         return absent;
     }
 
-    /** Whether one of these members knows another one of them by an older incarnation. */
+    /** Whether any present member still has an outdated directory identity for another present member. */
     private boolean isAnyOutdated(final long present)
     {
         for (int by = MemberSet.first(present); by != MemberSet.NOBODY; by = MemberSet.next(present, by))

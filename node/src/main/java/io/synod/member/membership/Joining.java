@@ -10,8 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Applies to a cluster for admission, and starts with the membership in the reply. If the member was admitted earlier,
- * or the membership has changed since formation, the membership comes from a file and no application is sent.
+ * Applies to a cluster for admission, and starts with the membership in the reply. If a {@link MembershipFile} exists,
+ * the membership is read from it and no application is sent. The file exists once the member was admitted, or the
+ * membership has changed since the cluster formed.
  */
 public final class Joining implements StartupPhase
 {
@@ -25,7 +26,9 @@ public final class Joining implements StartupPhase
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /** Resumes from the file, if it exists. {@code requester} sends an application to a peer, or returns false. */
+    /**
+     * Reads the file, if it exists. {@code requester} sends an application to a peer, and returns false if it cannot.
+     */
     public Joining(
         final int memberId,
         final long peers,
@@ -99,6 +102,6 @@ public final class Joining implements StartupPhase
         final long origin,
         final long[] known)
     {
-        // A peer that tries to form a cluster with this member learns the membership later.
+        // Ignored. A peer that tries to form a cluster with this member learns the membership later.
     }
 }

@@ -14,7 +14,7 @@ import io.synod.transport.aeron.MemberAddresses;
  *
  * @param description encoded as a {@link MembershipDescriptor}.
  * @param fromSlot    the slot of the entry that established it; 0 for the initial membership.
- * @param formation   identifies the cluster to clients.
+ * @param formation a number that was fixed when the cluster formed, by which clients recognize the cluster.
  */
 public record KnownMembers(DirectBuffer description, long fromSlot, long formation)
 {

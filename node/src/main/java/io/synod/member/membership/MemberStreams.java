@@ -12,12 +12,15 @@ import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.client.ClusterMembers;
 
 /**
- * Keeps streams open to the current members, and tries other addresses for members that do not hear this one. A named
- * log uses the streams of log 0, and neither opens nor closes any.
+ * Keeps streams open to the current members, and tries other addresses for a member that does not receive this member's
+ * messages. A named log uses the streams of log 0, and neither opens nor closes any.
  */
 final class MemberStreams
 {
-    /** For how many intervals an unreachable member is tried at one address before its other one is tried. */
+    /**
+     * After this many calls of {@link #findPeers}, an unreachable member is tried at its other address; see {@link
+     * #openInTurn}.
+     */
     private static final int INTERVALS_PER_ADDRESS = 8;
 
     private final int memberId;
@@ -87,7 +90,7 @@ final class MemberStreams
         }
     }
 
-    /** Resolves the addresses of members that do not hear this one again, because their hosts may have moved. */
+    /** Repeats the DNS lookup for each member that does not hear this one, because that member may have moved. */
     void findPeers()
     {
         searches++;
@@ -106,7 +109,10 @@ final class MemberStreams
         }
     }
 
-    /** Alternates between a member's address in the log and its configured address, because either may be obsolete. */
+    /**
+     * Opens a stream alternately to a member's address in the log and to its configured address, because either may be
+     * obsolete.
+     */
     private void openInTurn(final int id)
     {
         final boolean isByLog = searches % (2 * INTERVALS_PER_ADDRESS) == 0;
@@ -147,7 +153,10 @@ final class MemberStreams
         }
     }
 
-    /** Whether a member hears this one. Receiving its messages does not prove that its address here is correct. */
+    /**
+     * Whether a member hears this one. Receiving its messages is not enough, as this member may still send to a wrong
+     * address.
+     */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

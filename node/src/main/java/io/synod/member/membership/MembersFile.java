@@ -11,8 +11,9 @@ import io.synod.journal.StorageFault;
 import io.synod.transport.PeerIdentity;
 
 /**
- * The file {@code members}: the digests of the incarnations that may vote. It is written once, when the cluster forms
- * and before this member participates. It is a text file:
+ * The file {@code members}, which lists the initial members. Each line has a member id and the digest that identifies
+ * the member's data directory; only that directory may vote. The file is written once, when the cluster forms and
+ * before this member participates. It is a text file:
  *
  * <pre>
  *   synod-members 1
@@ -49,7 +50,10 @@ public record MembersFile(Path directory)
         return digests;
     }
 
-    /** Returns a file's lines between head and checksum, at least {@code minLines}; null if there is no file. */
+    /**
+     * Returns the lines between a file's header and its checksum; null if there is no file. Throws if the file is
+     * invalid, or has fewer than {@code minLines} such lines.
+     */
     static List<String> readLines(final Path path, final String head, final int minLines)
     {
         if (!Files.exists(path))

@@ -68,7 +68,9 @@ public record MembershipFile(Path directory)
             table.describe(Integer.parseInt(numbers[1]), quorum), Long.parseLong(numbers[3]), formation);
     }
 
-    /** Writes the file or throws. For a member's first startup, which cannot continue without the file. */
+    /**
+     * Writes the file, and throws on failure. Used at a member's first startup, which cannot continue without the file.
+     */
     void write(final KnownMembers members)
     {
         final IOException refused = tryWrite(members);
@@ -79,8 +81,8 @@ public record MembershipFile(Path directory)
     }
 
     /**
-     * Returns the write error, or null on success. For a running member, whose log has the membership too, so that it
-     * can keep the old file until there is space for the new one.
+     * Writes the file, and returns the error, or null on success. A running member uses this and retries later. The old
+     * file is good enough meanwhile, because the log has the membership too.
      */
     IOException tryWrite(final KnownMembers members)
     {

@@ -34,8 +34,8 @@ import io.synod.transport.client.MemberOrder;
 
 /**
  * Manages membership changes on a member: tracks applicants, proposes operators' changes, promotes the learners that
- * replace voters, and writes each new membership to its file. The safety rules are in the core
- * ({@code docs/internals/protocol-membership.md} 11).
+ * replace voters, and writes each new membership to its file. The safety rules are in the core ({@code
+ * docs/internals/protocol-membership.md} 11).
  */
 public final class MembershipManager implements Admissions, HelloInbox
 {
@@ -47,11 +47,17 @@ public final class MembershipManager implements Admissions, HelloInbox
     /** How long a member must have been silent before it is replaced automatically. */
     private static final long LOST_NS = 5 * INTERVAL_NS;
 
-    /** A removed member that hears from no voter stops after this time; sooner if a peer has confirmed the removal. */
+    /**
+     * A removed member that hears from no voter stops after this time, or after {@link #CONFIRMED_REMOVAL_NS} if a peer
+     * has confirmed the removal.
+     */
     private static final long UNCONFIRMED_REMOVAL_NS = 60_000_000_000L;
     private static final long CONFIRMED_REMOVAL_NS = 5 * INTERVAL_NS;
 
-    /** The retry interval for the file. A disk may stay full for a long time, and each attempt blocks. */
+    /**
+     * The retry interval for writing the membership file. A disk may stay full for a long time, and each attempt
+     * blocks.
+     */
     private static final long REWRITE_NS = 1_000_000_000L;
 
     private final int memberId;
@@ -68,7 +74,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     private final long leaderTimeoutNs;
     private final int windowSlots;
     private final BooleanSupplier hasOlderMember;
-    /** The members, even silent ones, whose release does not support membership changes. */
+    /** The members whose release does not support membership changes, including any that are silent. */
     private final LongSupplier firstVersionMembers;
     private final Applicants applicants = new Applicants();
     private final MemberStreams streams;
@@ -119,7 +125,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         seenEpoch = group.epoch();
     }
 
-    /** Connects the control through which other threads give orders. Call this before the first iteration. */
+    /** Sets the object through which other threads request membership changes. Call this before the first iteration. */
     public void obey(final MemberControl newControl)
     {
         control = newControl;
@@ -150,7 +156,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
         if (group.epoch() != streams.followedEpoch() && now - seenNs >= leaderTimeoutNs)
         {
-            // Delayed, so that a removed or replaced member can still learn of the change.
+            // Adjust the streams only after a delay, so that a removed or replaced member can still learn of the
+            // change.
             streams.follow();
         }
         if (view.isRemoved() || isReportedGone())
@@ -174,8 +181,8 @@ public final class MembershipManager implements Admissions, HelloInbox
     }
 
     /**
-     * Executes the orders of the node's other threads. Call this after the replica's iteration: until then a replica
-     * that has slept has a stale time, and a leadership transfer would time out immediately.
+     * Executes the changes that the node's other threads have requested. Call this after the replica's iteration: until
+     * then a replica that has slept has a stale time, and a leadership transfer would time out immediately.
      */
     public int carryOutOrders()
     {
@@ -186,7 +193,8 @@ public final class MembershipManager implements Admissions, HelloInbox
             isLeadingFirst = false;
             count += view.promisedBallot() == Ballot.NONE && replica.campaign() ? 1 : 0;
         }
-        // Bounded, because a caller that repeats its order would otherwise starve the other logs.
+        // Take only the orders that are already queued. A caller that repeats its order would otherwise starve the
+        // other logs.
         for (int left = control.orders.size(); left > 0; left--, count++)
         {
             carryOut(control.orders.remove());
@@ -194,7 +202,10 @@ public final class MembershipManager implements Admissions, HelloInbox
         return count;
     }
 
-    /** Executes an order. A transfer to a lagging successor is skipped, because it would block commands meanwhile. */
+    /**
+     * Executes an order. A leadership transfer to a lagging member is skipped, because commands would be blocked until
+     * that member has caught up.
+     */
     private void carryOut(final MemberControl.Order order)
     {
         if (replica.role() != Role.LEADER || order.epoch() != group.epoch())
@@ -217,7 +228,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             view.decidedThroughOf(id) >= replica.decidedThrough() - windowSlots;
     }
 
-    /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
+    /** Returns how long the next call of {@link #work} can wait if no message arrives; see {@link Replica#restNs}. */
     public long restNs()
     {
         final boolean isChanging = group.epoch() != streams.followedEpoch() || writtenEpoch < group.epoch() ||
@@ -236,7 +247,7 @@ public final class MembershipManager implements Admissions, HelloInbox
 
     /**
      * Writes the membership for the next startup, once the journal durably records it as decided. A removed member
-     * keeps the last membership that it belonged to, because its promise may still be needed.
+     * keeps the last membership that it belonged to, because an election may still need its vote.
      */
     private void write()
     {
@@ -259,14 +270,14 @@ public final class MembershipManager implements Admissions, HelloInbox
             refused, refused));
     }
 
-    /** Without a leader, sends this member's address to the peers, which may be using an old one. */
+    /** While there is no leader, sends this member's address to the peers, which may have an outdated address. */
     private void announceAddress()
     {
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            // Named logs use the node's addresses. They send this only to silent peers, in whose log this replica may
-            // have been removed.
+            // A named log uses the node's addresses, and need not announce any. It contacts only silent peers, whose
+            // reply may reveal that this replica was removed.
             if (!isNamed || !view.isHeard(id))
             {
                 sender.sendApplication(id, ownAddress, false);
@@ -274,7 +285,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
     }
 
-    /** The current leader promotes a learner that replaces a voter as soon as possible. */
+    /** On the leader, tries to promote a learner that is meant to replace a voter. */
     private void promoteNext()
     {
         final MemberTable table = table();
@@ -323,7 +334,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
         else if (wantsAnswer)
         {
-            // The membership has changed, so the peer must not start with the initial one.
+            // Reply with the current membership, because the peer must not start with the outdated initial one.
             sender.sendAdmission(from, group.fromSlot(), formation, group.description());
         }
     }
@@ -397,7 +408,10 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
     }
 
-    /** Whether a peer has reported that this member was removed. False once its log reaches a later epoch. */
+    /**
+     * Whether a peer has reported that this member was removed. False again once this member's log has reached the
+     * epoch of that report.
+     */
     private boolean isReportedGone()
     {
         return goneEpoch > group.epoch();
@@ -466,8 +480,9 @@ public final class MembershipManager implements Admissions, HelloInbox
             return Proposal.NO_CHANGE;
         }
         table.remove(id);
-        // Clients of all releases retry after MEMBERSHIP_OLD. The last voter skips the condition: its replicas have
-        // nowhere to move, and propose() rejects the removal with the real reason.
+        // If the member may not be removed yet, return MEMBERSHIP_OLD, which clients of all releases retry. Skip that
+        // check for the last voter: its replicas of named logs have nowhere to move, and propose() rejects the removal
+        // with the real reason.
         final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }

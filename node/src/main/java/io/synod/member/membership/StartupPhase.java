@@ -21,7 +21,7 @@ public interface StartupPhase extends HelloInbox, Admissions
     /** Called when a member of a running cluster sends protocol messages to this member. */
     default void onNeighbour(final int from)
     {
-        // Hellos and admissions carry more information.
+        // Ignored by default, because hellos and admissions carry more information.
     }
 
     /** Called when a member of a running cluster reports its membership. */

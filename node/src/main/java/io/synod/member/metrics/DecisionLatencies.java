@@ -16,7 +16,10 @@ import io.synod.protocol.MemberSet;
  */
 public final class DecisionLatencies
 {
-    /** The minimum number of decided samples that are kept, for peers that are slower than the quorum. */
+    /**
+     * The ring keeps at least this many samples after they are decided, to measure peers that are slower than the
+     * quorum.
+     */
     private static final int SLOW_PEER_SAMPLES = 15;
 
     private final MemberMetrics metrics;
@@ -45,7 +48,7 @@ public final class DecisionLatencies
         times = new long[capacity];
     }
 
-    /** Discards the samples in flight, because this member has become or stopped being the leader. */
+    /** Discards the samples in flight. Call this when this member becomes the leader, or stops leading. */
     public void restart(final long proposedThrough, final long commandsTaken)
     {
         lastSlot = proposedThrough;

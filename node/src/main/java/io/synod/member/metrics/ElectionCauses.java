@@ -10,7 +10,10 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 import io.synod.replica.RoleCause;
 
-/** Describes why the leader changed, as far as this member knows. Written by the replica thread. */
+/**
+ * Describes why the leader changed, as far as this member knows. Only the replica thread updates it; any thread may
+ * read the descriptions.
+ */
 public final class ElectionCauses
 {
     private static final long NEVER_HEARD_NS = TimeUnit.DAYS.toNanos(1);
@@ -21,7 +24,7 @@ public final class ElectionCauses
     private volatile String ofEnd = "";
     private long lastLeader = Ballot.NONE;
 
-    /** Also counts elections by cause in the metrics. */
+    /** {@code metrics} receives the number of elections won, by cause. */
     ElectionCauses(final MemberMetrics metrics)
     {
         this.metrics = metrics;

@@ -46,7 +46,7 @@ public final class LogReport
             metrics.set(Metric.FIRST_SEQUENCE, journal.read(firstSlot, entry) && firstSlot <= replica.decidedThrough() ?
                 entry.firstSequence() : replica.decidedSequence() + 1);
         }
-        // Another thread deletes the files, some time after their slots are truncated.
+        // Publish the position on every call, because another thread deletes the files some time after the truncation.
         metrics.set(Metric.FIRST_POSITION, journal.firstPosition());
         final List<SnapshotInfo> snapshots = store.list();
         if (snapshots != publishedSnapshots)

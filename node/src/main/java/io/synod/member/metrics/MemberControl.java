@@ -50,7 +50,7 @@ public final class MemberControl
         }
     }
 
-    /** Makes a founder campaign as soon as its log is formed, unless another has done so. */
+    /** Makes this replica start an election as soon as its log is formed, unless another founder has started one. */
     public void leadFirst()
     {
         leadsFirst = true;

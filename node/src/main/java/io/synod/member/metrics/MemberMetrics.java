@@ -27,12 +27,12 @@ import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
- * The metrics of a member in shared memory. Each has one writing thread at a time, and may be read by any thread and
- * other processes.
+ * Holds a member's metrics, as counters in shared memory. Only one thread at a time may write a given metric. Any
+ * thread, and other processes, may read it.
  */
 public final class MemberMetrics
 {
-    /** Type of all of Synod's counters. */
+    /** The Agrona type id of all of Synod's counters. */
     private static final int TYPE_ID = 2011;
 
     private final AtomicCounter[] counters;
@@ -75,8 +75,8 @@ public final class MemberMetrics
     }
 
     /**
-     * Sets a metric that no other thread writes meanwhile. A thread that reads this value also sees everything that the
-     * caller wrote before.
+     * Sets a metric. No other thread may write it concurrently. A thread that reads this value also sees everything
+     * that the caller wrote before.
      */
     public void set(final Metric metric, final long value)
     {
@@ -159,19 +159,22 @@ public final class MemberMetrics
         return members;
     }
 
-    /** Publishes the node's summary of the named logs, with all notes, the most serious first. For log 0. */
+    /**
+     * Publishes the node's summary of the named logs, with all notes, the most serious first. Used only on the metrics
+     * of log 0.
+     */
     public void namedLogs(final NamedLogsStatus status)
     {
         namedLogs = status;
     }
 
-    /** Null without named logs. For any thread; not in shared memory. */
+    /** The summary of the named logs; null if they are disabled. Thread-safe; not in shared memory. */
     public NamedLogsStatus namedLogs()
     {
         return namedLogs;
     }
 
-    /** The summary, limited to the worst problems and lags among the logs that a client may see. */
+    /** The summary of the named logs, limited to the worst problems and lags that a client may see. */
     public NamedLogsStatus namedLogs(final Predicate<LogNote> isVisible)
     {
         final NamedLogsStatus all = namedLogs;
@@ -180,31 +183,31 @@ public final class MemberMetrics
             .limit(NamedLogsStatus.MAX_NOTES / 2)).toList());
     }
 
-    /** Publishes the zones and the sizes of the node's named logs, with all names. For log 0. */
+    /** Publishes the zones and the sizes of the node's named logs, unfiltered. Used only on the metrics of log 0. */
     public void placement(final PlacementStatus status)
     {
         placement = status;
     }
 
-    /** Empty without named logs. For any thread; not in shared memory. */
+    /** The zones and sizes of the named logs; empty if they are disabled. Thread-safe; not in shared memory. */
     public PlacementStatus placement()
     {
         return placement;
     }
 
-    /** The member's alarms. For any thread; not in shared memory. */
+    /** The member's alarms. Thread-safe; not in shared memory. */
     public Alarms alarms()
     {
         return alarms;
     }
 
-    /** The membership, for the node's other threads. Not in shared memory. */
+    /** Lets the node's other threads read and change the membership. Not in shared memory. */
     public MemberControl control()
     {
         return control;
     }
 
-    /** Why leaders have changed. For any thread; not in shared memory. */
+    /** Why leaders have changed. Thread-safe; not in shared memory. */
     public ElectionCauses elections()
     {
         return elections;
@@ -222,7 +225,7 @@ public final class MemberMetrics
         return commandTimes;
     }
 
-    /** How long a peer takes to accept an entry from this leader: the round trip plus the peer's disk. */
+    /** How long a peer takes to accept an entry from this leader: the round trip plus the peer's disk latency. */
     public Histogram roundTimes(final int peer)
     {
         if (roundTimes.get(peer) == null)
@@ -232,16 +235,16 @@ public final class MemberMetrics
         return roundTimes.get(peer);
     }
 
-    /** Sets the source of {@link #links()}, which any thread may call. */
+    /** Sets the source of {@link #links()}. The source must be thread-safe. */
     public void links(final Supplier<List<LinkStatus>> source)
     {
         links = source;
     }
 
-    /** The measurements of the links to peers. For any thread; not in shared memory. */
+    /** The measurements of the links to peers. Thread-safe; not in shared memory. */
     public List<LinkStatus> links()
     {
-        // The streams to a member outlive its removal.
+        // Leave out removed members, whose streams stay open for a while.
         final long current = get(Metric.MEMBERS);
         return links.get().stream()
             .filter(link -> current == MemberSet.EMPTY || MemberSet.contains(current, link.peerId())).toList();

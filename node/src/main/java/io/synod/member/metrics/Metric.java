@@ -4,8 +4,8 @@ package io.synod.member.metrics;
 import java.util.Locale;
 
 /**
- * The metrics that a member publishes for tools; {@code synod status --dir} prints them with their labels, and
- * {@code /metrics} with their help. To add one, add a line here and a call of {@link MemberMetrics#set}.
+ * The metrics that a member publishes for tools; {@code synod status --dir} prints them with their labels, and {@code
+ * /metrics} with their help texts. To add one, add a line here and a call of {@link MemberMetrics#set}.
  */
 public enum Metric
 {

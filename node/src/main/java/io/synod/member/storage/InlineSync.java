@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Syncs the journal on the replica thread while that thread is idle. With few commands in flight it would only wait for
- * the syncer thread, and each thread would have to wake the other.
+ * Syncs the journal on the replica thread while that thread is idle. With few commands in flight, the replica thread
+ * would otherwise just wait for the syncer thread, and each of the two would have to wake the other.
  * <p>
  * The syncer thread takes over under load, and for a while after a slow fsync, so that a slow disk does not keep
  * delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes take
@@ -16,9 +16,12 @@ import org.agrona.concurrent.NanoClock;
  */
 public final class InlineSync
 {
-    /** An fsync is slow from this duration on, which is a third of the default heartbeat interval. */
+    /** An fsync that takes at least this long is slow. This is a third of the default heartbeat interval. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** How long the syncer takes over after a slow fsync. It grows with the square of the fsync's duration. */
+    /**
+     * How long the syncer takes over after an fsync of {@link #SLOW_NS}. The time grows with the square of the fsync's
+     * duration.
+     */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long MAX_SLOWNESS = 1000;
@@ -64,7 +67,8 @@ public final class InlineSync
             onForced(startNs, clock.nanoTime());
             return true;
         }
-        // Wait one iteration before waking the syncer: with one command in flight, the next one is idle.
+        // Wait one iteration before waking the syncer: with one command in flight, the next iteration is idle and can
+        // sync.
         if (hasUnsynced || isPaused)
         {
             wakeSyncer.run();

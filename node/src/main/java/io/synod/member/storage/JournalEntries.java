@@ -8,8 +8,8 @@ import io.synod.journal.JournalReader;
 import io.synod.protocol.Entry;
 
 /**
- * Reads the member's journal for subscriptions and the state machine. The owner of the reader closes it. Commands
- * before {@code firstSequence} have been truncated.
+ * Reads the member's journal for subscriptions and the state machine. This record does not close the {@link
+ * JournalReader}; its owner must. Commands before {@code firstSequence} have been truncated.
  */
 public record JournalEntries(JournalReader journal, LongSupplier firstSequence) implements EntryReader
 {

@@ -59,13 +59,15 @@ public final class MemberSnapshots implements AutoCloseable
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
-    /** Creates the sender and receiver of snapshots, for the thread that may block on the disk. */
+    /**
+     * Creates the object that sends and receives snapshots. It runs on the feeder thread, which may block on the disk.
+     */
     public SnapshotTransfer newTransfer(final boolean hasMachine)
     {
         return new SnapshotTransfer(store, mailbox, hasMachine, reports);
     }
 
-    /** Creates the backup sender, for the thread that may block on the disk. */
+    /** Creates the backup sender. It runs on the feeder thread, which may block on the disk. */
     public BackupSender newBackupSender(final EntryReader log, final boolean hasMachine)
     {
         return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), hasMachine,
@@ -73,8 +75,8 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /**
-     * The maximum size of a snapshot without a state machine. A state machine's snapshot needs no reserve: it can
-     * replace the previous one, which is useless once the log is truncated up to the newest.
+     * The maximum size of a snapshot without a state machine. No space is reserved for a state machine's snapshot. It
+     * can use the space of an older snapshot, which is useless once the log is truncated up to the newest snapshot.
      */
     private long longestSessions()
     {
@@ -97,7 +99,7 @@ public final class MemberSnapshots implements AutoCloseable
         }
     }
 
-    /** Creates the manager, for the replica thread. */
+    /** Creates the retention manager, which runs on the replica thread. */
     public RetentionManager newRetentionManager(
         final RetentionConfig retention,
         final Replica replica,
@@ -115,7 +117,7 @@ public final class MemberSnapshots implements AutoCloseable
         return manager;
     }
 
-    /** The threads of the member must have stopped. */
+    /** Call this only when the member's threads have stopped. */
     @Override
     public void close()
     {

@@ -9,8 +9,8 @@ import io.synod.desk.DeskConfig;
 import io.synod.journal.SharedDescriptors;
 
 /**
- * Tracks this process's file descriptors. Each client uses one, for the socket that sends its responses. Some must be
- * left for the journal, which cannot store commands without its next file.
+ * Tracks this process's file descriptors. Each client uses one, for the socket on which responses are sent to it. Some
+ * descriptors must stay free, because the journal cannot store commands if it cannot open its next file.
  */
 public final class OpenFiles
 {
@@ -61,7 +61,7 @@ public final class OpenFiles
             desk.durability(), desk.sessionTimeoutNs(), available, desk.maxCommandLength(), desk.maxInFlight());
     }
 
-    /** Reads a line such as "Max open files            1024                 524288               files". */
+    /** Reads the soft limit from a line such as "Max open files 1024 524288 files". */
     static int limitOf(final Path limits)
     {
         try

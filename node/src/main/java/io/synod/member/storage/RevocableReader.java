@@ -7,15 +7,16 @@ import io.synod.feed.EntryReader;
 import io.synod.protocol.Entry;
 
 /**
- * The journal as a named log's applier reads it. Another thread can revoke this reader, so that the journal may close
- * while the state machine is still in a call, and may still use the mapped command.
+ * The reader through which a named log's applier reads the journal. If the state machine is stuck in a call, another
+ * thread can revoke the reader and close the journal. The current command stays mapped, because the call may still be
+ * using it.
  */
 public final class RevocableReader implements EntryReader, AutoCloseable
 {
     private static final long REVOKED = -1;
 
     private final JournalEntries entries;
-    /** Twice the number of accesses, plus one during an access. */
+    /** Incremented before and after each access, so it is odd during an access; or {@link #REVOKED}. */
     private final AtomicLong state = new AtomicLong();
 
     public RevocableReader(final JournalEntries entries)
@@ -79,13 +80,15 @@ public final class RevocableReader implements EntryReader, AutoCloseable
         return entries.firstSequenceKept();
     }
 
-    /** Changes with each entry that is read. For any thread. */
+    /** A counter that changes with each entry that is read. Any thread may call this. */
     public long progress()
     {
         return state.get();
     }
 
-    /** Makes all later reads fail. Returns false, without effect, during a read. For any thread. */
+    /**
+     * Makes all later reads fail. Does nothing and returns false if a read is in progress. Any thread may call this.
+     */
     public boolean tryRevoke()
     {
         final long idle = state.get();

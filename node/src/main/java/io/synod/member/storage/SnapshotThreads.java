@@ -15,14 +15,17 @@ import io.synod.runtime.FlightEvents;
 import io.synod.support.Daemon;
 
 /**
- * Writes or checks the snapshots of several logs, a few at a time. Each job has a new thread, so that an interrupt
- * reaches no other log, and no thread is left while there is no job. Thread-safe.
+ * Runs the jobs that write or check the snapshots of several logs, a few at a time. Each job gets a new thread, so that
+ * an interrupt cannot affect another log, and no thread exists while there is no job. Thread-safe.
  */
 public final class SnapshotThreads
 {
     static final int MAX_WORKING = 4;
 
-    /** Includes the threads that are stuck in a state machine, which do not count as working. */
+    /**
+     * The limit of all threads. Threads that are stuck in a state machine count here, but not toward {@link
+     * #MAX_WORKING}.
+     */
     static final int MAX_THREADS = 32;
 
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
@@ -46,7 +49,8 @@ public final class SnapshotThreads
     /** Detects stuck jobs, and starts waiting jobs in their place. Call this regularly. */
     public void check(final long nowNs)
     {
-        // Stack traces and reports are slow, and the replica thread takes the lock to add a job.
+        // Check the jobs outside the lock, which the replica thread needs to add a job. Stack traces and reports are
+        // slow.
         for (final Job job : runningJobs())
         {
             job.watch.check(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);
@@ -62,7 +66,7 @@ public final class SnapshotThreads
         return running.isEmpty() ? List.of() : List.copyOf(running);
     }
 
-    /** Returns whether stuck jobs have taken all threads, so that no other can start. */
+    /** Returns whether stuck jobs have taken all threads, so that no other job can start. */
     public synchronized boolean isExhausted()
     {
         return running.size() >= MAX_THREADS && running.stream().allMatch(job -> job.watch.isStuck());
@@ -133,7 +137,7 @@ public final class SnapshotThreads
             {
                 if (work instanceof SnapshotWork snapshot && snapshot.blocksMachine())
                 {
-                    // First in the queue, because its log applies nothing until it has run.
+                    // Put the job first in the queue, because its log cannot apply commands until the job has run.
                     waiting.addFirst(new Job(this, work));
                 }
                 else

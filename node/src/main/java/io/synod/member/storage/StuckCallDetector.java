@@ -29,7 +29,10 @@ public final class StuckCallDetector
         progressNs = nowNs;
     }
 
-    /** Reports the first stall. {@code newProgress} changes with progress, and is negative outside application code. */
+    /**
+     * Checks for progress, and reports the first stall. {@code newProgress} must change whenever the thread makes
+     * progress, and be negative while the thread is outside application code.
+     */
     public synchronized void check(final long newProgress, final long nowNs)
     {
         if (newProgress != progress || newProgress < 0)
@@ -48,7 +51,7 @@ public final class StuckCallDetector
         }
     }
 
-    /** Never waits for a report, so the replica thread may call it. */
+    /** Whether the last check found the thread stuck. This takes no lock, so the replica thread may call it. */
     public boolean isStuck()
     {
         return stalledNs >= STUCK_NS;

@@ -46,7 +46,10 @@ public final class SyncerAgent implements Agent
         return workCount;
     }
 
-    /** Updates the alarm. The reason why the next file cannot be created may change over time. */
+    /**
+     * Raises, updates or clears the alarm that the next journal segment cannot be created. Its cause may change over
+     * time.
+     */
     private void reportSpace()
     {
         final String refusal = syncer.refusal();

@@ -5,7 +5,7 @@ import io.synod.journal.MappedJournal;
 import io.synod.protocol.Entry;
 import io.synod.retention.TruncatableLog;
 
-/** Adapts the member's journal for truncation. */
+/** Presents the member's journal as a {@link TruncatableLog}, through which the retention code truncates it. */
 record TruncatableJournal(MappedJournal journal, Entry probe) implements TruncatableLog
 {
     @Override
