@@ -8,10 +8,16 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.journal.WriteAheadFile.Piece;
 
-/** An in-memory copy of a segment as {@link WriteBack} would leave it, for read-only tools. */
+/**
+ * An in-memory copy of a segment, patched with the records that {@link WriteBack} would restore from the write-ahead
+ * file. Read-only tools use it to see the segment as startup would, without changing the file.
+ */
 record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
 {
-    /** Returns the file itself if no write-ahead bytes belong in it. Otherwise closes it and returns a patched copy. */
+    /**
+     * Returns a patched copy of a segment file, and closes the file. If none of the log's write-ahead pieces ({@code
+     * ofGroup}) belongs to this segment, returns the file itself.
+     */
     static Storage.MappedFile of(final Storage.MappedFile file, final List<Piece> ofGroup)
     {
         final List<Piece> pieces = WriteBack.piecesOf(file.buffer(), ofGroup);

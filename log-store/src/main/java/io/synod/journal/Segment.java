@@ -50,7 +50,7 @@ final class Segment implements AutoCloseable
         file.writeThrough(offset(position), record);
     }
 
-    /** Releases the descriptor that {@link #write} uses, once the writer has moved to the next segment. */
+    /** Releases the file descriptor that {@link #write} uses. Called when the writer has moved to the next segment. */
     void endWriting()
     {
         file.endWriting();

@@ -5,11 +5,12 @@ import org.agrona.collections.Hashing;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Preallocates segments on the syncer thread, so that the writer never waits for the file system.
+ * Preallocates segments, which means creating their files and filling them with zeros. It runs on the syncer thread, so
+ * that the writer (the thread that appends records) never waits for the file system.
  * <p>
- * The next segment (at {@link Durability#WRITTEN}, the one after it) is ready when the writer is halfway through the
- * last one. Each time a segment is late, the lookahead doubles, because a busy file system can block file creation for
- * seconds. If the disk is full, preallocation is retried later.
+ * By the time the writer is halfway through a segment, the next segment should be ready, and at {@link
+ * Durability#WRITTEN} the next two. Each time a segment is late, this lookahead doubles, because a busy file system can
+ * block file creation for seconds. If the disk is full, preallocation is retried later.
  * <p>
  * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
  * at the same time, so filling a whole file in one burst would slow down the whole cluster.
@@ -24,10 +25,13 @@ final class SegmentAllocator implements AutoCloseable
     static final int PIECE_LENGTH = 64 << 10;
 
     private static final int STEP_LENGTH = 1 << 20;
-    /** The lookahead at {@link Durability#WRITTEN}, where filling a segment with records can outpace creating one. */
+    /**
+     * The minimum lookahead at {@link Durability#WRITTEN}, in segments. At that level, the writer can use up a segment
+     * in less time than it takes to create one.
+     */
     private static final int WRITTEN_AHEAD = 2;
     private static final int MAX_AHEAD = 8;
-    /** How much faster than the writer a file is filled. */
+    /** A file is filled with zeros at most this many times as fast as the writer appends. */
     private static final int MAX_SPEED_RATIO = 2;
 
     /** The next segment is late if it is not ready when the writer reaches the last quarter of the last segment. */
@@ -36,7 +40,8 @@ final class SegmentAllocator implements AutoCloseable
     private static final long RETRY_NS = 100_000_000L;
 
     /**
-     * The greatest random multiplier of the retry delay, so that members that share a full disk do not retry together.
+     * The retry delay is multiplied by a random factor up to this value. Members that share a full disk then retry at
+     * different times.
      */
     private static final int RETRY_SPREAD = 16;
 
@@ -104,8 +109,9 @@ final class SegmentAllocator implements AutoCloseable
     }
 
     /**
-     * Deletes leftover copies of truncated records, if the writer has asked for that. The unfinished segment is
-     * discarded too if it is recycled or left by an earlier process, because it has old records until it is filled.
+     * Deletes files that still contain truncated records, if the writer has requested it. This includes the unfinished
+     * segment if its file is being recycled or was left by an earlier process. Such a file contains old records until
+     * it is filled with zeros.
      */
     private int erase()
     {
@@ -134,15 +140,16 @@ final class SegmentAllocator implements AutoCloseable
         }
     }
 
-    /** How many times leftovers of truncated segments were deleted at the writer's request. */
+    /** Returns how many of the writer's requests to erase truncated records have been carried out. */
     int erasures()
     {
         return erasures;
     }
 
     /**
-     * Creates the short file that the writer has requested in order to close its segment early. A sparse full-length
-     * file must be filled before that, because startup fills only the last file.
+     * Creates a successor if the writer has requested one. A successor is a short file in which the writer continues
+     * after closing its segment early. If the last file has its full length but is still sparse, this waits until it is
+     * filled, because startup fills only the last file.
      */
     private boolean makeSuccessor(final long nowNs)
     {
@@ -187,8 +194,8 @@ final class SegmentAllocator implements AutoCloseable
     }
 
     /**
-     * Returns whether to preallocate now. A {@linkplain Storage#isSmall small} journal starts half a segment later and
-     * then fills the file without pausing, because a pause would keep a descriptor open.
+     * Returns whether to preallocate now. A {@linkplain Storage#isSmall small} journal starts half a segment later than
+     * other journals. It then fills the file without pausing, because a pause would keep a file descriptor open.
      */
     private boolean isWanted(final long bytesLeft)
     {
@@ -208,7 +215,8 @@ final class SegmentAllocator implements AutoCloseable
         final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - bytesLeft);
         isPaused = lead > (isPaused ? 0 : STEP_LENGTH);
         final boolean isUnfinished = unfinished != null && filled < segmentLength;
-        // A long entry may need the next segment even while the last one is nearly empty.
+        // Do not pause if the writer needs the segment. A long entry may need it even while the last segment is nearly
+        // empty.
         final boolean isNeeded = bytesLeft < segmentLength / LATE_PART || segments.isNextMissed();
         return isUnfinished && isPaused && !isNeeded && !storage.isSmall();
     }

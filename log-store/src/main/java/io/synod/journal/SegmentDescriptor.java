@@ -25,7 +25,7 @@ final class SegmentDescriptor
     /** The format of a {@link GrowingSegment}, and the newest that this release can read. */
     static final int GROWING_FORMAT = 2;
 
-    /** The first record follows the header. */
+    /** The length of the header, which is also the offset of the first record. */
     static final int HEADER_LENGTH = 64;
 
     /** The temporary name of a segment that is being prepared. */
@@ -100,7 +100,8 @@ final class SegmentDescriptor
     }
 
     /**
-     * Returns whether a file is this incarnation's segment at this position, and {@code end} is within its full length.
+     * Returns whether a file's header has the given incarnation and base position, and declares a segment length of at
+     * least {@code end}.
      */
     static boolean matches(
         final UnsafeBuffer file, final long incarnationDigest, final long basePosition, final int end)

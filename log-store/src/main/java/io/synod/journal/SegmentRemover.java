@@ -12,9 +12,9 @@ import java.util.Deque;
 final class SegmentRemover
 {
     /**
-     * The most files to keep for recycling. A snapshot can free many segments at once, which the journal then needs one
-     * by one. A short journal keeps half as many spare files as it has segments. It keeps at least one, because on a
-     * full disk other files might take the freed space.
+     * The maximum number of spare files, which are kept for recycling. Several are useful, because a snapshot can free
+     * many segments at once, and the journal reuses them one by one. The number is also limited to half the journal's
+     * segment count. One spare is always allowed, because on a full disk other files might take the freed space.
      */
     private static final int MAX_SPARE = 8;
 
@@ -60,7 +60,10 @@ final class SegmentRemover
         return 1;
     }
 
-    /** Deletes the spare files if the writer has asked for that and the truncation is done. Returns whether it did. */
+    /**
+     * Deletes the spare files, which still contain truncated records, if the writer has requested it. Does nothing
+     * until the truncated segments have been removed. Returns whether it carried out a request.
+     */
     boolean erase()
     {
         final long wanted = segments.erasedBefore();

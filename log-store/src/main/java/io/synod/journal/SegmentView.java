@@ -2,9 +2,9 @@
 package io.synod.journal;
 
 /**
- * Gives one thread access to the segments. It maps old segments privately, a few at a time, so that no other thread can
- * unmap them during a read. The writer and the syncer share the mappings of the newest segments ({@link Segments}). All
- * mappings of a file show the same bytes.
+ * Gives one thread access to a journal's segments. The view maps old segments privately, a few at a time, so that no
+ * other thread can unmap them during a read. For the newest segments, the views of the writer and syncer threads use
+ * the shared mappings in {@link Segments} instead. All mappings of a file show the same bytes.
  */
 final class SegmentView implements AutoCloseable
 {
@@ -53,14 +53,15 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * The segment that contains a position; null if there is none, or if it is truncated. The next call may unmap it.
+     * Returns the segment that contains a position, or null if there is none or it is truncated. The next call may
+     * unmap the returned segment.
      */
     Segment at(final long position)
     {
         return position >> shift == lastNumber ? last : find(position);
     }
 
-    /** Returns the next segment, even if this one's file is short, or null if there is none. */
+    /** Returns the segment after the given one, or null if there is none. The given segment's file may be short. */
     Segment after(final Segment segment)
     {
         return at(endOf(segment));
@@ -72,7 +73,7 @@ final class SegmentView implements AutoCloseable
         return segment.basePosition + (1L << shift);
     }
 
-    /** Uses shared mappings only from this position on. For the writer and the syncer. */
+    /** Switches to private mappings for segments before this position. Only the writer and syncer threads call this. */
     void shareFrom(final long position)
     {
         sharedFrom = position;
@@ -91,8 +92,8 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * Unmaps truncated segments, whose disk space is not freed while they are mapped. Their entries must no longer be
-     * in use.
+     * Unmaps truncated segments, whose disk space is not freed while they are mapped. The caller must no longer use any
+     * entry in them.
      */
     private void releaseBefore(final long position)
     {

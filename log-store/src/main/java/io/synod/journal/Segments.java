@@ -8,9 +8,10 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 
 /**
- * Tracks a journal's contiguous sequence of files, and owns the mappings of the newest ones, which the writer and the
- * syncer share. A thread that reads an older segment maps it temporarily in its {@link SegmentView}. So the number of
- * mappings, which Linux limits to 65,530 per process, does not grow with the journal.
+ * Tracks a journal's contiguous sequence of segment files, and owns the mappings of the newest ones. The writer thread
+ * (which appends records) and the syncer thread share these mappings. A thread that reads an older segment maps it
+ * temporarily in its {@link SegmentView}. So the number of mappings, which Linux limits to 65,530 per process, does not
+ * grow with the journal.
  *
  * <pre>
  *    first file         keepFrom             tail        nextBasePosition
@@ -44,13 +45,13 @@ final class Segments implements AutoCloseable
     /** Whether the writer is waiting for a new segment. */
     private volatile boolean isNextMissed;
 
-    /** The last file that was shorter than a segment when the writer moved to it; null if there is none. */
+    /** The most recent file that was shorter than a full segment when the writer began to use it; null if none was. */
     private volatile GrowingSegment growing;
 
     /** Whether the writer wants to close its segment early, and to continue in a short file, the successor. */
     private volatile boolean isSuccessorWanted;
 
-    /** The short file that the syncer has offered, until the writer has moved to it; otherwise null. */
+    /** The successor that the syncer has created and the writer has not yet moved to; otherwise null. */
     private volatile GrowingSegment successor;
 
     /** Files before this position may be short, and are not recycled. */
@@ -86,7 +87,9 @@ final class Segments implements AutoCloseable
         shared = new Shared(shared.fromNumber - 1);
     }
 
-    /** Notes that files before this position may stay short. */
+    /**
+     * Notes that a segment was closed early, so the files before this position may stay shorter than a full segment.
+     */
     void onClosedEarly(final long nextBasePosition)
     {
         shortBefore = Math.max(shortBefore, nextBasePosition);
@@ -127,8 +130,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Sets the position from which the file may lack disk blocks (see {@link FirstSegment}). While there is a writer,
-     * it decreases only when the writer moves to a successor.
+     * Sets the position from which the file may lack disk blocks (see {@link FirstSegment}). After startup, this
+     * position decreases only when the writer moves to a successor.
      */
     void filledLimit(final long newFilledLimit)
     {
@@ -153,8 +156,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Removes the first segment, which must be truncated. The caller may then delete its file, but may recycle it only
-     * if this returns true, which means that no thread has it mapped.
+     * Removes the first segment, which must be truncated, and returns true if no thread has it mapped. The caller may
+     * then delete the file in either case, but may recycle it only if the result is true.
      */
     synchronized boolean removeFirst()
     {
@@ -211,16 +214,17 @@ final class Segments implements AutoCloseable
         neededFrom.setRelease(position);
     }
 
-    /** Asks the syncer to delete what is left of the segments before a position, instead of recycling it. */
+    /** Asks the syncer to delete the files of the truncated segments before a position, instead of recycling them. */
     void erase(final long position)
     {
-        // Otherwise the writer would release its last shared mapping of a truncated file only at the next rollover.
+        // Release the writer's shared mappings of these files. Otherwise the last one would stay until the writer moves
+        // to the next segment.
         keepFrom(Math.max(keptFrom.getPlain(), position));
         erasedBefore = position;
         wakeSyncer();
     }
 
-    /** Tries to raise {@link #filledLimit} to a position immediately. */
+    /** Tries to extend the growing file on this thread, so that {@link #filledLimit} reaches a position. */
     boolean grow(final long neededLimit)
     {
         return growing != null && growing.grow(neededLimit);
@@ -232,7 +236,9 @@ final class Segments implements AutoCloseable
         wakeSyncer();
     }
 
-    /** Moves the writer to the successor. The syncer neither fills nor adds files until {@link #successor} is null. */
+    /**
+     * Moves the writer to the successor and clears {@link #successor}, which lets the syncer fill and add files again.
+     */
     void takeSuccessor()
     {
         successor.begin();
@@ -319,7 +325,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * The exclusive limit for appends. {@link #ALL_FILLED} unless the last file is still being filled or is growing.
+     * Returns the position where the zero-filled part ends, which appends must not pass. It is {@link #ALL_FILLED}
+     * unless the last file is still being filled or is growing.
      */
     long filledLimit()
     {
@@ -348,7 +355,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Returns where the record after {@code end} starts, which is in the next segment if no header fits into this one.
+     * Returns where the record after {@code end} starts. That is in the next segment if the rest of the current one is
+     * too short for a record header.
      */
     long nextRecordPosition(final long end)
     {

@@ -10,8 +10,8 @@ import org.agrona.CloseHelper;
 import io.synod.annotation.Internal;
 
 /**
- * Limits the file descriptors that {@linkplain Storage#isSmall small} journals keep open for writing. When one more is
- * opened, the oldest is closed, and its owner opens it again at its next write. Thread-safe.
+ * Limits the file descriptors that {@linkplain Storage#isSmall small} journals keep open for writing. When a new
+ * descriptor would exceed the limit, the oldest is closed. Its journal reopens the file at its next write. Thread-safe.
  */
 @Internal
 public final class SharedDescriptors
@@ -27,7 +27,7 @@ public final class SharedDescriptors
 
     void add(final FileChannel channel)
     {
-        // Outside the lock: closing waits for a write in progress.
+        // Close the evicted channel outside the lock, because closing waits for any write in progress.
         CloseHelper.quietClose(addAndEvict(channel));
     }
 

@@ -10,8 +10,9 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Shares one mapping of each growing file among all threads. Java extends a file to the mapped length, so the file has
- * to be cut back afterwards, which is safe only while no other thread has it open. Thread-safe.
+ * Shares one mapping of each growing segment file among all threads. Such a file is shorter than its mapping. Java
+ * extends a file when it maps it, so the file must then be truncated to its previous length. That is safe only while no
+ * other thread has the file open, so it is mapped only once. Thread-safe.
  */
 final class SharedMapping
 {

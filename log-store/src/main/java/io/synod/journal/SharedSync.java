@@ -10,10 +10,10 @@ final class SharedSync
     final WriteAhead file;
     final Runnable onDurable;
 
-    /** The write-ahead frame that is being built contains this journal's records up to this position. */
+    /** The end position of this journal's records that are buffered for the next write to the write-ahead file. */
     long stagedLimit;
 
-    /** Whether the next checkpoint that begins will sync this journal. */
+    /** Whether this journal is on the list of journals whose segments the next checkpoint will sync. */
     boolean isListed;
 
     SharedSync(

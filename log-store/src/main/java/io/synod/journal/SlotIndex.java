@@ -5,13 +5,14 @@ import io.synod.protocol.Slot;
 
 /**
  * Maps each slot to the position of its current record. Only the writer thread changes it, but any thread may read it.
- * A thread that knows a slot to be decided finds a record with the decided value, though perhaps not the newest one.
+ * If a reader knows that a slot is decided, the record that it finds has the decided value. It may not be the slot's
+ * newest record.
  *
  * <pre>
  *    pages.at(slot / pageSlots) --&gt; | position | position | ...      0: none; lowest bit set: damaged body
  * </pre>
- * A slot far above all others costs only one page, because empty ranges have no pages. Only the most recent pages are
- * in memory (see {@link SlotMemory}).
+ * The index is divided into pages, with one 8-byte cell per slot. Empty ranges have no pages, so a slot far above all
+ * others costs only one page. Only the most recent pages are in memory (see {@link SlotMemory}).
  */
 final class SlotIndex implements AutoCloseable
 {
@@ -77,7 +78,9 @@ final class SlotIndex implements AutoCloseable
         });
     }
 
-    /** Clears the cells of damaged records that are being truncated from a page that is retained. */
+    /**
+     * Clears the cells of truncated slots whose records are damaged, in the first page that survives the truncation.
+     */
     private void dropFaulty(final long firstPage, final long throughSlot)
     {
         final SlotPage page = pages.at(firstPage);

@@ -19,8 +19,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                           ^               | changed meanwhile, or the disk is full
  *                           +---------------+
  * </pre>
- * The syncer thread calls {@link #work}, and the writer thread makes all other calls, so the writer does not wait for
- * the disk. The exception is replay, which would otherwise fill memory faster than the syncer can empty it.
+ * The syncer thread copies pages to the file ({@link #work}), so the writer thread, which makes all other calls, does
+ * not wait for the disk. During replay at startup, however, the writer copies pages itself. It would otherwise fill
+ * memory faster than the syncer can empty it.
  */
 final class SlotMemory implements AutoCloseable
 {
@@ -131,7 +132,7 @@ final class SlotMemory implements AutoCloseable
         }
     }
 
-    /** Until {@link #endReplay}, the writer thread copies pages itself. */
+    /** Makes the writer thread copy pages to the file itself, until {@link #endReplay}. */
     void beginReplay()
     {
         isReplaying = true;
@@ -224,7 +225,8 @@ final class SlotMemory implements AutoCloseable
     private UnsafeBuffer takeMemory()
     {
         completeBatch();
-        // A reader that sees new data in the reused memory must also see that its previous page has moved.
+        // This fence ensures that a reader who sees new data in a reused buffer also sees that the buffer's previous
+        // page has moved.
         VarHandle.storeStoreFence();
         final UnsafeBuffer memory = spareMemory.poll();
         return memory == null ? storage.memory(pageLength) : memory;
@@ -232,8 +234,8 @@ final class SlotMemory implements AutoCloseable
 
     private void release(final UnsafeBuffer memory)
     {
-        // Pages pile up in memory while the disk is full. The garbage collector frees the excess buffers once readers
-        // are done.
+        // Keep only a few spare buffers, although many pages pile up in memory while the disk is full. The garbage
+        // collector frees the rest once no reader uses them.
         if (spareMemory.size() < MAX_PAGES && memory.capacity() == pageLength)
         {
             spareMemory.add(memory);

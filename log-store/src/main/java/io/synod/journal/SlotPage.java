@@ -46,7 +46,8 @@ final class SlotPage
     {
         UnsafeBuffer from = cells;
         long cell = cellOf(from, index);
-        // The writer publishes a page's new location before it reuses the old one for other slots.
+        // Read again if the page has moved, because its old location may have been reused for other slots. The writer
+        // publishes the new location before any such reuse.
         while (hasMoved(from))
         {
             from = cells;
@@ -60,7 +61,7 @@ final class SlotPage
         return ~cell;
     }
 
-    /** Compares by identity, because a new object means a new location even if the contents are equal. */
+    /** Returns whether the cells have moved. It compares by identity, because every move creates a new object. */
     private boolean hasMoved(final Object from)
     {
         return from != cells;
@@ -96,7 +97,7 @@ final class SlotPage
         return memory;
     }
 
-    /** Copies the cells into other memory. Additional cells are empty. */
+    /** Moves the cells to a new buffer. If that buffer is longer, its additional cells are empty. */
     void copyTo(final UnsafeBuffer newMemory)
     {
         final int length = cells.capacity();
@@ -116,7 +117,7 @@ final class SlotPage
         isWritable = true;
     }
 
-    /** From now on the cells are read from the file. */
+    /** Switches readers to the copy of the cells in the file. */
     void onFile(final UnsafeBuffer cellsInFile, final int newPlace)
     {
         cells = cellsInFile;

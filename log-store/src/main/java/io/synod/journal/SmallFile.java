@@ -12,8 +12,8 @@ import io.synod.protocol.BufferCrc;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Helpers for the format that small files and segment headers share: eight magic letters, a format version, and a
- * trailing checksum.
+ * Helpers for the format that segment headers share with the journal's small files, such as {@code identity} and {@code
+ * mark}: eight magic letters, a format version, and a trailing checksum.
  */
 final class SmallFile
 {

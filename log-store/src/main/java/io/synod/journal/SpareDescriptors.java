@@ -20,7 +20,10 @@ import org.agrona.CloseHelper;
  */
 final class SpareDescriptors
 {
-    /** The number of spare descriptors, which exceeds what all journals of a process open at the same time. */
+    /**
+     * The number of spare descriptors. It exceeds the number of files that the journals of a process open at any one
+     * moment.
+     */
     private static final int COUNT = 8;
 
     /** Opening this file uses a descriptor and no other resource. */

@@ -79,17 +79,17 @@ public interface Storage extends ReadableStorage, AutoCloseable
     interface NewFile
     {
         /**
-         * Sets the file's length and writes its first bytes before it has all its blocks. After this call, {@link
-         * #finish} does not sync; that is left to the user of the mapped file. A machine crash may then leave the file
-         * sparse. This suits files whose contents are not synced, because most of their zeros never have to reach the
-         * disk. {@code head} must not be longer than the {@code pieceLength} of {@link Storage#create}. Returns false
-         * as {@link #fill} does.
+         * Sets the file's length and writes its first bytes, before the file has all its disk blocks. Use this for a
+         * file whose contents are not synced, so that most of its zeros never have to reach the disk. After this call,
+         * {@link #finish} does not sync, so a machine crash may leave the file sparse unless the caller syncs its
+         * mapping. {@code head} must not be longer than the {@code pieceLength} of {@link Storage#create}. A full disk
+         * is handled as in {@link #fill}.
          */
         boolean begin(UnsafeBuffer head);
 
         /**
-         * Writes the next zeros, at most to the end of the file, so that the file system allocates disk blocks. If the
-         * disk is full, it deletes the file and returns false, and this object must not be used again.
+         * Writes the next {@code length} zeros, or fewer at the end of the file, so that the file system allocates disk
+         * blocks. If the disk is full, it deletes the file and returns false, and this object must not be used again.
          */
         boolean fill(int length);
 
@@ -106,7 +106,10 @@ public interface Storage extends ReadableStorage, AutoCloseable
         void abandon();
     }
 
-    /** Pages of memory in a file. Any thread may read them; one at a time may write. */
+    /**
+     * A temporary file to which the slot index moves pages out of memory. Any thread may read the pages, but only one
+     * thread at a time may write.
+     */
     interface ScratchFile extends AutoCloseable
     {
         /**
@@ -116,7 +119,7 @@ public interface Storage extends ReadableStorage, AutoCloseable
          */
         UnsafeBuffer write(int place, UnsafeBuffer page);
 
-        /** Frees the space that an earlier process used and this one has not. */
+        /** Shrinks a file left by an earlier process to the part that this process has used. */
         default void trim()
         {
             // Nothing was written.
@@ -130,7 +133,9 @@ public interface Storage extends ReadableStorage, AutoCloseable
         }
     }
 
-    /** A mapped file. Any thread may read and store; only one at a time may call {@link #force}. */
+    /**
+     * A mapped file. Any thread may read and write its buffer, but only one thread at a time may call {@link #force}.
+     */
     interface MappedFile extends AutoCloseable
     {
         /** The contents of the file; always the same object. */
@@ -154,7 +159,9 @@ public interface Storage extends ReadableStorage, AutoCloseable
         /** Releases the resources of {@link #writeThrough}, which acquires them again if needed. */
         void endWriting();
 
-        /** Syncs a range to disk, including everything that this thread has stored or seen there before the call. */
+        /**
+         * Syncs a range to disk, including every change to the range that this thread has made or seen before the call.
+         */
         void force(int offset, int length);
 
         /** Dirties a range, so that the next fsync writes it even if a failed fsync has marked its pages clean. */

@@ -33,7 +33,7 @@ public final class Syncer
     private boolean isClosed;
     private boolean isMarkDue;
 
-    /** Null unless short runs of records become durable in a {@link WriteAhead} file. */
+    /** The link to the shared {@link WriteAhead} file, which makes small appends durable; null if it is not used. */
     private SharedSync shared;
 
     /** Durable records from this position on are in the write-ahead file, but may be unsynced in the journal. */
@@ -87,7 +87,10 @@ public final class Syncer
         }
     }
 
-    /** Hands the new records to the write-ahead file, if any, provided that they are short and lie in one segment. */
+    /**
+     * Passes the new records to the write-ahead file, if there is one. Returns false if they are too long or span more
+     * than one segment.
+     */
     private boolean tryShare()
     {
         if (shared == null)
@@ -115,7 +118,7 @@ public final class Syncer
         durable.setRelease(Math.max(durable.getPlain(), limit));
     }
 
-    /** Whether the journal depends on the write-ahead file. */
+    /** Returns whether some records are durable only in the write-ahead file. */
     synchronized boolean needsCheckpoint()
     {
         return sharedFrom != NOT_SHARED;
@@ -126,7 +129,8 @@ public final class Syncer
     {
         if (needsCheckpoint())
         {
-            // A clean close leaves nothing to checkpoint, so if the journal is closed, its last fsync failed.
+            // Treat a closed journal as failed. A clean close leaves nothing to checkpoint, so its last fsync must have
+            // failed.
             isFailed |= isClosed;
             refuseAfterFailure();
             force(sharedFrom, tail.getAcquire());
@@ -173,8 +177,8 @@ public final class Syncer
     }
 
     /**
-     * Stores the position of the last {@link #tryForce} in the mark. If the syncer thread is busy, that thread stores
-     * it in its next iteration.
+     * Stores the position that the last {@link #tryForce} made durable in the mark file. If the syncer thread is busy,
+     * this leaves the work to that thread's next iteration.
      */
     public void tryMark()
     {
@@ -210,8 +214,7 @@ public final class Syncer
         refuseAfterFailure();
         unmapPassed();
         final int erasures = allocator.erasures();
-        // The flag stays set if the call throws, because a file whose fsync failed must not be synced again and then
-        // used.
+        // Leave isFailed set if the call throws. A file whose fsync failed must never be synced again and then used.
         isFailed = true;
         final int workCount = allocator.work(tail.getAcquire(), nowNs);
         isFailed = false;
@@ -260,7 +263,9 @@ public final class Syncer
         allocator.leave(bytes);
     }
 
-    /** Returns whether the disk is too full for the next segment, which is retried. Any thread may call this. */
+    /**
+     * Returns whether the disk is too full for the next segment. The syncer keeps retrying. Any thread may call this.
+     */
     public boolean isOutOfSpace()
     {
         return allocator.isOutOfSpace();

@@ -4,8 +4,9 @@ package io.synod.journal;
 import org.agrona.collections.LongArrayList;
 
 /**
- * Tracks the points at which the journal can be truncated: in each segment, the first record that carries the
- * acceptor's state. Used only by the writer thread.
+ * Tracks the points at which the journal can be truncated. A segment's point is its first record that stores the
+ * acceptor's state, such as the highest promise. Thanks to that record, startup does not need the earlier segments.
+ * Used only by the writer thread.
  */
 final class TruncationPoints
 {
@@ -16,7 +17,10 @@ final class TruncationPoints
 
     private final int shift;
 
-    /** Three values per point: the end of its record, the journal's last slot at that time, and replicated time. */
+    /**
+     * Three values per point: the end position of its record, and the journal's last slot and the replicated time when
+     * the record was written.
+     */
     private final LongArrayList fields = new LongArrayList();
 
     TruncationPoints(final int segmentLength)
@@ -75,7 +79,10 @@ final class TruncationPoints
         return fields.getLong(i * FIELDS + END) - 1 >> shift << shift;
     }
 
-    /** Returns the position of the last segment whose point is older than a replicated time, or 0 if there is none. */
+    /**
+     * Returns the base position of the last segment whose point was written before the given replicated time, or 0 if
+     * there is none.
+     */
     long positionFrom(final long timeNs)
     {
         long position = 0;

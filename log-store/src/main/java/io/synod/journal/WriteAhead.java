@@ -15,9 +15,9 @@ import io.synod.annotation.Internal;
 /**
  * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Each
  * journal's syncer copies its new bytes (a <em>piece</em>) into a shared buffer (a <em>frame</em>), and {@link #work}
- * appends the frame to a ring in a file. A <em>checkpoint</em> syncs the journals themselves, a few after each frame,
- * and then releases the older part of the ring. A <em>wipe</em> zeroes released frames, to erase copies of expired
- * records. All syncers and this class run on one thread.
+ * appends the frame to a file that is used as a ring buffer. A <em>checkpoint</em> syncs the journals' own files, a few
+ * journals after each frame, and then releases the older part of the ring. A <em>wipe</em> zeroes released frames, to
+ * erase copies of expired records. All syncers and this class run on one thread.
  */
 @Internal
 public final class WriteAhead implements AutoCloseable
@@ -28,7 +28,7 @@ public final class WriteAhead implements AutoCloseable
     private static final int FRAME_PART = 8;
     private static final int PIECE_PART = 4;
 
-    /** A checkpoint begins when half of the ring is used, and ends before another quarter is. */
+    /** A checkpoint begins when half of the ring is used, and must end before another 1/4 of the ring is used. */
     private static final int CHECKPOINT_PART = 4;
 
     /** The minimum pause between wipes. It is longer if the wipe's checkpoint had to sync many journals. */
@@ -53,8 +53,8 @@ public final class WriteAhead implements AutoCloseable
     private boolean isFailed;
 
     /**
-     * Frames before this position are zeroed. The current wipe runs up to {@code wipingPosition}, and the next one must
-     * reach {@code wantedPosition}.
+     * Frames before this position have been zeroed. {@code wipingPosition} is where the wipe in progress will end, and
+     * {@code wantedPosition} is how far wipes have been requested.
      */
     private long wipedPosition;
     private long wipingPosition;
@@ -66,7 +66,7 @@ public final class WriteAhead implements AutoCloseable
         this.storage = storage;
         this.file = file;
         position = file.start();
-        // An earlier run may have left frames anywhere in the ring.
+        // Make the first wipe cover the whole ring, because an earlier run may have left frames anywhere in it.
         wipedPosition = position - file.ringLength();
         wipingPosition = wipedPosition;
         wantedPosition = wipedPosition;
@@ -75,13 +75,13 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Opens or creates the file, and writes its records back into the journals, none of which may be open. The storage
-     * is closed with the result, or at once if this call fails.
+     * Opens or creates the file, and writes its records back into the journals, none of which may be open. Closing the
+     * returned object closes {@code storage}. If this call fails, it closes {@code storage} itself.
      *
      * @param ringLength for a new file: a power of two, at least 4,096.
      * @param salt       for a new file: a random number.
      * @param groups the ids of the logs that have a journal directory.
-     * @param journals opens the journal directory of such a log.
+     * @param journals opens the journal directory of the log with a given id.
      * @throws StorageFault if the file is damaged, or is missing although a journal needs it.
      */
     public static WriteAhead open(
@@ -130,7 +130,10 @@ public final class WriteAhead implements AutoCloseable
         staged.add(journal);
     }
 
-    /** Ensures that the longest piece fits into the next frame. This may sync any journal. */
+    /**
+     * Writes the current frame if a piece of the maximum length would not fit into it. Doing so may continue a
+     * checkpoint, and thereby sync any journal.
+     */
     void ensureSpace()
     {
         if (frameLength + WriteAheadFile.PIECE_HEADER_LENGTH + maxPieceLength() > frame.capacity())
@@ -212,8 +215,8 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Begins or continues a checkpoint. It is paced so that live frames take less than 3/4 of the ring plus two frames,
-     * which fits because a frame takes at most 1/8.
+     * Begins or continues a checkpoint. Journals are synced fast enough that the unreleased frames take less than 3/4
+     * of the ring, plus two frames. The ring cannot overflow, because a frame takes at most 1/8 of it.
      */
     private int checkpoint(final boolean isIdle)
     {

@@ -23,8 +23,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   frame, from 8192        crc 4 | length 4 | position 8 | salt 8 | pieces, then zeros up to a multiple of 512
  *   piece                   group 4 | length 4 | incarnation digest 8 | segment's position 8 | offset 8 | bytes
  * </pre>
- * The frames from {@code start} on are needed. The random salt keeps a command's bytes in an old frame from being
- * mistaken for a frame. Not thread-safe.
+ * Recovery needs the frames from position {@code start} on. Each frame contains the file's random salt, so that command
+ * bytes left in an old frame cannot be mistaken for a frame header. Not thread-safe.
  */
 final class WriteAheadFile implements AutoCloseable
 {
@@ -129,7 +129,7 @@ final class WriteAheadFile implements AutoCloseable
         return start;
     }
 
-    /** The pieces of all frames that are needed, in the order in which they were written. */
+    /** Returns the pieces of all frames from {@link #start()} on, in the order in which they were written. */
     List<Piece> read()
     {
         final List<Piece> pieces = new ArrayList<>();
@@ -139,7 +139,8 @@ final class WriteAheadFile implements AutoCloseable
             addPieces(frame, pieces);
             position += BitUtil.align(frame.capacity(), SECTOR_LENGTH);
         }
-        // Each frame is durable before the next is written, so a crash can tear only the last.
+        // A valid frame after an invalid one means damage. Each frame is durable before the next is written, so a crash
+        // can tear only the last.
         for (long later = position + SECTOR_LENGTH; later < start + ringLength; later += SECTOR_LENGTH)
         {
             if (frameAt(later) != null)

@@ -15,9 +15,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.journal.WriteAheadFile.Piece;
 
 /**
- * Copies records from the {@link WriteAhead} file back into their journals at startup, in case a machine crash lost
- * them there. The bytes at a durable position never change, so this can be repeated, even after later records were
- * written.
+ * Copies records from the {@link WriteAhead} file back into their journals at startup, because a machine crash may have
+ * lost the journals' unsynced writes. Repeating this is safe, even after later records were written, because the bytes
+ * at a durable position never change.
  */
 final class WriteBack
 {
@@ -80,8 +80,8 @@ final class WriteBack
     }
 
     /**
-     * Returns a segment's pieces. If the log was removed from this node and added again, its directory has a new
-     * incarnation, and old pieces do not match.
+     * Returns the pieces that belong to a segment, among all pieces of its log. If the log was removed from this node
+     * and added again, its directory has a new incarnation, and old pieces do not match.
      */
     static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
     {
@@ -99,8 +99,8 @@ final class WriteBack
     }
 
     /**
-     * Rejects a missing write-ahead file if a journal was open when the machine went down, because that journal cannot
-     * know what it has acknowledged.
+     * Called when the write-ahead file is missing. Throws if a journal was open when the machine went down, because
+     * that journal may have acknowledged records that were durable only in the missing file.
      */
     static void refuseLostFile(final Set<Integer> groups, final IntFunction<Storage> journals)
     {

@@ -29,8 +29,8 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     private final Path directory;
 
     /**
-     * Does not touch the disk; {@link SnapshotStore#open} creates the directory. The member's data directory must be
-     * locked before a store is opened.
+     * Creates the storage without touching the disk; {@link SnapshotStore#open} creates the directory. The member's
+     * data directory must be locked before that call.
      */
     public DiskSnapshotStorage(final Path dataDirectory)
     {
@@ -129,7 +129,10 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         Files.deleteIfExists(directory.resolve(name));
     }
 
-    /** Retries if an interrupt closes the channel, which is not a disk failure, and keeps the interrupt status. */
+    /**
+     * Syncs the directory. An interrupt closes the channel but is not a disk failure, so this method then retries and
+     * preserves the interrupt status.
+     */
     @Override
     public void forceDirectory() throws IOException
     {

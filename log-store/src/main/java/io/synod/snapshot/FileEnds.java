@@ -12,7 +12,8 @@ import static io.synod.snapshot.SnapshotFormat.END_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.HEAD_LENGTH;
 
 /**
- * The header and trailer (end block) of a snapshot file, which show whether it is complete without reading all of it.
+ * The header and trailer (end block) of a snapshot file. They show whether the file is complete, so the rest need not
+ * be read.
  */
 record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
 {

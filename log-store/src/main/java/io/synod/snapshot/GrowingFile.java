@@ -9,7 +9,7 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 /** Writes a file sequentially, with periodic fsyncs and an optional rate limit. Any failure deletes the file. */
 final class GrowingFile
 {
-    /** The bytes between two fsyncs. Larger fsyncs would delay the journal's fsyncs. */
+    /** The number of bytes written between two fsyncs. Syncing more at once would delay the journal's fsyncs. */
     static final int FORCE_STEP = 8 * 1024 * 1024;
 
     private static final long SECOND_NS = 1_000_000_000;
@@ -138,7 +138,7 @@ final class GrowingFile
         }
     }
 
-    /** Closes and deletes the file, and returns the reason for the caller to throw. */
+    /** Closes and deletes the file. Returns {@code reason}, so that the caller can throw it. */
     IOException abandon(final IOException reason)
     {
         close();

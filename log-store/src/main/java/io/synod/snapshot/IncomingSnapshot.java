@@ -52,7 +52,7 @@ public final class IncomingSnapshot implements AutoCloseable
      * is {@link #nextOffset}.
      *
      * @throws SnapshotDamage if the bytes are damaged. {@link #nextOffset} then points to the damaged piece, which can
-     *     be sent again. If that fails too, the peer's file is damaged.
+     *     be sent again. If the piece arrives damaged again, the peer's file is damaged.
      * @throws SnapshotDiskFull if the disk is full. The partial file is then deleted.
      */
     public boolean write(final long offset, final DirectBuffer buffer, final int index, final int length)
@@ -164,8 +164,8 @@ public final class IncomingSnapshot implements AutoCloseable
     }
 
     /**
-     * Verifies the prefix that was received earlier. If files are synced, it also rewrites the prefix, because after a
-     * failed fsync the page cache can show bytes that are not on disk.
+     * Verifies the part of the file that was received before the transfer was interrupted. If fsync is enabled, this
+     * also rewrites that part, because after a failed fsync the page cache can show bytes that are not on disk.
      */
     private static void resume(
         final SnapshotFile source, final GrowingFile file, final PartCheck check, final ByteBuffer part,
@@ -196,7 +196,7 @@ public final class IncomingSnapshot implements AutoCloseable
         }
         catch (final SnapshotDamage damage)
         {
-            // The peer sends the rest again.
+            // Stop at the damaged piece. The peer sends the file again from there.
             part.clear();
         }
     }

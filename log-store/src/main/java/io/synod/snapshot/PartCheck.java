@@ -12,7 +12,7 @@ import static io.synod.snapshot.SnapshotFormat.TABLE_SECTION;
 
 /**
  * Verifies the parts of a snapshot file in order: head, pieces, section table and end block (see {@link
- * SnapshotFormat}). A rejected part changes no state, so another copy of it can be tried.
+ * SnapshotFormat}). A rejected part changes no state, so the caller can fetch that part again and retry.
  */
 final class PartCheck
 {
@@ -45,8 +45,9 @@ final class PartCheck
     }
 
     /**
-     * Returns the length of the next part, as far as its first {@code available} bytes reveal it. The result exceeds
-     * {@code available} until the part is complete.
+     * Returns how many bytes of the next part are needed, judging by its first {@code available} bytes. If a piece's
+     * header is incomplete, the result is only the header's length. The result exceeds {@code available} until the part
+     * is complete.
      */
     int partLength(final ByteBuffer part, final int available) throws SnapshotDamage
     {

@@ -22,7 +22,10 @@ final class SnapshotCatalog
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     private volatile List<SnapshotInfo> valid = List.of();
 
-    /** Reads each file's header and trailer. Also syncs the files if asked, as an earlier run may not have done so. */
+    /**
+     * Reads each file's header and trailer. If {@code isForced}, it also syncs the files, which an earlier run may have
+     * left unsynced.
+     */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
     {
         final List<SnapshotInfo> found = new ArrayList<>();

@@ -7,7 +7,10 @@ import org.agrona.DirectBuffer;
 
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
 
-/** Verifies a snapshot that is embedded in another file, as its bytes arrive in order, without storing them. */
+/**
+ * Verifies a snapshot that is embedded in another file. The caller passes the snapshot's bytes in order, and they are
+ * not stored.
+ */
 public final class SnapshotCheck
 {
     private final PartCheck check;

@@ -19,13 +19,16 @@ final class SnapshotNames
         return String.format("%016x.snapshot", slot);
     }
 
-    /** A snapshot that this member is writing. */
+    /** Returns the name of a snapshot that this member is writing. */
     static String unfinished(final long slot)
     {
         return String.format("%016x.new", slot);
     }
 
-    /** A snapshot that is being received. The digest in the name keeps a different snapshot from resuming it. */
+    /**
+     * Returns the name of a snapshot that is being received. It includes the digest, so that a transfer never resumes
+     * from the partial file of a different snapshot.
+     */
     static String received(final SnapshotInfo offered)
     {
         return String.format("%016x-%016x.part", offered.head().slot(), offered.digest());

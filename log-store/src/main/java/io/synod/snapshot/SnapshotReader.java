@@ -64,9 +64,9 @@ public final class SnapshotReader implements AutoCloseable
     }
 
     /**
-     * Opens a section, or returns an empty stream if there is no such section. Several can be open at once. The stream
-     * never returns bytes from a chunk with a wrong checksum; that read and all later reads throw {@link
-     * SnapshotDamage}.
+     * Opens a section, or returns an empty stream if there is no such section. Several sections can be open at once.
+     * The stream never returns bytes from a chunk with a wrong checksum. The read that reaches such a chunk throws
+     * {@link SnapshotDamage}, as do all later reads.
      */
     public InputStream section(final int id)
     {

@@ -28,7 +28,7 @@ final class SnapshotReserve
         this.isForced = isForced;
     }
 
-    /** Finds the file that an earlier run created. A crash may have left it short. */
+    /** Reads the length of the file, if an earlier run created it. A crash may have left it incomplete. */
     void find() throws IOException
     {
         if (storage.list().contains(NAME))

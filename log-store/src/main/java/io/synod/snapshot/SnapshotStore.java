@@ -16,8 +16,8 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
  * Manages a member's snapshot files. A snapshot is listed only once it is complete and durable. Thread-safe: one thread
  * may write a snapshot and another receive one, while others read or list.
  * <p>
- * A failure after which it is unknown which snapshots would survive a crash throws a {@link StorageFault}, and the
- * member stops. Any other failure costs only one snapshot, and throws an {@link IOException}.
+ * If a failure leaves it unknown which snapshots would survive a crash, the store throws a {@link StorageFault}, and
+ * the member stops. Any other failure costs only one snapshot, and throws an {@link IOException}.
  */
 public final class SnapshotStore implements AutoCloseable
 {
@@ -224,8 +224,9 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Deletes the snapshots that end too early to be followed by a log that starts at {@code firstSlot}, but never the
-     * newest one. Otherwise like {@link #keepNewest}.
+     * Deletes the snapshots that end before slot {@code firstSlot - 1}, because a log that starts at {@code firstSlot}
+     * cannot be replayed on top of them. The newest snapshot is always kept. In other respects this works like {@link
+     * #keepNewest}.
      */
     public synchronized void keepContinued(final long firstSlot)
     {
@@ -265,7 +266,10 @@ public final class SnapshotStore implements AutoCloseable
         reserve.want(length);
     }
 
-    /** Sets a callback that can free disk space for each new file. It gets the expected length, or 0 if unknown. */
+    /**
+     * Sets a callback that runs before each new snapshot file is created, and may free disk space for it. The callback
+     * gets the file's expected length, or 0 if that is unknown.
+     */
     public void beforeEachFile(final LongConsumer newSpaceFreer)
     {
         spaceFreer = newSpaceFreer;
@@ -286,15 +290,19 @@ public final class SnapshotStore implements AutoCloseable
         return reserve.length();
     }
 
-    /** Returns the bytes that the reserve lacks, which other files must leave free. Does not touch the disk. */
+    /**
+     * Returns how many bytes the {@code reserve} file is short of its wanted length. Other files must leave this much
+     * disk space free. Does not touch the disk.
+     */
     public long lackingReserve()
     {
         return reserve.lacking();
     }
 
     /**
-     * Starts to receive a peer's snapshot. If a part of the same snapshot exists, it is verified and resumed; parts of
-     * other snapshots are deleted. Only one can be received at a time, and the result must be closed.
+     * Starts to receive a peer's snapshot. If a partial file of the same snapshot exists, it is verified and the
+     * transfer resumes. Partial files of other snapshots are deleted. Only one snapshot can be received at a time, and
+     * the returned object must be closed.
      *
      * @throws SnapshotDamage if the offered length is impossible.
      * @throws SnapshotDiskFull if there is no space for it.

@@ -16,8 +16,8 @@ import org.agrona.CloseHelper;
 
 /**
  * Writes a new file sequentially with direct I/O, bypassing the page cache. A snapshot is as large as the state, so
- * caching it would take much memory. Worse, that many dirty pages make Linux write back all files, and a store into a
- * journal page can then block for a second or more.
+ * caching it would take much memory. Worse, a large number of dirty pages makes Linux write back all files, and a write
+ * to a mapped journal page can then block for a second or more.
  * <p>
  * Direct I/O writes only whole blocks, so {@link #flush} writes the last partial block through the cache. Everything
  * goes through the cache if the file system does not support direct I/O.
@@ -26,7 +26,8 @@ final class UncachedOutput implements AutoCloseable
 {
     private static final int MAX_LENGTH = 1 << 20;
     /**
-     * The block length of nearly all file systems. If it is wrong, the first direct write fails, and the cache is used.
+     * The block length to assume if the real one is unknown. Nearly all file systems use it. If it is wrong, the first
+     * direct write fails, and the page cache is used instead.
      */
     private static final int USUAL_BLOCK_LENGTH = 4096;
 
@@ -41,7 +42,8 @@ final class UncachedOutput implements AutoCloseable
     private FileChannel uncached;
 
     /**
-     * Opens an empty file again for direct I/O. The caller has it open as {@code cached}, and must close that channel.
+     * Opens a second channel to an empty file, for direct I/O. {@code cached} is the caller's ordinary channel to the
+     * file, which the caller must close.
      */
     UncachedOutput(final Path path, final FileChannel cached) throws IOException
     {
@@ -62,7 +64,7 @@ final class UncachedOutput implements AutoCloseable
         }
         catch (final IOException | UnsupportedOperationException unknown)
         {
-            // Java looks for the mount point of the file, and a chroot may have none.
+            // This can fail in a chroot, where Java may not find the file's mount point.
             return USUAL_BLOCK_LENGTH;
         }
     }
@@ -75,7 +77,7 @@ final class UncachedOutput implements AutoCloseable
         }
         catch (final IOException | UnsupportedOperationException | NoClassDefFoundError refused)
         {
-            // The class is missing on a module path without jdk.unsupported.
+            // Do without direct I/O. ExtendedOpenOption is missing on a module path without jdk.unsupported.
             return null;
         }
     }

@@ -24,9 +24,10 @@ import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.StateDigests;
 
 /**
- * Runs a state machine on the applier thread: applies decided commands, passes on replies, and compares digests of the
- * state with the other members. The replica thread may also apply <i>short</i> commands, which take microseconds. A
- * lock lets the two threads take turns.
+ * Runs a state machine on the applier thread: applies decided commands, passes replies to the replica thread, and
+ * compares digests of the state with the other members. The replica thread may also apply <i>short</i> commands, which
+ * take microseconds. A lock ensures that only one of the two threads uses the state machine. The time for which a
+ * thread holds it is called a <i>turn</i>.
  */
 public final class ApplierAgent implements Agent
 {
@@ -139,14 +140,20 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    /** Also clears an interrupt left by the machine, which would stop this thread, even the replica thread. */
+    /**
+     * Releases the lock, and clears any interrupt status that the state machine has set. An interrupt would stop the
+     * current thread, which may be the replica thread.
+     */
     private void endTurn()
     {
         Thread.interrupted();
         turn.unlock();
     }
 
-    /** Digests from before the snapshot are unknown, so they are not sent. */
+    /**
+     * Publishes the applied sequence after a restore. Digests from before the snapshot are unknown, so they are marked
+     * as sent.
+     */
     private void onRestored()
     {
         sentSequence = Math.max(sentSequence, history.restoredThrough());
@@ -158,7 +165,8 @@ public final class ApplierAgent implements Agent
     {
         if (!turn.tryLock())
         {
-            // The replica thread's turn takes microseconds, so this thread must not go to sleep.
+            // Report work so that this thread does not sleep, because the replica thread's turn takes only
+            // microseconds.
             YieldingIdleStrategy.INSTANCE.idle();
             return 1;
         }
@@ -182,7 +190,8 @@ public final class ApplierAgent implements Agent
 
     private int applyAndCompare()
     {
-        // Read this before the snapshot requests: a request for a slot is made before later slots are decided.
+        // Read the decided slot before checking for a snapshot request, so that the applier cannot pass the requested
+        // slot. The request is always made before later slots are decided.
         final long decided = decidedThrough.getAsLong();
         final long before = history.lastSequence();
         final boolean mayApply = snapshots.begin();
@@ -260,7 +269,10 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    /** Sends digests to the other members: whenever a window is full, or when no command has come for a while. */
+    /**
+     * Sends digests to the other members: after every {@link #WINDOW} commands, or when no command has come for a
+     * while.
+     */
     private int sendDigests(final long nowNs)
     {
         final long last = history.lastSequence();

@@ -50,13 +50,19 @@ public final class ApplierInbox
         return queries.write(1, query, 0, query.capacity());
     }
 
-    /** Reports that a client has the answers through a request. The client repeats this, so it may be dropped. */
+    /**
+     * Reports that a client has received the replies up to and including this request. The report is dropped if the
+     * ring is full, which is harmless because the client repeats it.
+     */
     public void putTaken(final long sessionId, final long requestId)
     {
         putRequest(TAKEN, sessionId, requestId);
     }
 
-    /** Reports that a client lacks the answers from a request on. The client repeats this, so it may be dropped. */
+    /**
+     * Reports that a client is missing the replies from this request on. The report is dropped if the ring is full,
+     * which is harmless because the client repeats it.
+     */
     public void putAsked(final long sessionId, final long requestId)
     {
         putRequest(ASKED, sessionId, requestId);

@@ -8,8 +8,8 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * Everything that a state machine's applier thread shares with the replica thread. Each part consists of ring buffers
- * and volatile fields that have one writer.
+ * Everything that a state machine's applier thread shares with the replica thread. The threads communicate through ring
+ * buffers and volatile fields, each of which has a single writer.
  */
 public final class ApplierMailbox
 {
@@ -23,7 +23,7 @@ public final class ApplierMailbox
     {
     }
 
-    /** The default sizes, which named logs reach only by growing. */
+    /** The default ring sizes. The rings of a named log start small, and grow up to these sizes. */
     private static final Lengths DEFAULT_LENGTHS =
         new Lengths(1 << 20, 1 << 17, 1 << 20, MachineReplies.MAX_PART_LENGTH);
 
@@ -46,7 +46,7 @@ public final class ApplierMailbox
         this(reports, replica, new Sleeper(), DEFAULT_LENGTHS, false);
     }
 
-    /** Creates a mailbox with other ring sizes. Small rings make answers wait. */
+    /** Creates a mailbox with custom ring sizes. With small rings, answers more often have to wait for space. */
     public ApplierMailbox(final Consumer<Throwable> reports, final Sleeper replica, final Lengths lengths)
     {
         this(reports, replica, new Sleeper(), lengths, false);
@@ -68,15 +68,18 @@ public final class ApplierMailbox
     }
 
     /**
-     * A mailbox for one of many state machines, whose buffers grow on demand. The machine shares its thread with
-     * others: {@code applier} is woken when it has work.
+     * Creates a mailbox whose buffers start small and grow on demand, for a node with many state machines. These
+     * machines share the thread {@code applier}, which is woken when this machine has work.
      */
     public static ApplierMailbox small(final Consumer<Throwable> reports, final Sleeper replica, final Sleeper applier)
     {
         return new ApplierMailbox(reports, replica, applier, DEFAULT_LENGTHS, true);
     }
 
-    /** Leaves all commands to the applier's thread. Call this after the applier is created, before the replica runs. */
+    /**
+     * Stops the replica thread from applying short commands itself. Call this after the applier is created, and before
+     * the replica runs.
+     */
     public void keepOffReplicaThread()
     {
         shortWork = decided -> false;
@@ -120,7 +123,7 @@ public final class ApplierMailbox
         return new GrowingRing(isSmall ? SMALL_RING_LENGTH : capacity, capacity);
     }
 
-    /** Sets the function behind {@link #applyShort}. */
+    /** Sets the function that {@link #applyShort} calls. */
     void shortWork(final LongPredicate newShortWork)
     {
         shortWork = newShortWork;

@@ -14,19 +14,25 @@ import io.synod.transport.client.MachineReplies;
 
 /**
  * The messages from the state machine to the replica thread: replies, query answers, digests, and the next timer's
- * deadline. While the replica thread applies short commands, it takes the applier's role, and their replies bypass the
- * ring.
+ * deadline. They travel in a ring buffer. The replica thread may also apply short (fast) commands itself, and the
+ * replies to those commands bypass the ring.
  * <p>
- * A reply that does not fit waits here, and no further command is applied. Digests that do not fit are dropped, because
- * later ones serve as well. A ring accepts no message above an eighth of its length, so long replies use a separate
- * queue.
+ * If the ring is full, a reply waits in this object, and no further command is applied. Digests are dropped instead,
+ * because later digests reveal a divergence just as well. The ring accepts no message longer than an eighth of its
+ * capacity, so long replies use a separate queue.
  */
 final class ApplierOutbox implements ReplySink
 {
-    /** As a sequence: this member sends no replies. As a time: no timer is set. */
+    /**
+     * In {@link #replyFrom}, means that this member sends no replies. In {@link #awaitTime}, means that no timer is
+     * set.
+     */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Precedes an answer: a command's session, request id and sequence, or a query's connection, nonce, result. */
+    /**
+     * The length of an answer's header, which is three longs. For a command they are the session, request id and
+     * sequence. For a query they are the connection, nonce and result.
+     */
     static final int HEADER_LENGTH = 24;
 
     /** The longest message in the ring. */
@@ -86,7 +92,7 @@ final class ApplierOutbox implements ReplySink
         return waitingLength == 0 || isOnReplica && trySendDirectly() || tryEnqueue();
     }
 
-    /** Records which thread is applying commands. Call this only during that thread's turn. */
+    /** Records which thread is applying commands. The caller must hold the lock on the state machine. */
     void onReplica(final boolean isReplicaThread)
     {
         isOnReplica = isReplicaThread;
@@ -117,7 +123,10 @@ final class ApplierOutbox implements ReplySink
         return waitingLength == 0;
     }
 
-    /** Passes an answer on, or retains it if the ring is full. Call this only after {@link #ensureSpace} succeeded. */
+    /**
+     * Sends an answer to the replica thread, or keeps it if the ring is full. Call this only after {@link #ensureSpace}
+     * succeeded.
+     */
     private void put(
         final int type,
         final long first,
@@ -148,7 +157,8 @@ final class ApplierOutbox implements ReplySink
             waitingType = type + LONG;
             waitingLength = HEADER_LENGTH;
         }
-        // On the replica thread the next ensureSpace sends it, so that no transport code runs inside the machine.
+        // On the replica thread, leave the sending to the next ensureSpace, so that no transport code runs inside a
+        // call from the state machine.
         if (!isOnReplica)
         {
             tryEnqueue();
@@ -219,7 +229,7 @@ final class ApplierOutbox implements ReplySink
     {
         if (timeNs != awaitedTimeNs)
         {
-            // A sleeping replica has set its timer for the old deadline.
+            // Wake the replica thread if the new deadline is earlier, because it may be sleeping until the old one.
             isWakeDue |= timeNs < awaitedTimeNs;
             awaitedTimeNs = timeNs;
         }
@@ -263,7 +273,10 @@ final class ApplierOutbox implements ReplySink
         applier.wake();
     }
 
-    /** Whether an answer of this length comes from {@link #longReply}, and not from the ring, which is overwritten. */
+    /**
+     * Whether an answer of this length is delivered through {@link #longReply}. Unlike the ring's memory, such a buffer
+     * is never overwritten.
+     */
     boolean isLong(final int replyLength)
     {
         return replyLength > maxInRing;

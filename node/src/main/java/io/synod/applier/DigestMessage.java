@@ -6,7 +6,10 @@ import org.agrona.MutableDirectBuffer;
 
 import io.synod.transport.StateDigests;
 
-/** The layout of state digests in a ring: the last sequence, followed by the digests that end at it. */
+/**
+ * Encodes state digests as a message between the applier and replica threads. The message has the sequence of the last
+ * command, followed by one digest for each of the consecutive commands up to that sequence.
+ */
 final class DigestMessage
 {
     static final int MAX_LENGTH = 8 + 8 * StateDigests.MAX_DIGESTS;

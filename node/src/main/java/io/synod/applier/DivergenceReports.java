@@ -5,6 +5,8 @@ package io.synod.applier;
 @FunctionalInterface
 public interface DivergenceReports
 {
-    /** {@code memberId} is known to differ from the majority after the command with this sequence. */
+    /**
+     * Creates the exception for a member whose state differs from the majority's after the command with this sequence.
+     */
     RuntimeException report(int memberId, long sequence, String effect);
 }

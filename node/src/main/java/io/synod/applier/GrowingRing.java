@@ -88,8 +88,8 @@ final class GrowingRing
     }
 
     /**
-     * Whether a read has consumed only the padding at the ring's end. It must then be repeated: it reports no work, so
-     * a thread that is shared by many logs would not read again.
+     * Whether a read that returned no messages has consumed the padding at the ring's end. Such a read must be repeated
+     * at once. Otherwise a thread that serves many logs would see no work, and would not read this ring again.
      */
     private boolean wasPadding(final OneToOneRingBuffer ring, final long position)
     {

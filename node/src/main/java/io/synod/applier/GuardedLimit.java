@@ -12,13 +12,16 @@ import io.synod.StateLimit;
 import io.synod.server.RightsCheck;
 
 /**
- * Calls the state machine's {@link StateLimit} on the replica's thread. Exceptions of the limit are reported and do not
- * stop the member, because a client's request can cause them.
+ * Wraps the state machine's {@link StateLimit}, with which the replica thread checks requests. If the limit throws, the
+ * exception is reported but does not stop the member, because a client's request can cause it.
  */
 public final class GuardedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
-    /** A view that ends where the request being checked ends, so that the limit cannot read the next request. */
+    /**
+     * A view of the request that is being checked. It ends with that request, so that the limit cannot read the next
+     * one.
+     */
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
     /** Null if there is no machine, or it has no limit. */
     private StateLimit limit;
@@ -33,7 +36,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         this.reports = reports;
     }
 
-    /** For a member without a state machine. */
+    /** Returns an instance for a member without a state machine. */
     public static GuardedLimit none()
     {
         return new GuardedLimit(null);
@@ -60,7 +63,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         }
     }
 
-    /** See {@link StateLimit#reclaim}. For the thread that applies commands. */
+    /** Frees memory as in {@link StateLimit#reclaim}. Only the thread that applies commands may call this. */
     boolean reclaim()
     {
         return limit != null && limit.reclaim();

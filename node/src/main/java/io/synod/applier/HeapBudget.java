@@ -7,22 +7,25 @@ import io.synod.StateLimit;
 
 /**
  * Sums the heap that the state machines of a node's logs use, and reports to each machine how much the others use. Only
- * leaders act on that figure, before a command is in the log, so members with different totals still agree on each
- * command. This class also limits the number of replicas, each of which needs some heap regardless of its state.
- * Thread-safe.
+ * a leader acts on that figure, and only before it appends a command. Members with different totals therefore still
+ * agree on each command's outcome. This class also limits the number of replicas, each of which needs some heap
+ * regardless of its state. Thread-safe.
  */
 public final class HeapBudget
 {
     /** The heap of a replica without its state. An idle one with a store takes about 90 KiB. */
     static final long REPLICA_BYTES = 96 << 10;
 
-    // The following are fractions of the heap. States may take 0.6 of it.
+    // The following constants are fractions of the heap. The states of all logs together may use 0.6 of it.
 
     /** Heap that replicas use beyond this fraction is deducted from the heap that states may use. */
     private static final double REPLICAS_BESIDE_STATES = 0.15;
     private static final double MAX_REPLICAS = 0.5;
     private static final double MAX_FOR_NEW_LOGS = 0.75;
-    /** Higher, so that the members of a full cluster can take over some replicas of a member that is removed. */
+    /**
+     * The limit for replicas of existing logs. It is higher than for new logs, so that the members of a full cluster
+     * can take over some replicas from a member that is removed.
+     */
     private static final double MAX_FOR_MOVED_LOGS = 0.85;
 
     private final long heapBytes;
@@ -58,7 +61,10 @@ public final class HeapBudget
         return Math.max(0, (long)(heapBytes * MAX_FOR_NEW_LOGS) - replicas * REPLICA_BYTES - total.get());
     }
 
-    /** Returns why the node cannot run one more replica, of a new log or of an existing one; null if it can. */
+    /**
+     * Returns why the node has no heap for one more replica, or null if it has enough. The limit depends on whether the
+     * log is new.
+     */
     public String refusalOfReplica(final boolean isNewLog)
     {
         final int count = replicas;
@@ -70,7 +76,10 @@ public final class HeapBudget
             "restart the member with a larger -Xmx";
     }
 
-    /** Replaces the bytes that were counted for a state with its current usage, and returns that usage. */
+    /**
+     * Updates the total with one state's current heap usage, in place of the previous figure {@code counted}. Reports
+     * the other logs' usage to {@code limit}, and returns the current usage.
+     */
     long update(final StateLimit limit, final long counted)
     {
         final long used = Math.max(0, limit.heapBytes());

@@ -38,8 +38,8 @@ public final class MachineBridge
     private final long[] digests = new long[StateDigests.MAX_DIGESTS];
     private final ControlledMessageHandler onMessage = this::onMessage;
     /**
-     * The first command whose reply this member may send. Earlier ones were decided before it started, and an earlier
-     * leader sent their replies.
+     * The first command whose reply this member may send. Earlier commands were decided before this member started, so
+     * an earlier leader sent their replies.
      */
     private final long firstReplied;
     private final PendingQueries queries;
@@ -77,7 +77,7 @@ public final class MachineBridge
     /**
      * Submits a query. The answer goes to {@link MachineResponses#onMachineAnswer}.
      *
-     * @param leastSequence the sequence that the state must include, or a code of {@code MachineReplies}.
+     * @param leastSequence the sequence that the state must include, or {@code MachineReplies.LATEST}.
      * @param text          the query, which is copied.
      */
     public void ask(
@@ -103,7 +103,10 @@ public final class MachineBridge
         adapter.onFrame(buffer, offset, length);
     }
 
-    /** Only a leader replies. Call this before entries decided under this role are published to the applier. */
+    /**
+     * Turns replies on or off, because only a leader sends them. Call this before entries decided under the new role
+     * are published to the applier.
+     */
     public void onRole(final Role role)
     {
         outbox.replyFrom(role == Role.LEADER ? firstReplied : ApplierOutbox.NEVER);
@@ -124,7 +127,10 @@ public final class MachineBridge
         return workCount;
     }
 
-    /** How long this bridge can go without an iteration unless the applier wakes it, as in {@link Replica#restNs}. */
+    /**
+     * Returns how long the replica thread may sleep before this bridge has work, unless the applier wakes it. See
+     * {@link Replica#restNs}.
+     */
     public long restNs()
     {
         if (queries.isWaiting() || outbox.hasMessages())
@@ -159,7 +165,7 @@ public final class MachineBridge
         }
     }
 
-    /** Whether the last tick is not decided yet. One is enough for all timers that are due. */
+    /** Whether the last tick is not decided yet. A single tick is enough for all timers that are due. */
     private boolean isTickUndecided()
     {
         return tickedSlot > replica.decidedThrough() && tickedBallot == replica.leaderBallot();
@@ -195,7 +201,10 @@ public final class MachineBridge
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
-    /** Returns false if the client's queue is full, and the answer is then delivered again. */
+    /**
+     * Sends an answer to its client. Returns false if the client's queue is full; the answer then stays in the outbox
+     * for a retry.
+     */
     private boolean onAnswer(
         final int type,
         final DirectBuffer header,

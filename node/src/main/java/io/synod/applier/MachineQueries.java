@@ -15,7 +15,10 @@ import io.synod.machine.Applier;
 import io.synod.machine.MachineQuery;
 import io.synod.transport.client.MachineReplies;
 
-/** The applier thread's part of queries: runs each one once the state machine has applied enough of the log. */
+/**
+ * Runs queries on the applier thread, each as soon as the state machine has applied enough of the log. The machine may
+ * defer a query, which is then run again when the state changes.
+ */
 final class MachineQueries
 {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
@@ -23,13 +26,13 @@ final class MachineQueries
     /** How long a query may be deferred. Its client retries after half a second, perhaps on another member. */
     private static final long MAX_DEFERRAL_NS = 300_000_000L;
     /**
-     * The minimum pause between two rounds of deferred queries, however much the state changes. The thread spins
-     * meanwhile. Named logs share one thread and may wait for each other, so they pause only for as long as the last
-     * round took.
+     * The minimum pause between two reruns of the deferred queries, however often the state changes. The thread spins
+     * during the pause. This minimum does not apply to named logs, which share one thread and may wait for each other.
+     * They pause only for as long as the last rerun took.
      */
     private static final long INTERVAL_NS = 500_000L;
 
-    /** The total size of deferred queries. Beyond it, queries are answered from the current state. */
+    /** The limit on the total size of deferred queries. Once it is reached, new queries cannot be deferred. */
     private static final long MAX_BYTES = 4 << 20;
 
     /** A query that is deferred until the state changes. */
@@ -60,7 +63,10 @@ final class MachineQueries
         this.machine = machine;
     }
 
-    /** Runs queries. Call this only when commands may be applied: a snapshot may be writing the state otherwise. */
+    /**
+     * Runs queries. Call this only when commands may be applied, because at other times a snapshot may be reading the
+     * live state.
+     */
     int work()
     {
         return mailbox.inbox().readQueries(onQuery) + (waiting.isEmpty() ? 0 : askAgain());
@@ -103,7 +109,7 @@ final class MachineQueries
         askedThrough = applier.appliedThrough();
         final int before = waiting.size();
         waiting.removeIf(query -> tryAnswer(query, isChanged, nowNs));
-        // Many queries must not starve the commands.
+        // Pause at least as long as this rerun took, so that many queries cannot starve the commands.
         final long endNs = clock.nanoTime();
         nextNs = endNs + Math.max(mailbox.isSmall() ? 0 : INTERVAL_NS, endNs - nowNs);
         return before - waiting.size();
@@ -118,7 +124,7 @@ final class MachineQueries
         }
         if (!mailbox.outbox().ensureSpace())
         {
-            // This query has not seen the change, so another round is needed.
+            // Force another rerun, because this query has not been run against the new state.
             askedThrough = Long.MIN_VALUE;
             return false;
         }

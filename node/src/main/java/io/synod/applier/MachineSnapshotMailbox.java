@@ -91,7 +91,9 @@ public final class MachineSnapshotMailbox implements SnapshotSource
         return wantedSlot;
     }
 
-    /** Passes a snapshot on; null if the machine takes none. */
+    /**
+     * Passes a snapshot to the replica thread. The argument is null if the state machine does not support snapshots.
+     */
     void onTaken(final MachineState state)
     {
         wantedSlot = NONE;

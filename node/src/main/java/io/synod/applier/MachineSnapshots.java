@@ -49,7 +49,10 @@ record MachineSnapshots(
         }
     }
 
-    /** Restores a peer's snapshot, or prepares to take one, if due. Returns false if no command may be applied. */
+    /**
+     * Called before commands are applied. Restores a peer's snapshot if one has arrived. If a snapshot is requested,
+     * makes the applier stop at its slot. Returns false if no command may be applied.
+     */
     boolean begin()
     {
         if (mailbox.isBlocked())

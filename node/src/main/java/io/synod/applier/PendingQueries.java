@@ -16,16 +16,16 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.MachineReplies;
 
 /**
- * Queues each query until its <i>required slot</i> is known: the slot through which the state machine must have applied
- * the log before it answers. A linearizable query is run <i>early</i>, while a quorum still confirms this member's
- * leadership, and its answer is retained until then. A query that waits for a future command costs nothing until that
- * command is decided. Runs on the replica thread.
+ * Queues each query until its <i>required slot</i> is known. That is the slot through which the state machine must have
+ * applied the log before it answers. A linearizable query is run <i>early</i>, in parallel with a quorum's confirmation
+ * that this member still leads, and its answer is withheld until that confirmation. A query that waits for a future
+ * command costs nothing until that command is decided. Runs on the replica thread.
  */
 final class PendingQueries
 {
-    /** The total size of waiting queries. */
+    /** The maximum total size of waiting queries. */
     private static final int MAX_BYTES = 16 << 20;
-    /** The total size of answers that wait for the confirmation of leadership. */
+    /** The maximum total size of answers that wait for the confirmation of leadership. */
     private static final int MAX_RETAINED_BYTES = 4 << 20;
 
     /** How many query objects are kept for reuse. Large ones are not kept. */
@@ -39,12 +39,12 @@ final class PendingQueries
     private final QueryReplySink sink;
     private final NanoClock clock;
     private final LongHashSet runningKeys = new LongHashSet();
-    /** New linearizable queries, and those that wait for a quorum to confirm this member's leadership. */
+    /** New linearizable queries. They move to {@code unconfirmed} while a quorum confirms this member's leadership. */
     private final ArrayDeque<PendingQuery> latest = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> unconfirmed = new ArrayDeque<>();
-    /** The queries that were passed to the machine before that confirmation. */
+    /** The queries that were passed to the state machine before leadership was confirmed. */
     private final Long2ObjectHashMap<PendingQuery> early = new Long2ObjectHashMap<>();
-    /** The queries for undecided commands, lowest sequence first. */
+    /** The queries that wait for a command that is not decided yet, lowest sequence first. */
     private final PriorityQueue<PendingQuery> ahead =
         new PriorityQueue<>((left, right) -> Long.compare(left.leastSequence, right.leastSequence));
     private final ArrayDeque<PendingQuery> ready = new ArrayDeque<>();
@@ -77,9 +77,9 @@ final class PendingQueries
         final int offset,
         final int length)
     {
-        // Queries for future commands may wait for a long time, so they must leave space for the others.
+        // Queries that wait for future commands may use only half the space, because they can stay for a long time.
         final int maxBytes = leastSequence > replica.decidedSequence() ? MAX_BYTES / 2 : MAX_BYTES;
-        // Drop it if there is no space, or if it is a retry of a query that is still running.
+        // Drop the query if there is no space, or if it is a retry of a query that is still running.
         if (waitingBytes + PendingQuery.HEADER_LENGTH + length > maxBytes ||
             !runningKeys.add(PendingQuery.key(connectionId, nonce)))
         {
@@ -104,8 +104,8 @@ final class PendingQueries
     }
 
     /**
-     * Handles the machine's answer to a query. It is retained until this member's leadership at the query's arrival is
-     * confirmed, and is dropped if the confirmation fails.
+     * Handles the state machine's answer to a query. An early query's answer is withheld until a quorum confirms that
+     * this member led when the query arrived. It is dropped if the confirmation fails.
      */
     void onAnswer(
         final long connectionId,
@@ -152,8 +152,9 @@ final class PendingQueries
     }
 
     /**
-     * Starts a leadership confirmation for the new linearizable queries, unless a lease covers them, and runs them in
-     * parallel with it. Call this before the replica's iteration.
+     * Starts a leadership confirmation for the new linearizable queries, and passes them to the state machine at the
+     * same time. With a valid read lease, they need not wait for the confirmation. Call this before the replica's
+     * iteration.
      */
     int begin()
     {
@@ -162,7 +163,7 @@ final class PendingQueries
         {
             return 0;
         }
-        // The lease is checked against a time after the queries arrived.
+        // Read the clock again, because the lease must be valid at a time after the queries arrived.
         final boolean isCovered = read > 0 && replica.reads().isCovered(clock.nanoTime());
         for (PendingQuery query = latest.poll(); query != null; query = latest.poll())
         {
@@ -297,7 +298,7 @@ final class PendingQueries
         return isPut;
     }
 
-    /** Forgets a query. Its client has the answer, or will retry here or on another member. */
+    /** Forgets a query. Its client either has the answer or will retry, here or on another member. */
     private void drop(final PendingQuery query)
     {
         runningKeys.remove(query.key());

@@ -7,7 +7,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A client's query that is waiting on a member. The object is reusable. */
 final class PendingQuery
 {
-    /** The required slot, the connection id and the nonce precede the query's text. */
+    /**
+     * The length of the header before the query's text. It has the slot that the state machine must have applied, the
+     * connection id and the nonce.
+     */
     static final int HEADER_LENGTH = 24;
 
     private static final int SPARE_LENGTH = 256;
@@ -44,7 +47,10 @@ final class PendingQuery
         isLost = false;
     }
 
-    /** Connection ids are random. If two queries ever collide, the second is dropped, and its client retries. */
+    /**
+     * Returns the key that identifies a query. Collisions are unlikely, because connection ids are random. If two keys
+     * do collide, the second query is dropped, and its client retries.
+     */
     static long key(final long connectionId, final long nonce)
     {
         return connectionId + nonce;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Links a member's replica with its state machine: the work of their two threads, and the messages between them. This
- * package starts no threads. A member runs {@link io.synod.applier.ApplierAgent} on one, and the simulator runs both
- * sides on the same thread.
+ * package starts no threads. A member provides a thread for {@link io.synod.applier.ApplierAgent}, whereas the
+ * simulator runs both sides on a single thread.
  *
  * <pre>
  *   replica thread                                applier thread

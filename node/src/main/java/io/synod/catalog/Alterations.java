@@ -7,12 +7,13 @@ import java.util.TreeMap;
 import io.synod.LogOptions;
 
 /**
- * Which options of a log can change. Replicas create their state machines at different times, so everything that a
- * state machine may depend on is fixed. The catalog applies this rule to stored commands, so it must never change.
+ * Decides which options of an existing log may be altered. Any option that a state machine may depend on is fixed,
+ * because replicas create their state machines at different times. This rule must never change, because the catalog
+ * applies it again when it replays stored commands.
  */
 final class Alterations
 {
-    /** Only the clients of a topic read these properties. */
+    /** The prefix of properties that may always change, because only a topic's clients read them. */
     private static final String TOPIC_PROPERTIES = "topic.";
 
     private Alterations()

@@ -7,7 +7,8 @@ import java.util.List;
  * The catalog's response to any {@link Request}.
  *
  * @param revision the sequence of the last command that the catalog had applied.
- * @param text     the cause of a failure; for a page, the name to continue after, or empty at the end.
+ * @param text the cause of a failure; or, for a page of a listing, the log name after which the next page starts (empty
+ *     on the last page).
  * @param recovery {@link Recovery#NONE} unless the query has asked for it.
  */
 record Answer(

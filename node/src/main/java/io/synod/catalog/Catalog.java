@@ -30,10 +30,16 @@ public final class Catalog
     public static final String NAME = "(catalog)";
 
     private static final LogOptions OPTIONS = LogOptions.defaults().withSnapshotInterval(4 << 20);
-    /** Restored state machines may remember the ids of logs that are not in the backup, so new ids skip ahead. */
+    /**
+     * How many log ids are skipped after a restore from a backup. Restored state machines may remember the ids of logs
+     * that are not in the backup, so those ids must not be reused.
+     */
     private static final int IDS_SKIPPED = 1_000_000;
 
-    /** Release 0.1.0 reads only the first format, so it is written until the catalog applies a newer command. */
+    /**
+     * The only snapshot format that release 0.1.0 can read. It is used until the catalog applies a command that 0.1.0
+     * does not know.
+     */
     private static final int FIRST_FORMAT = 1;
     private static final int FORMAT = 2;
     /** The version of the protocol between members since release 0.2.0. */
@@ -47,11 +53,11 @@ public final class Catalog
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
     /**
-     * For each node, the revision at which it last started or stopped draining, which is giving up its replicas before
-     * its removal. Positive while it drains, and otherwise negated.
+     * For each node, the revision at which it last started draining, or the negated revision at which it stopped. A
+     * node is <i>draining</i> while it gives up its replicas before its removal.
      */
     private final long[] drainRevisions = new long[Long.SIZE];
-    /** For each node, the epoch of log 0 in which it was marked for draining; 0 if it is not draining. */
+    /** For each node, the main log's membership epoch when the node began draining; 0 if it is not draining. */
     private final int[] drainEpochs = new int[Long.SIZE];
     /** The last epoch of the catalog's membership in which a learner's promotion was cancelled. */
     private int unsafeEpoch;
@@ -98,7 +104,10 @@ public final class Catalog
         return new ArrayList<>(entries.values());
     }
 
-    /** Returns whether a log with this id is known to have been dropped, which a missing entry does not imply. */
+    /**
+     * Returns whether the log with this id is known to have been dropped. A missing entry alone does not prove that,
+     * because this copy of the catalog may be out of date.
+     */
     public synchronized boolean isDropped(final int id)
     {
         return dropped.contains(id);
@@ -110,8 +119,8 @@ public final class Catalog
     }
 
     /**
-     * Returns whether all members are known to run release 0.2.0 or later. Members learn this at different times, so it
-     * decides only which commands are sent, and never how they are applied.
+     * Returns whether all members are known to run release 0.2.0 or later. Members learn this at different times, so
+     * the result may affect only which commands are sent, and never how they are applied.
      */
     public synchronized boolean isUpgraded()
     {
@@ -164,7 +173,10 @@ public final class Catalog
         return drainEpochs[node];
     }
 
-    /** Until the catalog's membership has passed this epoch, an earlier order may still promote an unwanted learner. */
+    /**
+     * Returns the last epoch of the catalog's membership in which a learner's promotion was cancelled. Until that epoch
+     * ends, a request that is already on its way may still promote the learner.
+     */
     synchronized int unsafeEpoch()
     {
         return unsafeEpoch;
@@ -372,7 +384,8 @@ public final class Catalog
         }
         else if (nextId < Integer.MAX_VALUE)
         {
-            // The original founders may still form the log, so a different set of founders needs a new id.
+            // Recreate the log under a new id, because its original founders (initial voters) may still form it under
+            // the old id.
             drop(entry);
             put(new CatalogEntry(
                 nextId++, entry.name(), entry.options(), entry.token(), revision, placement, LogMembership.NONE, 0, 0));
@@ -386,7 +399,7 @@ public final class Catalog
         {
             if (!recovery.isObsolete(membership))
             {
-                // The lost nodes are no longer wanted, so the planner chooses running ones.
+                // Reduce the placement to the survivor, so that the planner replaces the lost nodes with running ones.
                 change(entry, new Placement(membership.voters(), MemberSet.EMPTY, MemberSet.first(membership.voters())),
                     membership,
                     MemberSet.EMPTY, MemberSet.EMPTY);
@@ -499,7 +512,8 @@ public final class Catalog
         {
             throw new IOException("the catalog's snapshot has format " + format + ": upgrade this member");
         }
-        // If reading fails, the agent treats the state as outdated, and does not act on it.
+        // Keep the revision at 0 until the end. If reading fails, the agent then treats the state as outdated and does
+        // not act on it.
         revision = 0;
         final long snapshotRevision = in.readLong();
         nextId = in.readInt();

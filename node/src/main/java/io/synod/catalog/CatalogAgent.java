@@ -11,9 +11,10 @@ import io.synod.Consistency;
 import io.synod.protocol.MemberSet;
 
 /**
- * Makes one node follow the catalog: opens and deletes replicas, moves the logs that the node leads, and places logs
- * while the node leads the catalog. It checks a log when the log's entry changes, and all logs in a periodic
- * <i>sweep</i>. It only reads what replicas have published, so idle logs stay asleep. One thread calls {@link #work}.
+ * Carries out the catalog's decisions on one node. It opens and deletes replicas, and changes the memberships of the
+ * logs that the node leads. While the node leads the catalog, it also decides where logs are placed. It checks a log
+ * when the log's entry changes, and checks all logs in a periodic <i>sweep</i>. It only reads what replicas have
+ * published, so idle logs stay asleep. One thread calls {@link #work}.
  */
 public final class CatalogAgent
 {
@@ -23,7 +24,10 @@ public final class CatalogAgent
     /** The sweep interval grows by this much per log, up to a limit, so that an idle node stays idle. */
     private static final long SWEEP_PER_LOG_NS = 4_000_000L;
     private static final long MAX_SWEEP_NS = 5_000_000_000L;
-    /** An existing catalog refuses a founder (initial voter) that has lost its directory well within this time. */
+    /**
+     * How long this node waits as a founder (initial voter) of the catalog before it assumes that none exists. A node
+     * that has lost its directory also starts as a founder, but an existing catalog rejects it well within this time.
+     */
     private static final long REFUSAL_NS = 1_000_000_000L;
     private static final long RETRY_NS = 100_000_000L;
     private static final long SHORTEST_WAIT_NS = 1_000_000L;
@@ -48,10 +52,15 @@ public final class CatalogAgent
     /** Whether the request in flight asks for the catalog's revision. */
     private boolean isAsking;
     private boolean isRevisionKnown;
-    /** The agent acts only on a catalog of at least this revision, which it asks for when it starts. */
+    /**
+     * The revision that the local catalog must reach before the agent acts on it. The agent gets it from a linearizable
+     * query at startup.
+     */
     private long leastRevision;
     private boolean wasLeader;
-    /** Whether this node has waited so long for the other founders that no catalog can exist. */
+    /**
+     * Whether this node has waited for the other founders for {@link #REFUSAL_NS}, which shows that no catalog exists.
+     */
     private volatile boolean isUnformed;
     private boolean wasFounding;
     private long foundingSinceNs;
@@ -66,7 +75,7 @@ public final class CatalogAgent
     private long sweepNs = SWEEP_NS;
     private long nextSendNs;
 
-    /** {@code wake} makes the caller call {@link #work} soon; any thread may run it. */
+    /** Creates an agent. Any thread may run {@code wake}, which must cause {@link #work} to be called soon. */
     public CatalogAgent(
         final int nodeId,
         final Replicas replicas,
@@ -104,12 +113,13 @@ public final class CatalogAgent
     }
 
     /**
-     * Returns whether a member may be removed from log 0 now. If not, its replicas begin to move, and the caller should
-     * ask again. For any thread; does not block.
+     * Returns whether a member may be removed from log 0 (the main log) now. If not, this starts moving its replicas to
+     * other nodes, and the caller should ask again. Any thread may call this; it does not block.
      */
     public boolean mayRemove(final int node)
     {
-        // Before the catalog is formed there are no logs, and a voter that is gone for good must be removable.
+        // Allow any removal while the catalog is not formed. There are no named logs then, and a voter that is
+        // permanently lost must be removable.
         final Replicas.Local catalogReplica = replicas.replica(Catalog.ID);
         return (isUnformed && isFounding(catalogReplica)) ||
             removals.mayRemove(node, replicas.nodes().membership().epoch());
@@ -143,7 +153,8 @@ public final class CatalogAgent
         liveness.update(catalogReplica.heard(), nowNs);
         if (catalogReplica.isLeader() && !wasLeader)
         {
-            // A node may be removed as soon as it is a learner of the catalog, so an old entry must not promote it.
+            // A new leader first catches up with the latest revision. An outdated entry could make it promote a learner
+            // of the catalog whose node may already be removed.
             isRevisionKnown = false;
             isAsking = false;
         }
@@ -152,7 +163,8 @@ public final class CatalogAgent
         final long revision = catalog.takeChanged(pending);
         if (!isRevisionKnown || revision < leastRevision)
         {
-            // An outdated entry could show a log as still being created here, although it has had commands since.
+            // Do nothing until the local catalog is current. An outdated entry could show a log that already has
+            // commands as still being created, and this node would then form it again.
             removals.suspend();
             askRevision(nowNs);
             return waitNs(nowNs);
@@ -163,7 +175,10 @@ public final class CatalogAgent
         return pending.isEmpty() ? LONGEST_WAIT_NS : waitNs(nowNs);
     }
 
-    /** Replicas do not signal changes, so the agent polls: quickly after a change, and less often as time passes. */
+    /**
+     * Returns the polling interval, which is short after a change and grows as time passes. The agent must poll,
+     * because replicas do not signal changes.
+     */
     private long waitNs(final long nowNs)
     {
         return Math.max(SHORTEST_WAIT_NS, Math.min(LONGEST_WAIT_NS, (nowNs - changedNs) / 16));
@@ -200,7 +215,10 @@ public final class CatalogAgent
         }
     }
 
-    /** Checks the pending logs. Updates are derived from the state, so any that are not sent now are found again. */
+    /**
+     * Checks the pending logs, and sends the resulting updates to the catalog. An update that is not sent now is not
+     * lost, because the next check derives it again.
+     */
     private void follow(
         final Catalog catalog,
         final Replicas.Local nodes,
@@ -221,7 +239,7 @@ public final class CatalogAgent
             new Planner(catalog, nodes.membership(), nodes.heard(), liveness.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
-        // A node that has just started has not heard from all other nodes yet.
+        // Do not end recovery inquiries just after startup, when this node has not yet heard from all running nodes.
         final boolean mayConclude = catalogReplica.isLeader() && MemberSet.contains(liveness.steady(), nodeId);
         pending.removeIf(id ->
         {

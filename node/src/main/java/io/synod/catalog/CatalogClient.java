@@ -98,13 +98,19 @@ public final class CatalogClient
         }
     }
 
-    /** Looks up a log for use. It must not be used before it is formed, because its creation can still start over. */
+    /**
+     * Looks up a log, and waits until its creation is complete. A log must not be used before that, because its
+     * creation can still start over with a new id.
+     */
     public CompletableFuture<CatalogEntry> awaitCreation(final String name)
     {
         return await(new Request.Find(LogNames.check(name), true), name, answer -> answer.entries().get(0));
     }
 
-    /** Repeats a query about a log until its answer is no longer early, or the caller completes the future. */
+    /**
+     * Repeats a query about a log while {@link Request#isEarly} is true of the answer. Stops if the caller completes
+     * the returned future.
+     */
     <T> CompletableFuture<T> await(final Request query, final String name, final Function<Answer, T> mapper)
     {
         final CompletableFuture<T> result = new CompletableFuture<>();
@@ -162,7 +168,10 @@ public final class CatalogClient
         });
     }
 
-    /** A retried command conflicts with its first copy, and the change must then not be applied twice. */
+    /**
+     * Handles the answer to an alteration, and starts over after a conflict. A resent command also conflicts with its
+     * own first attempt, so the change is not repeated if the log already has the wanted options.
+     */
     private CompletableFuture<CatalogEntry> afterAlter(
         final Answer answer, final String name, final LogOptions options, final UnaryOperator<LogOptions> change)
     {
@@ -226,8 +235,8 @@ public final class CatalogClient
     }
 
     /**
-     * Submits a command, after checking that all members are upgraded if the command needs that. A leader of 0.1.0
-     * would append the command, and only the newer members would apply it.
+     * Submits a command, after checking that all members are upgraded if the command needs that. Without the check, a
+     * leader of release 0.1.0 would append the command, and only the newer members would apply it.
      */
     CompletableFuture<Answer> submit(final Request command)
     {

@@ -11,10 +11,10 @@ import io.synod.protocol.MemberSet;
 /**
  * What the catalog knows about one log.
  *
- * @param token a random number from the client that created the log. Unlike the id, it survives a creation that starts
- *     over.
+ * @param token a random number from the client that created the log. Unlike the id, it stays the same if the creation
+ *     starts over on other nodes.
  * @param revision   the sequence of the command that last changed this entry.
- * @param wanted     where the log should be.
+ * @param wanted the nodes that should have replicas of the log, and its wanted leader.
  * @param actual     the newest membership that a leader of the log has reported.
  * @param absent     the nodes that should have a replica, and have reported that they do not.
  * @param applicants the absent nodes that have started an empty replica, which waits to be admitted.
@@ -30,13 +30,16 @@ public record CatalogEntry(
     long absent,
     long applicants)
 {
-    /** Returns whether no leader has reported yet. Until then no client learns the id, so the log has no commands. */
+    /**
+     * Returns whether the log is still being created, which lasts until its first leader reports its membership. No
+     * client learns the id before then, so the log has no commands.
+     */
     boolean isCreating()
     {
         return actual.epoch() == 0;
     }
 
-    /** Returns whether the log is where it should be. */
+    /** Returns whether the log's membership matches its wanted placement, and no replica is missing. */
     public boolean isSettled()
     {
         return !isCreating() && absent == MemberSet.EMPTY &&

@@ -15,7 +15,9 @@ import io.synod.StateLimit;
 /** The state machine of log 1: decodes requests for the {@link Catalog}, and encodes its answers. */
 public final class CatalogMachine implements ReplicatedStateMachine
 {
-    /** With the longest names and options, a page has 300 KiB. */
+    /**
+     * The maximum number of entries in one page of a listing. With the longest names and options, they take 300 KiB.
+     */
     static final int PAGE_LENGTH = 128;
 
     private final Catalog catalog;

@@ -17,7 +17,8 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Checks what a client with credentials may ask of the catalog. The client sees only the logs that its grants name, and
- * needs the right {@code administer} on a log to change it. Only members, which are not checked, send updates.
+ * needs the right {@code administer} on a log to change it. Only members may send {@link Update}s, and their requests
+ * are not checked.
  */
 record CatalogRights(IntConsumer clusterVersions) implements StateLimit
 {
@@ -44,7 +45,10 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
         return allowed.equals(request) ? buffer : new UnsafeBuffer(CatalogCodec.encode(allowed));
     }
 
-    /** Returns the request, a restricted one, or a refusal. The request is null if it is malformed. */
+    /**
+     * Returns what to run for a caller: the request itself, a version restricted to the logs that the caller may see,
+     * or a refusal. {@code request} is null if it was malformed.
+     */
     static Request allowed(final Caller caller, final Request request)
     {
         if (request instanceof Request.Administration administration)
@@ -69,7 +73,10 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 
-    /** Whether the caller's prefix is the text of its grants, and not a prefix of log names, which has no '='. */
+    /**
+     * Whether the caller's prefix field contains a list of grants instead of a log name prefix. Only grants contain
+     * '='.
+     */
     private static boolean hasGrants(final Caller caller)
     {
         return caller.prefix().indexOf('=') >= 0;

@@ -4,12 +4,16 @@ package io.synod.catalog;
 import io.synod.protocol.MemberSet;
 
 /**
- * Opens this node's replica of the catalog. All voters of log 0 are its founders, and must form it together, so a
- * second catalog cannot form while any of them has the first. Every other node joins it.
+ * Opens this node's replica of the catalog, either as a founder (initial voter) or to join an existing catalog. The
+ * founders are the voters of log 0, the main log. Forming the catalog needs all of them, so a second catalog cannot
+ * form while any of them has the first. Every other node joins.
  */
 final class CatalogStart
 {
-    /** The minimum time before a replica that is not admitted is reopened, to join or with other founders. */
+    /**
+     * The minimum time before a replica that is not yet admitted is reopened. It is reopened in order to join instead
+     * of founding, or because the set of founders has changed.
+     */
     private static final long REOPEN_INTERVAL_NS = 2_000_000_000L;
 
     private final int nodeId;
@@ -55,7 +59,7 @@ final class CatalogStart
             }
             return;
         }
-        // A founder stops when it meets a catalog that was formed without it.
+        // Join after a failure, because a founder's replica fails when it meets a catalog that was formed without it.
         final boolean hasFailed = local != null && local.fault() != null;
         final boolean isJoining = isKnownToExist || hasFailed || !MemberSet.contains(nodes.voters(), nodeId) ||
             replicas.ids().stream().anyMatch(id -> id != Catalog.ID);

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** A set of ids as ranges. The ids of dropped logs need at most one range more than there are logs. */
+/**
+ * A set of ids, stored as ranges. The catalog uses it for the ids of dropped logs, where the number of ranges is at
+ * most the number of existing logs plus one.
+ */
 final class IdRanges
 {
     /** Maps the first id of each range to its exclusive limit. */

@@ -10,9 +10,9 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Moves the logs that this node leads to their placements, one membership change at a time, and transfers each to the
- * node that should lead it. It changes only the membership that the catalog has recorded, so the catalog lists every
- * voter as a member, even if a leader acts on an outdated entry.
+ * Moves the logs that this node leads to their wanted nodes, one membership change at a time. It then transfers each
+ * log's leadership to the wanted leader. A change starts only from the membership that the catalog has recorded. This
+ * ensures that the catalog lists every voter as a member, even if a leader acts on an outdated entry.
  */
 final class Mover
 {
@@ -25,7 +25,7 @@ final class Mover
     private static final long PACE_NS = 5_000_000L;
     private static final int BURST = 16;
 
-    /** The latest of repeated attempts at one goal. */
+    /** The number of attempts at the same change or handover (the goal), and the time of the last one. */
     private record Attempt(long goal, int count, long timeNs)
     {
     }
@@ -83,7 +83,10 @@ final class Mover
         return true;
     }
 
-    /** Returns the wanted leader, or while that is down a voter with a better priority, or else this node. */
+    /**
+     * Returns the node that should lead now. That is the wanted leader if it is a candidate. Otherwise it is a
+     * candidate with a better priority than this node, or this node if there is none.
+     */
     private int successor(final CatalogEntry entry, final Zones zones, final long candidates)
     {
         final int wanted = entry.wanted().leader();
@@ -96,14 +99,17 @@ final class Mover
         return MemberSet.contains(preferred, nodeId) ? nodeId : MemberSet.first(preferred);
     }
 
-    /** Tries every change towards the placement. The first that the log accepts ends the epoch, so the rest fail. */
+    /**
+     * Requests every membership change that leads towards the wanted placement. Only the first one that the log accepts
+     * takes effect, because it starts a new epoch and the others name the old one.
+     */
     private void change(final CatalogEntry entry, final Replicas.Local local, final long nowNs)
     {
         final Placement wanted = entry.wanted();
         final LogMembership actual = entry.actual();
         final long admitted = entry.applicants() & wanted.members();
         final long promoted = wanted.voters() & actual.learners() & ~entry.absent();
-        // Remove a voter only when all remaining voters have the log.
+        // Remove a voter only when all wanted voters already vote, and none has lost its replica.
         final boolean isComplete =
             wanted.voters() != MemberSet.EMPTY && (wanted.voters() & ~(actual.voters() & ~entry.absent())) == 0;
         final long leaving = isComplete ? actual.voters() & ~wanted.voters() : MemberSet.EMPTY;

@@ -3,7 +3,7 @@ package io.synod.catalog;
 
 import io.synod.protocol.MemberSet;
 
-/** Tracks which nodes are running, based on what this node hears. A short silence is ignored. */
+/** Tracks which nodes are running, based on which nodes this one hears from. A short silence is ignored. */
 final class NodeLiveness
 {
     private static final long GRACE_NS = 1_000_000_000L;

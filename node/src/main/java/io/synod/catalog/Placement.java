@@ -4,10 +4,11 @@ package io.synod.catalog;
 import io.synod.protocol.MemberSet;
 
 /**
- * Where a log should be. The sets are {@link MemberSet}s of node ids.
+ * The nodes that should have replicas of a log, and the one that should lead it. The sets are {@link MemberSet}s of
+ * node ids.
  *
  * @param voters   empty until the log is first placed.
- * @param learners only the catalog has any.
+ * @param learners empty for every log except the catalog.
  * @param leader   the voter that should lead, or {@link MemberSet#NOBODY}.
  */
 public record Placement(long voters, long learners, int leader)

@@ -7,8 +7,9 @@ import java.util.OptionalInt;
 import io.synod.protocol.MemberSet;
 
 /**
- * One round of the catalog leader's decisions about where logs go and who leads them. It counts what is wanted, not
- * what has been carried out, so it needs no memory and no reports about idle logs.
+ * Decides which nodes should have each log's replicas, and which should lead it. The catalog's leader creates a planner
+ * for each round of decisions. A node's load is counted from the wanted placements, not the actual ones, so the planner
+ * needs no state between rounds and no reports about idle logs.
  */
 final class Planner
 {
@@ -16,7 +17,7 @@ final class Planner
     private final long draining;
     /** The nodes that should have replicas, though some may be down. */
     private final long eligible;
-    /** The eligible nodes that are running and follow the catalog. */
+    /** The eligible nodes that are running and are voters of the catalog. */
     private final long available;
     /** The available nodes whose zone is known. Moves that only improve a placement go only to these nodes. */
     private final long located;
@@ -81,8 +82,8 @@ final class Planner
     }
 
     /**
-     * Chooses the founders of a log. Forming the log needs all of them, so they are chosen again if one goes down. It
-     * is enough to place a majority of the replicas.
+     * Chooses the founders (initial voters) of a new log. Forming the log needs all of them, so they are chosen again
+     * if one goes down. If too few nodes are available, a majority of the wanted number of replicas is enough to start.
      */
     private long founders(final CatalogEntry entry)
     {
@@ -152,8 +153,9 @@ final class Planner
     }
 
     /**
-     * Returns the voters after the best move of one replica, if there is one. A move spreads the log over the zones,
-     * or else brings it to its leader, or else evens out the load. No move makes the spread worse.
+     * Returns the voters after the best move of one replica, or unchanged if no move helps. In order of preference, a
+     * move spreads the log over more zones, puts a replica on the node that the option {@code leader} names, or evens
+     * out the load. No move makes the spread over zones worse.
      */
     private long moved(final CatalogEntry entry)
     {
@@ -233,8 +235,8 @@ final class Planner
     }
 
     /**
-     * Returns the candidate whose count, times a sign, is least. Ties break differently for each log, so that a node
-     * shares its logs with all other nodes.
+     * Returns the candidate with the lowest count if {@code sign} is 1, or the highest if it is -1. Ties are broken
+     * differently for each log, so that the same nodes are not always placed together.
      */
     private static int least(final int[] counts, final int sign, final long candidates, final CatalogEntry entry)
     {

@@ -10,7 +10,10 @@ import io.synod.LogSurvivors.State;
 import io.synod.protocol.MemberSet;
 import io.synod.support.Causes;
 
-/** This node's part in each {@link Recovery}: responds to inquiries, carries out orders, and retires old replicas. */
+/**
+ * Does this node's part in the {@link Recovery} of logs that have lost their majority. It reports what its replicas
+ * contain, continues a log if this node is the chosen survivor, and retires replicas from before the recovery.
+ */
 final class Recoverer
 {
     private static final int MAX_CAUSE_LENGTH = 300;
@@ -23,7 +26,10 @@ final class Recoverer
     private final int nodeId;
     private final Salvage salvage;
     private final Map<Integer, Inspection> inspections = new HashMap<>();
-    /** For each log, the first epoch of the last order that this process has tried to carry out. */
+    /**
+     * For each log, the last recovery order that this process has tried to carry out, identified by its {@code
+     * firstEpoch}.
+     */
     private final Map<Integer, Integer> attempts = new HashMap<>();
 
     Recoverer(final int nodeId, final Salvage salvage)
@@ -73,8 +79,8 @@ final class Recoverer
         }
         if (isObsolete && local.fault() == null)
         {
-            // The old replicas must not decide more commands, but are kept: one of them is needed if the survivor fails
-            // too.
+            // Stop an old replica, so that it decides no more commands. Keep its files, which may be needed if the
+            // survivor fails too.
             salvage.stop(entry.id(), "the log is being recovered from member " + order.survivor() + ". If that " +
                 "member is lost too, run 'synod log recover " + entry.name() + "' again");
         }
@@ -87,9 +93,9 @@ final class Recoverer
     }
 
     /**
-     * Whether a failed replica may be from before the recovery. A replica that cannot open has no known epoch, but may
-     * contain commands that the survivor lacked, so it must not be deleted like a replica that has moved away. A
-     * replica that failed while joining must not replace a directory that was set aside earlier.
+     * Whether a failed replica may predate the recovery, and so must be set aside instead of deleted. Such a replica
+     * has no known epoch because it cannot open, but it may contain commands that the survivor lacked. A replica that
+     * failed while joining is excluded if it would replace a directory that was set aside earlier.
      */
     private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
     {
@@ -133,7 +139,8 @@ final class Recoverer
         final Salvage.Contents contents = inspected.exceptionally(ex -> Salvage.Contents.UNKNOWN).join();
         if (local == null)
         {
-            // A directory whose plan is damaged has no replica until the plan is written again.
+            // The files may exist even without a replica. A directory whose plan file is damaged gets no replica until
+            // that file is rewritten.
             return new ReplicaReport(
                 nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, LogMembership.NONE,
                 MemberSet.EMPTY, contents, "");

@@ -11,8 +11,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * What the catalog records about the recovery of a log that has lost its majority: the last <i>inquiry</i>, which asks
- * each node what its replica contains, and the last <i>order</i> to continue the log from one survivor. The state
- * machine calls these methods, so their results must never change.
+ * each node what its replica contains, and the last <i>order</i> to continue the log from one survivor. The catalog's
+ * state machine calls these methods, so a later release must not change their results.
  *
  * @param inquiry {@link Inquiry#NONE} before the first inquiry, and after an order.
  */
@@ -46,19 +46,24 @@ record Recovery(Inquiry inquiry, Order order)
         static final Order NONE = new Order(0, MemberSet.NOBODY, 0, "");
     }
 
-    /** Returns whether the log is to be continued, and the survivor has not reported that yet. */
+    /**
+     * Returns whether an order is in progress, which lasts until the survivor reports that it has continued the log.
+     */
     boolean isPending(final CatalogEntry entry)
     {
         return entry.actual().epoch() < order.firstEpoch();
     }
 
-    /** Returns whether a replica that knows this membership is from before the order. */
+    /** Returns whether a replica with this membership predates the order. */
     boolean isObsolete(final LogMembership membership)
     {
         return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
-    /** Whether the inquiry found a majority. That includes stopped replicas, because a restart restores their votes. */
+    /**
+     * Whether the inquiry found a majority of the log's voters. Stopped replicas count, because they vote again after a
+     * restart.
+     */
     boolean hasMajority(final CatalogEntry entry)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
@@ -102,7 +107,10 @@ record Recovery(Inquiry inquiry, Order order)
         return inquiry.isOpen() && inquiry.round() == round;
     }
 
-    /** Returns whether the request is based on the last inquiry, which found its survivor and no majority. */
+    /**
+     * Returns whether a recovery request is valid. It must refer to the last inquiry, and that inquiry must have found
+     * no majority, and a usable replica on the requested survivor.
+     */
     boolean allows(final Request.Recover request, final CatalogEntry entry)
     {
         return !inquiry.isOpen() && inquiry.round() == request.round() && inquiry.epoch() == entry.actual().epoch() &&
@@ -111,8 +119,9 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * Records the order. Its first epoch is above that of every old replica: a leader changes only the recorded
-     * membership, so no replica gets more than one epoch beyond it.
+     * Records the order, with a first epoch that is two above the highest known one. No old replica can reach that
+     * epoch. A leader changes only the membership that the catalog has recorded, so a replica is at most one epoch
+     * ahead of the catalog.
      */
     Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {
@@ -122,8 +131,9 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * Ranks the replicas. A replica that lacks a command which another replica knows to be decided comes last,
-     * whichever leader it has followed: it was still catching up, or is damaged.
+     * Lists the replicas, starting with the best one to continue from. A replica ranks last if it lacks a command that
+     * another knows to be decided, even if it followed a newer leader. Such a replica was still catching up, or is
+     * damaged.
      */
     LogSurvivors survivors(final CatalogEntry entry)
     {

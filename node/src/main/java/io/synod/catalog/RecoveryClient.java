@@ -24,7 +24,7 @@ public final class RecoveryClient
         this.tokens = tokens;
     }
 
-    /** Asks the running nodes what they have of a log. */
+    /** Asks the running nodes what their replicas of a log contain. */
     public CompletableFuture<LogSurvivors> findSurvivors(final String name)
     {
         return examine(name).thenApply(found -> found.recovery().survivors(found.entries().get(0)));
@@ -49,8 +49,9 @@ public final class RecoveryClient
     }
 
     /**
-     * Returns why a log cannot be continued from one replica; null if it can. A log with an outbox would reuse the
-     * numbers of lost messages, and its targets would discard new messages as duplicates.
+     * Returns why a log cannot be continued from one replica; null if it can. A log with an outbox sends numbered
+     * messages to other logs. After a recovery it would reuse the numbers of lost messages, and those logs would
+     * discard the new messages as duplicates.
      */
     public static String obstacleOf(final LogInfo log)
     {
@@ -102,7 +103,9 @@ public final class RecoveryClient
         return answer.entries().get(0);
     }
 
-    /** Starts an inquiry and waits for its end. Starts again if another client's recovery order has consumed it. */
+    /**
+     * Starts an inquiry and waits for its end. Starts again if another client's recovery order has cleared the inquiry.
+     */
     private CompletableFuture<Answer> examine(final String name)
     {
         return catalog.submit(new Request.Examine(LogNames.check(name)))

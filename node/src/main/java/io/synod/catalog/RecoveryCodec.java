@@ -19,7 +19,7 @@ final class RecoveryCodec
     private static final int CONCLUDE = 2;
     private static final int STALL = 3;
 
-    /** The index is the encoding. */
+    /** A state is encoded as its index in this list. */
     private static final List<State> STATES = List.of(State.RUNNING, State.STOPPED, State.DAMAGED, State.EMPTY);
 
     private RecoveryCodec()

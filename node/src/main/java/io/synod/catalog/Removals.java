@@ -7,9 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.protocol.MemberSet;
 
 /**
- * Delays the removal of a node from log 0 until its replicas have moved. Each removal request renews the node's drain
- * mark in the catalog, which expires if the operator gives up. Requests, marks and answers are valid for one epoch of
- * log 0, because in a later one the id may belong to a new node.
+ * Delays the removal of a node from log 0 (the main log) until the node is <i>drained</i>, which means that its
+ * replicas have moved to other nodes. Each removal request sets or renews a <i>mark</i> in the catalog that makes the
+ * planner move them. The mark expires if the operator stops asking. Requests, marks and answers are valid for only one
+ * membership epoch of log 0, because in a later epoch the id may belong to a new node.
  */
 final class Removals
 {
@@ -25,14 +26,17 @@ final class Removals
 
     private final AtomicLong asked = new AtomicLong();
     private volatile Removable removable = new Removable(0, MemberSet.EMPTY);
-    /** The nodes whose marks this node has renewed lately, and those whose renewal is in flight. */
+    /** The nodes whose marks this node has renewed recently. {@code renewing} has those whose renewal is in flight. */
     private long renewed;
     private long renewing;
     private final long[] renewedNs = new long[Long.SIZE];
     private final long[] seenRevisions = new long[Long.SIZE];
     private final long[] seenNs = new long[Long.SIZE];
 
-    /** Whether a node is drained; if not, starts that. The epoch is log 0's. For any thread; does not block. */
+    /**
+     * Returns whether a node is drained, and requests draining if it is not. {@code epoch} is log 0's membership epoch.
+     * Any thread may call this; it does not block.
+     */
     boolean mayRemove(final int node, final int epoch)
     {
         final Removable known = removable;
@@ -85,7 +89,10 @@ final class Removals
         renewing = MemberSet.EMPTY;
     }
 
-    /** A learner of the catalog may be removed once it can no longer be promoted. */
+    /**
+     * Whether no named log has a replica on the node. The node may still be a learner of the catalog, provided that it
+     * can no longer be promoted.
+     */
     private static boolean isDrained(final Catalog catalog, final int node)
     {
         final List<CatalogEntry> entries = catalog.entries();

@@ -11,7 +11,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.protocol.MemberSet;
 
-/** Sets this node's damaged replicas aside, so that they are replaced like lost directories, and deletes them later. */
+/**
+ * Repairs this node's damaged replicas. It renames a damaged directory (<i>sets it aside</i>), so that the replica is
+ * copied again from its peers as if it were lost. The renamed directory is deleted later.
+ */
 final class Repairer
 {
     /** How long a log must have had all its replicas before a directory that was set aside is deleted. */
@@ -19,7 +22,10 @@ final class Repairer
 
     private final int nodeId;
     private final Salvage salvage;
-    /** The logs whose replica was replaced. That happens once, so a failing disk does not cause endless copying. */
+    /**
+     * The logs whose replica was replaced. Each is replaced at most once per process, so that a failing disk does not
+     * cause endless copying.
+     */
     private final Set<Integer> replaced = new HashSet<>();
     private final Map<Integer, Long> settledNs = new HashMap<>();
 
@@ -38,7 +44,8 @@ final class Repairer
         }
         if (!MemberSet.contains(entry.nodes(), nodeId))
         {
-            // After a recovery the replica may contain commands that the survivor lacked.
+            // Set the replica aside instead of deleting it. If the log was recovered from another replica, this one may
+            // have commands that the other lacked.
             salvage.setAside(entry.id(), "is damaged, and the log has moved to other members");
         }
         else if (!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId))

@@ -12,8 +12,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LogNote;
 
 /**
- * Compares a node's replicas with the catalog, to determine whether another node may be stopped. The node is ready when
- * it has a current catalog, and votes in every log that depends on it.
+ * Compares a node's replicas with the catalog to decide whether the node is ready, so that a rolling restart may stop
+ * the next node. A node is ready when it has a current catalog, and votes in every log that depends on it.
  * <p>
  * A log that has lost its majority is ignored after a while: waiting cannot help it, and it must not block the restarts
  * of a cluster whose other logs are healthy. One thread calls {@link #check}.
@@ -37,8 +37,9 @@ public final class ReplicaCheck
     /** The logs that had a directory at startup. */
     private final Set<Integer> stored;
     /**
-     * The logs that readiness depends on: those that relied on this node at startup, or in which it has voted since. So
-     * a new log, or an additional replica of an existing log, does not take a serving node out of service.
+     * The logs that readiness depends on: those that relied on this node at startup, and those in which it has voted
+     * since. A replica that is newly placed here is left out until it votes, so that it does not make a serving node
+     * unready.
      */
     private final Set<Integer> expected = new HashSet<>();
     private Set<Integer> lackingBefore = Set.of();
@@ -117,9 +118,10 @@ public final class ReplicaCheck
     }
 
     /**
-     * Whether waiting cannot give this node a current catalog. A voter that has lost its replica of the catalog is
-     * never treated as ready, because it cannot know what else it has lost. A founder waits until all members have the
-     * option {@code namedLogs}, so it must not block their restarts.
+     * Whether this node cannot get a current catalog by waiting, and so may be reported as ready after the timeout.
+     * This is never true of a voter that has lost its replica of the catalog, because it cannot know what else it has
+     * lost. It is true of a founder (initial voter) of a catalog that has not formed. The catalog forms only once all
+     * members have the option {@code namedLogs}, so a founder must not block their restarts.
      */
     private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
     {
@@ -134,7 +136,10 @@ public final class ReplicaCheck
         return nowNs - hopeless.get(id) >= TIMEOUT_NS;
     }
 
-    /** Whether a log relies on this node. A log that is only moving here does not: all its voters are elsewhere. */
+    /**
+     * Whether a log relies on this node. A log that is merely moving here does not, because it still has all its voters
+     * on other nodes.
+     */
     private boolean isRequired(final CatalogEntry entry, final Replicas.Local local, final long eligible)
     {
         final long actual = entry.actual().voters();
@@ -163,8 +168,8 @@ public final class ReplicaCheck
     }
 
     /**
-     * Returns why the replica does not vote. Returns null if it votes, or did until its state machine failed: all
-     * replicas may share that fault.
+     * Returns why the replica does not vote, or null if it votes. Also returns null if it voted until its state machine
+     * failed, because all replicas may have that same fault.
      */
     private String problemOf(final CatalogEntry entry, final Replicas.Local local)
     {
@@ -180,7 +185,10 @@ public final class ReplicaCheck
         return MemberSet.contains(voters, nodeId) ? null : "it is copying the log";
     }
 
-    /** Whether a stored replica fails and is not being replaced, for example because its kind of machine is unknown. */
+    /**
+     * Whether a replica that existed at startup has failed and is not being replaced. One possible cause is an unknown
+     * kind of state machine.
+     */
     private boolean cannotOpen(final CatalogEntry entry, final Replicas.Local local)
     {
         return local != null && local.fault() != null && stored.contains(entry.id()) &&

@@ -10,10 +10,13 @@ import io.synod.protocol.MemberSet;
 /** Opens and deletes this node's replicas as the catalog requires, and reports the missing ones. */
 final class ReplicaKeeper
 {
-    /** How many replicas copy their logs at once. */
+    /** The maximum number of replicas on this node that join and copy their logs at the same time. */
     static final int MAX_JOINING = 8;
 
-    /** A replica that is not admitted within this time may have no leader, and no longer blocks other replicas. */
+    /**
+     * A joining replica that is not admitted within this time stops counting towards {@link #MAX_JOINING}, because its
+     * log may have no leader.
+     */
     private static final long ADMISSION_NS = 3_000_000_000L;
     private static final long COPY_NS = 60_000_000_000L;
     private static final int MAX_CAUSE_LENGTH = 300;
@@ -29,7 +32,10 @@ final class ReplicaKeeper
         this.replicas = replicas;
     }
 
-    /** Frees join slots for further replicas. Call this once before each series of {@link #keep}. */
+    /**
+     * Stops counting replicas that have joined, failed or timed out, so that others can join. Call this once before
+     * each series of {@link #keep} calls.
+     */
     void release(final long nowNs)
     {
         joining.entrySet().removeIf(began ->
@@ -41,8 +47,8 @@ final class ReplicaKeeper
     }
 
     /**
-     * Opens, deletes or reports the replica of one log. The entry must include all changes from before this process
-     * started.
+     * Opens, deletes or reports the replica of one log. The entry must be at least as new as the catalog was when this
+     * process started.
      *
      * @param local null if the log has no directory here.
      * @return whether the log must be checked again soon.
@@ -83,7 +89,10 @@ final class ReplicaKeeper
         return isWanted;
     }
 
-    /** Founds a log, or fails its creation if this node's heap is full, because a log needs all its founders. */
+    /**
+     * Opens a replica as a founder (initial voter) of a new log. If this node's heap is full, it fails the log's
+     * creation instead, because a log cannot form without all its founders.
+     */
     private void found(final CatalogEntry entry, final List<Update> updates)
     {
         final String refusal = replicas.refusalOfReplica(true);
@@ -99,8 +108,8 @@ final class ReplicaKeeper
     }
 
     /**
-     * Whether to delete the replica. If the log is to return to this node, a replica from before its removal must be
-     * replaced by an empty one.
+     * Whether the log has moved off this node, so that the replica must be deleted. That holds even if the log is about
+     * to return, because it must then start with an empty replica.
      */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
@@ -108,12 +117,16 @@ final class ReplicaKeeper
             (!isWanted || (local.isAdmitted() && local.membership().epoch() <= entry.actual().epoch()));
     }
 
-    /** The log already exists, so this node must only join it: founding it could form an empty log in its place. */
+    /**
+     * Joins an existing log, or reports that the replica is missing or awaits admission. The node must not found the
+     * log, because that could form an empty log in its place.
+     */
     private void join(
         final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
     {
         final boolean isMember = MemberSet.contains(entry.actual().members(), nodeId);
-        // A founder that has missed the formation asks only the other founders, and stops if they do not know it.
+        // Reopen a founder's replica to join if the log has formed without it. As a founder it asks only the other
+        // founders, and stops if they do not know it.
         final boolean isStranded = local != null && !local.isJoining() &&
             (local.fault() != null || entry.actual().epoch() > 1);
         if (isStranded || (local == null && joining.size() < MAX_JOINING && replicas.refusalOfReplica(false) == null))

@@ -4,10 +4,10 @@ package io.synod.catalog;
 import io.synod.LogSurvivors;
 
 /**
- * A node's response to an inquiry about its replica.
+ * A node's description of its replica, in response to the inquiry that begins a {@link Recovery}.
  *
  * @param membership the membership that the replica knows; {@link LogMembership#NONE} if it has not started.
- * @param heard   the replicas that it hears, itself included; empty unless it runs.
+ * @param heard the nodes that the replica hears from, including its own; empty unless it is running.
  * @param problem why it has stopped or cannot be read; otherwise empty.
  */
 record ReplicaReport(

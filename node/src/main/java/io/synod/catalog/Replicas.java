@@ -13,7 +13,7 @@ public interface Replicas
      *
      * @param isBusy     whether it is being opened or deleted. The other components are then undefined.
      * @param isJoining  whether it was opened to join its log, and not to found it.
-     * @param founders   undefined if it is joining.
+     * @param founders the log's initial voters; undefined if the replica is joining.
      * @param membership the newest membership that it would still know after a crash; {@link LogMembership#NONE} until
      *                   it has founded the log or was admitted.
      * @param heard      the members that it hears from, including itself.
@@ -38,7 +38,7 @@ public interface Replicas
         }
     }
 
-    /** Returns log 0's replica, whose membership is the list of nodes. */
+    /** Returns the replica of log 0 (the main log), whose membership lists the cluster's nodes. */
     Local nodes();
 
     /** Returns this node's zone and priority; null to report none. */
@@ -80,8 +80,8 @@ public interface Replicas
     void delete(int id);
 
     /**
-     * Proposes a change if the replica leads and its membership still has the given epoch. Leadership goes only to a
-     * voter that has caught up. There is no result: the caller repeats the change until it sees its effect.
+     * Proposes a change if the replica leads and its membership still has the given epoch. Leadership is transferred
+     * only to a voter that has caught up. There is no result: the caller repeats the change until it sees its effect.
      *
      * @param order null to propose the same members again, which ends the epoch.
      */

@@ -9,7 +9,9 @@ import io.synod.transport.keys.Grants;
 /** A command or a query of the catalog. */
 sealed interface Request
 {
-    /** Whether members of 0.1.0 would apply this command differently, so that it must wait for their upgrade. */
+    /**
+     * Whether this command must wait until all members are upgraded, because release 0.1.0 would apply it differently.
+     */
     default boolean needsUpgrade()
     {
         return false;
@@ -78,12 +80,15 @@ sealed interface Request
         }
     }
 
-    /** A query for the next entries whose names have a prefix and follow another name. */
+    /** A query for one page of entries whose names start with {@code prefix} and sort after {@code after}. */
     record Page(String prefix, String after) implements Request
     {
     }
 
-    /** Replaces a {@link Page} from a client with grants, on the member that answers it. */
+    /**
+     * A {@link Page} limited to the logs that a client's grants let it see. The member that answers substitutes it for
+     * the client's query.
+     */
     record VisiblePage(Page page, Grants grants) implements Request
     {
     }
@@ -93,7 +98,7 @@ sealed interface Request
     {
     }
 
-    /** Replaces a command or query that the client's credentials do not allow. */
+    /** What a member substitutes for a command or query that the client's credentials do not allow. */
     record Refused(String cause) implements Request
     {
     }
@@ -117,7 +122,10 @@ sealed interface Request
     {
     }
 
-    /** A query for a log's entry and recovery. It is deferred until the order, or else the inquiry, has ended. */
+    /**
+     * A query for a log's entry and {@link Recovery}. If {@code isForOrder}, it is deferred until the recovery order
+     * has succeeded or failed. Otherwise it is deferred until the inquiry has ended.
+     */
     record Await(String name, boolean isForOrder) implements OfRecovery
     {
         @Override

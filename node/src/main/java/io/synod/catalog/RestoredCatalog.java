@@ -9,8 +9,9 @@ import io.synod.LogOptions;
 import io.synod.protocol.MemberSet;
 
 /**
- * The catalog of a restored cluster. The old catalog names the old members, so it is not backed up. Instead, each new
- * member derives the same placements, and the same catalog commands, from the list of restored logs.
+ * Builds the catalog for a cluster that is restored from a backup. A backup does not contain the old catalog, because
+ * that names the old members. Instead, each new member derives the same placements, and the same catalog commands, from
+ * the list of restored logs.
  */
 public final class RestoredCatalog
 {

@@ -7,8 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.LogSurvivors;
 
 /**
- * What a {@link CatalogAgent} needs to replace damaged replicas, and to continue logs that have lost their majority. No
- * method blocks. {@link Replicas#replica} reports a replica as busy while its directory changes.
+ * The operations with which a {@link CatalogAgent} can replace damaged replicas, and continue logs that have lost their
+ * majority. No method blocks. {@link Replicas#replica} reports a replica as busy while its directory changes.
  */
 public interface Salvage
 {
@@ -22,13 +22,16 @@ public interface Salvage
     /** Returns whether the replica has failed to start because its files are corrupt or missing. */
     boolean isDamaged(int id);
 
-    /** Asks the log for a linearizable read, and returns true once it has responded. The caller repeats this call. */
+    /**
+     * Returns whether the log works, which it tests with a linearizable read. Returns false until that read has
+     * succeeded, so the caller must call again.
+     */
     boolean isServing(CatalogEntry entry);
 
     /** Closes a replica and renames its directory, replacing any directory that was set aside for this log before. */
     void setAside(int id, String cause);
 
-    /** Returns the ids of the logs that have a directory which is not in use. */
+    /** Returns the ids of the logs that have an unused directory, such as one renamed by {@link #setAside}. */
     Collection<Integer> leftovers();
 
     /** Deletes the directories of a log that are not in use. */
@@ -41,8 +44,9 @@ public interface Salvage
     CompletableFuture<Contents> inspect(int id);
 
     /**
-     * Replaces a replica with a new incarnation that has its commands, and forms the log alone with at least this
-     * epoch. If the directory is already such an incarnation, it is only opened again. A failure stops the replica.
+     * Continues a log from this node's replica alone. The replica is replaced with a new incarnation that has the same
+     * commands. It becomes the log's only member, with at least the given epoch. If an earlier call has already created
+     * that incarnation, it is only reopened. A failure stops the replica.
      */
     void continueAlone(CatalogEntry entry, int epoch);
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * What a node reports about itself for the placement of logs.
  *
- * @param zone     the nodes of a zone may fail together. Empty if the node has none.
+ * @param zone the name of a group of nodes that may fail together; empty if the node has no zone.
  * @param priority lower numbers are preferred as leader.
  */
 public record Site(String zone, int priority)

@@ -37,23 +37,30 @@ sealed interface Update
     {
     }
 
-    /** A restore has written the replicas of a log. Only the catalog of a restored cluster starts with these. */
+    /**
+     * Adds a log whose replicas were restored from a backup. These updates occur only at the start of a restored
+     * cluster's catalog.
+     */
     record Restored(int id, String name, LogOptions options, Placement placement) implements Update
     {
     }
 
-    /** A founder cannot start its replica, so the creation fails. */
+    /** A founder (initial voter) of a new log cannot start its replica, so the log's creation fails. */
     record Fail(int id, String cause) implements Update
     {
-        /** Starts the cause if a limit was reached. Release 0.1.0 must read this message, so it has no code. */
+        /**
+         * The prefix of {@code cause} if a limit was reached. A prefix is used instead of an error code, because
+         * release 0.1.0 must be able to read this update.
+         */
         static final String LIMIT = "a full ";
     }
 
     /**
-     * A node is about to be removed and must give up its replicas, or that is no longer so. It has no effect if the
-     * node's mark has changed since the revision that the sender saw, or is from a later epoch.
+     * Marks a node as draining, or clears that mark. A draining node is about to be removed, and must give up its
+     * replicas. The update has no effect if the node's mark has changed since the revision that the sender saw, or is
+     * from a later epoch.
      *
-     * @param epoch the membership of log 0 from which the node is to be removed.
+     * @param epoch the epoch of the main log's membership from which the node is to be removed.
      */
     record Drain(int node, boolean isDraining, long revision, int epoch) implements Update
     {
@@ -70,7 +77,7 @@ sealed interface Update
         }
     }
 
-    /** A node responds to an inquiry. */
+    /** A node describes its replica, in response to the inquiry that begins a {@link Recovery}. */
     record Respond(int id, long round, ReplicaReport finding) implements OfRecovery
     {
     }
@@ -80,7 +87,7 @@ sealed interface Update
     {
     }
 
-    /** The survivor has failed to carry out the order with this first epoch. */
+    /** The survivor has failed to carry out a {@link Recovery} order, which {@code firstEpoch} identifies. */
     record Stall(int id, int firstEpoch, String cause) implements OfRecovery
     {
     }

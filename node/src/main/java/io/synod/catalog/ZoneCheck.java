@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ZoneRisk;
 
-/** Finds the logs that would lose their majority together with one zone. */
+/** Finds the logs that would lose their majority if a single zone failed. */
 public final class ZoneCheck
 {
     private static final String MAIN_LOG = "(main)";
@@ -23,7 +23,7 @@ public final class ZoneCheck
     private final LogMembership nodes;
     private final Map<ZoneRisk.Cause, List<String>> names = new EnumMap<>(ZoneRisk.Cause.class);
     private final Map<ZoneRisk.Cause, String> firstZones = new EnumMap<>(ZoneRisk.Cause.class);
-    /** Thousands of logs share a few sets of voters, and a few numbers of replicas. */
+    /** Cached results, because thousands of logs share a few sets of voters and a few replica counts. */
     private final Map<Long, Optional<String>> fatalZones = new HashMap<>();
     private final Map<Integer, ZoneRisk.Cause> causes = new HashMap<>();
 
@@ -41,7 +41,7 @@ public final class ZoneCheck
             .boxed().collect(Collectors.toMap(node -> node, zones::zoneOf));
     }
 
-    /** Returns at most one risk for each cause, with the names of all its logs, starting with the main log. */
+    /** Returns at most one risk for each cause. Each names all the logs with that cause, with the main log first. */
     public static List<ZoneRisk> risksOf(final List<CatalogEntry> entries, final Zones zones, final LogMembership nodes)
     {
         final ZoneCheck check = new ZoneCheck(zones, nodes);
@@ -61,7 +61,10 @@ public final class ZoneCheck
         });
     }
 
-    /** The cause, in case the log is at risk. Every voter of log 0 is a voter of the catalog. */
+    /**
+     * Returns the cause to report if this log is at risk. The catalog counts as wanting a replica on every voter of log
+     * 0.
+     */
     private ZoneRisk.Cause causeFor(final CatalogEntry entry)
     {
         final int wanted = entry.id() == Catalog.ID ? Long.SIZE : entry.options().replicas();

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import io.synod.protocol.MemberSet;
 
 /**
- * The zones and priorities that the nodes have reported. A node without a zone fails alone, so it counts as a zone.
- * Sets of nodes are {@link MemberSet}s. Immutable.
+ * The zones and priorities that the nodes have reported. A node without a zone is assumed to fail independently, so it
+ * is treated as a separate zone. Sets of nodes are {@link MemberSet}s. Immutable.
  */
 public final class Zones
 {
@@ -123,7 +123,7 @@ public final class Zones
         return setOf(ids(candidates).filter(node -> countInZone(node, voters) < limit));
     }
 
-    /** Returns the nodes whose zone is known. Without any zones, these are all nodes. */
+    /** Returns the nodes that have reported their zone, or all nodes if no node has a zone. */
     long known()
     {
         return isEmpty() ? -1 : setOf(ids(-1).filter(node -> sites[node] != null));

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The catalog of named logs, and the decisions that nodes derive from it ({@code docs/internals/catalog.md}). No
- * threads, sockets or clocks, so the simulator runs it.
+ * The catalog of named logs, and the decisions that nodes derive from it ({@code docs/internals/catalog.md}). This
+ * package uses no threads, sockets or clocks, so the simulator can run it.
  *
  * <pre>
  *   CatalogClient --- create, drop ---&gt; CatalogMachine &lt;--- placements, reports --- CatalogAgent, on each node

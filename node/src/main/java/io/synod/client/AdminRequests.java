@@ -25,9 +25,9 @@ import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
 
 /**
- * A client's requests other than commands and queries: status, snapshot, backup, membership change, or the position of
- * a named subscription. One request is active at a time. It is resent until its handler accepts a reply as final;
- * members recognize a retry by its nonce. Single-threaded, with no sockets and no clock.
+ * Sends a client's requests other than commands and queries: status, snapshot, backup, membership change, or the
+ * position of a named subscription. One request is active at a time. It is resent until its handler accepts a reply as
+ * final; members recognize a retry by its nonce. Single-threaded, with no sockets and no clock.
  */
 @Internal
 public final class AdminRequests implements AdminReplyInbox
@@ -163,8 +163,9 @@ public final class AdminRequests implements AdminReplyInbox
         {
             return false;
         }
-        // Administrators reconnect on a retry, because the member may have dropped an unpolled connection. Other
-        // clients must first check which cluster responds, so that a position is not saved in a replacement cluster.
+        // An administrative client reconnects on each retry, because the member may have dropped the connection while
+        // the client was not polled. Other clients do not reconnect here. They must first check which cluster responds,
+        // so that they do not save a subscription's position in a cluster that has replaced theirs.
         final boolean connects = members.isAdministrator() && sentNs[memberId] != LONG_AGO;
         return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
@@ -186,7 +187,10 @@ public final class AdminRequests implements AdminReplyInbox
         return repliedNonce == nonce && isWaiting() && memberId <= Ballot.MAX_MEMBER_ID;
     }
 
-    /** Returns the status parts received from a member; a throwaway object for a reply to an earlier request. */
+    /**
+     * Returns the status parts received so far from a member. If the reply is to an earlier request, returns a
+     * throwaway object.
+     */
     private StatusParts partsOf(final int memberId, final long repliedNonce)
     {
         if (!isCurrent(memberId, repliedNonce))
@@ -240,7 +244,7 @@ public final class AdminRequests implements AdminReplyInbox
     public void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
     {
         final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
-        // A request that was repeated has two replies.
+        // Remove duplicates, which occur because a resent request can get two replies.
         alarms.removeIf(other -> other.cause().equals(alarm.cause()));
         alarms.add(alarm);
     }

@@ -33,7 +33,7 @@ public final class ClientCore extends MemberCore
     {
     };
 
-    /** The code for an atomic append to a leader whose release does not support them. */
+    /** The result of an atomic append if the leader's release does not support atomic appends. */
     public static final long UNSUPPORTED = -100;
 
     private final SessionRequest sessionRequest;
@@ -43,11 +43,11 @@ public final class ClientCore extends MemberCore
     private final AdminRequests admin;
     private final LongReplies longReplies = new LongReplies();
     private boolean isSessionWanted;
-    /** Null unless the sessions are a producer's. */
+    /** The producer under whose name sessions are opened; null for an ordinary client. */
     private ProducerCore producer;
     /**
-     * Whether the leader has closed a producer's session unasked, which it does only for an atomic append that is too
-     * large for an entry.
+     * Whether the leader closed a producer's session without being asked to. It does that only to reject an atomic
+     * append that is too large for one entry.
      */
     private boolean wasGroupRejected;
     private long knownChanges;
@@ -126,7 +126,8 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-     * Offers the two or more commands of a {@link CommandList} for one entry. Each gets a request id and an outcome.
+     * Offers a {@link CommandList} of two or more commands, to be appended atomically in one entry. Each command gets a
+     * request id and an outcome.
      *
      * @return the first request id; or a code of {@link Appender}, or {@link #UNSUPPORTED}.
      */
@@ -137,7 +138,7 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-     * Offers a producer's command, or its {@link CommandList} if the count is above 1.
+     * Offers a producer's command, or a {@link CommandList} if {@code count} is greater than 1.
      *
      * @return as {@link #offerAll}, or a code of {@link ProducerCore}.
      */
@@ -149,14 +150,14 @@ public final class ClientCore extends MemberCore
         return code != 0 ? code : count == 1 ? offer(buffer, offset, length) : offerAll(buffer, offset, length, count);
     }
 
-    /** Sends the commands offered since the last poll. Call this before the connection does its work. */
+    /** Sends the commands offered since the last poll. Call this before the connection's {@code work} method. */
     public int flush()
     {
         return commands.flush();
     }
 
     /**
-     * Sets the time and the handlers. Call this before passing members' messages to this inbox.
+     * Sets the time and the handlers. Call this before passing members' messages to this object.
      *
      * @param now          monotonic time in nanoseconds.
      * @param ackHandler   gets the outcomes of commands until the next call.
@@ -213,9 +214,10 @@ public final class ClientCore extends MemberCore
     }
 
     /**
-     * Rejects the oldest request or atomic append, which this leader would not accept. A session's requests have no
-     * gaps, and another leader may have stored those already sent. So if any request was sent, the session is closed
-     * first, and the request is rejected in the next session.
+     * Fails the oldest request or atomic append, because the current leader would not accept it. If any request was
+     * already sent in this session, the session is closed first, and the request fails in the next session. That is
+     * necessary because another leader may have stored the sent requests, and a session's request ids must have no
+     * gaps.
      */
     private int refuseFirst(final long reason)
     {
@@ -242,7 +244,8 @@ public final class ClientCore extends MemberCore
     /** Asks the leader to close the session. Repeat this call, and keep polling, until it returns true. */
     public boolean closeSession()
     {
-        // The producer may continue on another connection, which a late response to this one must not disturb.
+        // Do not reopen a producer's session. The producer may continue on another connection, and a late response on
+        // this connection must not disturb it.
         isSessionWanted &= producer == null;
         if (isConnected())
         {
@@ -289,7 +292,8 @@ public final class ClientCore extends MemberCore
     {
         if (members.checkReplaced(state))
         {
-            // The new cluster may lack acknowledged commands, and may have given this session id to another client.
+            // End the session, because another cluster has replaced the original one. The new cluster may lack
+            // acknowledged commands, and may have given this session id to another client.
             onSessionClosed(memberId, sessionId(), SessionEnd.UNKNOWN);
             queries.onClusterReplaced();
         }

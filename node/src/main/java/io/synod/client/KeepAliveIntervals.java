@@ -8,15 +8,18 @@ package io.synod.client;
 final class KeepAliveIntervals
 {
     /**
-     * The mean time between keep-alives to a member, over all clients that share the channels. Up to 800 clients keep
-     * their configured interval.
+     * The target for the mean time between keep-alives to one member, from all clients that share the channels
+     * together. With the default keep-alive interval, it takes effect only above 800 clients.
      */
     private static final long SHARED_INTERVAL_NS = 250_000L;
 
     /** The multiplier for hashing the time (Knuth, "The Art of Computer Programming", 6.4). */
     private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
-    /** Like {@link #SHARED_INTERVAL_NS}, for named logs, where each keep-alive makes the member run another log. */
+    /**
+     * Like {@link #SHARED_INTERVAL_NS}, but for named logs. It is longer, because each keep-alive makes the member wake
+     * a different log.
+     */
     private static final long NAMED_INTERVAL_NS = 4_000_000L;
 
     private static final long FIRST_SEARCH_INTERVAL_NS = 4_000_000L;
@@ -65,7 +68,10 @@ final class KeepAliveIntervals
             hasLeader ? memberTimeoutNs() : connectIntervalNs());
     }
 
-    /** The keep-alives to named logs are due together, so that they share datagrams and wake the threads once. */
+    /**
+     * Returns whether a keep-alive is due. For named logs, all keep-alives fall due at the same moments, so that they
+     * share datagrams and wake the threads only once.
+     */
     boolean isKeepAliveDue(final long sentNs, final long nowNs)
     {
         final long intervalNs = times.keepAliveIntervalNs() + addedNs();
@@ -73,13 +79,19 @@ final class KeepAliveIntervals
             Math.floorDiv(nowNs, intervalNs) != Math.floorDiv(sentNs, intervalNs) : nowNs - sentNs >= intervalNs;
     }
 
-    /** The member timeout grows with the keep-alive interval, because an idle member only responds to keep-alives. */
+    /**
+     * Returns the member timeout. It grows with the keep-alive interval, because an idle member sends nothing but
+     * responses to keep-alives.
+     */
     long memberTimeoutNs()
     {
         return times.memberTimeoutNs() + addedNs();
     }
 
-    /** The start of the next interval, with jitter, so that clients that connect together drift apart. */
+    /**
+     * Returns the time to record for a keep-alive that was just sent. Except for named logs, it includes jitter, so
+     * that clients that connected together drift apart.
+     */
     long keepAliveSentNs(final long nowNs)
     {
         return links.isNamedLog() ? nowNs : nowNs - (nowNs * SPREAD >>> Integer.SIZE) % (addedNs() / 2 + 1);

@@ -73,7 +73,8 @@ final class LongReplies
         }
         else
         {
-            // Only a leader answers commands, so an earlier leader's partial answer will never complete.
+            // Discard other members' partial answers to commands. Only a leader answers commands, so those came from an
+            // earlier leader and will never complete.
             incomplete.values().removeIf(other -> other.requestId != AnswerPart.QUERY);
             inbox.onResult(
                 memberId, answer.source, answer.requestId, answer.result, answer.bytes, 0, answer.length);

@@ -4,7 +4,10 @@ package io.synod.client;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.ReplyInbox;
 
-/** The base of the client cores, which stay connected to all members and send requests to one of them. */
+/**
+ * The base class of {@link ClientCore} and {@link SubscriberCore}, which stay connected to all members and send
+ * requests to one of them.
+ */
 abstract class MemberCore implements ReplyInbox
 {
     final MemberLinks links;

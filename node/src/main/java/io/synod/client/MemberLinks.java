@@ -9,7 +9,7 @@ import io.synod.transport.client.RequestOutbox;
 @Internal
 public interface MemberLinks
 {
-    /** Returns the ids of the members, in the same array until the membership changes. */
+    /** Returns the ids of the members. The same array is returned until the membership changes. */
     int[] memberIds();
 
     /**
@@ -23,7 +23,8 @@ public interface MemberLinks
 
     /**
      * Called when a different cluster responds, perhaps one restored from a backup. The known membership is obsolete,
-     * and epochs may restart at 1. A formation id identifies a cluster or log from its creation or restore.
+     * and epochs may restart at 1. {@code formation} is the new formation id, which a cluster or log gets each time it
+     * is created or restored.
      */
     default void replaced(final long formation)
     {
@@ -33,7 +34,7 @@ public interface MemberLinks
     /** Called when a member has reported the formation id of its log, which is not 0. */
     default void onFormation(final long formation)
     {
-        // Only the links to a named log compare it with what other connections have seen.
+        // Only links to a named log use the id, to compare it with the one that other connections have seen.
     }
 
     /** Whether these are links to the replicas of a named log, which share their streams with those of other logs. */
@@ -60,8 +61,8 @@ public interface MemberLinks
     boolean isUp(int memberId);
 
     /**
-     * The longest frame that fits into a datagram to a member; 0 if that is unknown. It drops when the stream is
-     * replaced because of the path's MTU, which loses the commands in flight.
+     * The longest frame that fits into a datagram to a member; 0 if that is unknown. It decreases if the network path
+     * has a smaller MTU. The stream is then replaced, and the commands in flight are lost.
      */
     default int maxWholeLength(final int memberId)
     {
@@ -83,6 +84,9 @@ public interface MemberLinks
     /** Returns the outbox for messages to a member. It is valid only until the next call. */
     RequestOutbox outbox(int memberId);
 
-    /** Sends this client's response channel to a member. False under back pressure, or if the channel is unknown. */
+    /**
+     * Sends a Connect message, which gives a member the channel on which this client receives responses. Returns false
+     * under back pressure, or if that channel is not known yet.
+     */
     boolean sendConnect(int memberId);
 }

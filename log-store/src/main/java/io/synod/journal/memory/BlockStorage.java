@@ -57,8 +57,8 @@ public final class BlockStorage implements Storage
     }
 
     /**
-     * Creates an empty directory. The hook runs before each operation, and may throw to simulate a crash of the process
-     * there.
+     * Creates an empty directory. The hook runs before each file operation, and may throw to simulate a process crash
+     * at that point.
      */
     public BlockStorage(final Runnable beforeOperation)
     {
@@ -182,7 +182,10 @@ public final class BlockStorage implements Storage
         return true;
     }
 
-    /** Always true until {@link #reportSpace} is called, so that a full disk shows only when a file is filled. */
+    /**
+     * Returns true regardless of free space, unless {@link #reportSpace} was called. By default, a full disk is
+     * therefore noticed only when a file is filled.
+     */
     @Override
     public boolean hasSpaceFor(final long length)
     {
@@ -224,7 +227,7 @@ public final class BlockStorage implements Storage
         return new UnsafeBuffer(new byte[length]);
     }
 
-    /** Returns an empty file. It does not count as used space, but its writes fail while the disk is full. */
+    /** Returns an empty scratch file. It does not count as used space, but its writes fail while the disk is full. */
     @Override
     public ScratchFile scratch(final int pageLength)
     {

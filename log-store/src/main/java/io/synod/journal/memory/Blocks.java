@@ -29,16 +29,16 @@ final class Blocks implements Storage.NewFile
     private String name;
     private byte[] cache;
     private UnsafeBuffer buffer;
-    /** Bytes that have disk blocks. */
+    /** The number of bytes, from the start of the file, that have disk blocks. */
     private int filled;
 
     /**
-     * The file's current length; {@code durableSize} is its length on the disk. The arrays may be longer: they have the
-     * length of the file's mapping.
+     * The file's current length; {@code durableSize} is its length on the disk. The arrays {@code cache} and {@code
+     * disk} may be longer, because they have the length of the file's mapping.
      */
     private int size;
     private int durableSize;
-    /** The bytes that were zeroed since the file was recycled. */
+    /** The number of bytes zeroed since the file was recycled, or {@link #NOT_REUSED}. */
     private int zeroed = NOT_REUSED;
     private int lostSector = Integer.MAX_VALUE;
     private boolean isFinished;
@@ -140,7 +140,9 @@ final class Blocks implements Storage.NewFile
         return size;
     }
 
-    /** Simulates how Java maps beyond the end of a file: it extends the file, which is then cut back. */
+    /**
+     * Simulates mapping beyond the end of the file. Java extends the file, and the storage then restores its length.
+     */
     void mapBeyondEnd(final int mappedLength)
     {
         if (mappedLength > length)
@@ -212,8 +214,8 @@ final class Blocks implements Storage.NewFile
     }
 
     /**
-     * Returns the length of the first part: half of the bytes. If the file already contains the second half, it returns
-     * 0 instead, because a crash after the first half would then leave a complete write.
+     * Returns where to split a write in two: normally in the middle. If the file already contains the second half of
+     * the bytes, returns 0, because a crash in the middle would then leave a complete write.
      */
     private int firstPart(final int offset, final ByteBuffer bytes)
     {

@@ -182,7 +182,10 @@ public final class SnapshotDisk implements SnapshotStorage
         capacity = newCapacity;
     }
 
-    /** Sets both clocks, in epoch nanoseconds. Otherwise they advance only when a writer pauses. */
+    /**
+     * Sets the time, in epoch nanoseconds, for both {@link #timeMs} and {@link #nanoTime}. Apart from this method, only
+     * {@link #pause} advances the time.
+     */
     public void time(final long newNowNs)
     {
         nowNs = newNowNs;
