@@ -37,8 +37,9 @@ final class BurstTest
     void open() throws IOException
     {
         assumeTrue(UdpOffload.isAvailable(), "needs Linux with UDP_SEGMENT");
+        // Not 127.0.0.1, where the members of another test may still be sending to the same port.
         receiver = DatagramChannel.open(StandardProtocolFamily.INET)
-            .bind(new InetSocketAddress(InetAddress.getByAddress(new byte[]{ 127, 0, 0, 1 }), 0));
+            .bind(new InetSocketAddress(InetAddress.getByAddress(new byte[]{ 127, 0, 0, 77 }), 0));
         sender = DatagramChannel.open(StandardProtocolFamily.INET).connect(receiver.getLocalAddress());
     }
 
