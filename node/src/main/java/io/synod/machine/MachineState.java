@@ -158,8 +158,7 @@ public final class MachineState implements Closeable
     private IOException failed(final String verb, final Throwable cause)
     {
         return new IOException("the state machine threw " + cause + " when it " + verb + " its snapshot at slot " +
-            applierState.appliedThrough() + " (command " + applierState.lastSequence() +
-                "). The member keeps running, and retains its log until a later snapshot succeeds: " +
-                "machine", cause);
+            applierState.appliedThrough() + " (command " + applierState.lastSequence() + "). The member keeps " +
+            "running, and retains its log until a later snapshot succeeds: fix the state machine", cause);
     }
 }
