@@ -16,7 +16,8 @@ import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * A copy of the {@link NodeFile} of a node on this machine, which may be running or stopped.
+ * The counters and errors of a node on this machine, copied from its {@link NodeFile}. The node may be running or
+ * stopped.
  *
  * @param memberId the member's id.
  * @param pid      the node's process id.
@@ -27,7 +28,8 @@ import org.agrona.concurrent.status.CountersReader;
 public record NodeReport(int memberId, long pid, Instant start, Map<String, Long> counters, List<Problem> errors)
 {
     /**
-     * A process starts before its node, but the start times that the system and the node report may be this far off.
+     * The tolerance when the start time of a process is compared with that of its node. The process starts first, but
+     * the operating system may report a start time up to this much later than the node's.
      */
     private static final Duration CLOCK_SLACK = Duration.ofSeconds(2);
 
@@ -69,7 +71,8 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
             final List<Problem> errors = new ArrayList<>();
             ErrorLogReader.read(file.errors(), (count, firstMs, lastMs, text) -> errors.add(
                 new Problem(count, Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs), text)));
-            // The node counts only errors that ended its threads; the log also has those of its media driver.
+            // The counter includes only errors that ended a thread of the node. The error log also has those of the
+            // media driver.
             final long written = errors.stream().mapToLong(Problem::count).sum();
             counters.computeIfPresent("errors", (name, counted) -> Math.max(counted, written));
             return new NodeReport(
@@ -79,8 +82,8 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * When the node started. If the wall clock was set forward since, the process seems to have started after its node,
-     * and the process's start time is used.
+     * Returns the start time recorded in the file, or that of the running process if it is later. A process seems to
+     * have started after its node if the wall clock has been set forward since then.
      */
     private static Instant startOf(final NodeFile file)
     {

@@ -35,7 +35,7 @@ public final class NodeSetup
         live = OptionViews.live(values);
     }
 
-    /** Checks the rules that involve several options. */
+    /** Creates a setup, and checks the rules that involve several options. */
     static NodeSetup of(final OptionValues values)
     {
         final NodeSetup setup = new NodeSetup(OptionViews.node(values), values, StartRules.DEFAULT.listenNs());
@@ -72,9 +72,9 @@ public final class NodeSetup
     }
 
     /**
-     * Reads options.
+     * Creates a setup from properties.
      *
-     * @param properties with the names and values of an options file.
+     * @param properties the option names and values, as in an options file.
      * @return all options of the node.
      * @throws ConfigException if an option is invalid or unknown; the message explains how to correct it.
      */
@@ -104,7 +104,7 @@ public final class NodeSetup
         return values;
     }
 
-    /** A copy with the reloadable options of another setup. */
+    /** Returns a copy that takes its reloadable options from {@code newer}. */
     NodeSetup reloadedFrom(final NodeSetup newer)
     {
         return new NodeSetup(config, values.reloadedFrom(newer.values), listeningNs);
@@ -113,7 +113,7 @@ public final class NodeSetup
     /**
      * Sets how much of the log is kept.
      *
-     * @param newRetention may differ between members.
+     * @param newRetention the retention limits, which may differ between members.
      * @return a copy.
      */
     public NodeSetup withRetention(final RetentionConfig newRetention)
@@ -154,8 +154,8 @@ public final class NodeSetup
      * The member with the lowest id must be in that majority, and needs this option; it waits a few seconds for the
      * others. Members that start later, with empty directories, are admitted automatically.
      * <p>
-     * Until every member has joined once, that first member must not lose its directory: if the members that know the
-     * cluster are down at the time, it forms a second cluster with the rest.
+     * The member with the lowest id must not lose its directory until every member has joined once. If it restarts
+     * empty while the members that have joined are down, it forms a second cluster with the others.
      *
      * @param isEnough true to start with a majority.
      * @return a copy.
@@ -166,10 +166,11 @@ public final class NodeSetup
     }
 
     /**
-     * Lets a leader answer linearizable queries for a while without confirming its leadership with a majority. In
-     * return, a new leader waits equally long before it acknowledges commands. All members need the option; leaders
-     * use the smallest value among them. Leases assume that clocks run at almost the same rate, and that machines are
-     * not suspended: a leader that is paused together with its clock may return stale results when it resumes.
+     * Lets a leader answer linearizable queries for a while without confirming its leadership with a majority. The cost
+     * is that a new leader waits for the length of the lease before it acknowledges commands. All members need the
+     * option; leaders use the smallest value among them. Leases assume that clocks run at almost the same rate, and
+     * that machines are not suspended: a leader that is paused together with its clock may return stale results when it
+     * resumes.
      *
      * @param lease up to {@code timing.leaderTimeout}; 0, the default, to confirm every query.
      * @return a copy.
@@ -193,7 +194,7 @@ public final class NodeSetup
         return withReadLease(Duration.ofNanos(leaseNs));
     }
 
-    /** Returns zero if a leader confirms every query with a majority. */
+    /** Returns the length of the read lease, or zero if a leader confirms every query with a majority. */
     public Duration readLease()
     {
         return Duration.ofNanos(get(NodeOptions.READ_LEASE));
@@ -218,7 +219,7 @@ public final class NodeSetup
         return with(NodeOptions.HTTP, address);
     }
 
-    /** Returns an empty string if the node serves no HTTP. */
+    /** Returns the HTTP address, or an empty string if the node serves no HTTP. */
     public String http()
     {
         return get(NodeOptions.HTTP);
@@ -241,7 +242,7 @@ public final class NodeSetup
         return changed;
     }
 
-    /** Returns an empty string if the node binds its address in {@code members}. */
+    /** Returns the UDP address to bind, or an empty string if the node binds its address in {@code members}. */
     public String listen()
     {
         return get(NodeOptions.LISTEN);
@@ -263,7 +264,7 @@ public final class NodeSetup
         return ListenAddress.of(config.members().address(config.memberId()), listen());
     }
 
-    /** For tests: how long a member that is alone in its list listens before it forms a cluster. */
+    /** For tests: sets how long the only member in {@code members} listens for others before it forms a cluster. */
     NodeSetup withListening(final long listenNs)
     {
         return new NodeSetup(config, values, listenNs);

@@ -11,8 +11,8 @@ import io.synod.server.ClientLimits;
 import io.synod.transport.aeron.TransportConfig;
 
 /**
- * Builds the configuration records from the values of {@link NodeOptions}. Their constructors check the rules that
- * involve several options.
+ * Builds the configuration records from the values of {@link NodeOptions}. The records' constructors check the rules
+ * that involve several options.
  */
 final class OptionViews
 {
@@ -22,7 +22,7 @@ final class OptionViews
 
     static NodeConfig node(final OptionValues values)
     {
-        // Of the required options, report this one first.
+        // Read this option first, so that it is the one reported if several required options are missing.
         values.get(NodeOptions.MEMBERS);
         return new NodeConfig(
             values.get(NodeOptions.MEMBER_ID),
@@ -82,8 +82,8 @@ final class OptionViews
     {
         final int maxBatchLength = values.get(NodeOptions.MAX_BATCH_LENGTH);
         final int maxCommandLength = values.get(NodeOptions.MAX_COMMAND_LENGTH);
-        // Check this before the limits are compared with each other: that message would advise to raise another limit,
-        // which would not help.
+        // Check that each length fits into a frame before Limits compares the two. The error message of Limits would
+        // advise raising the other length, which would not help.
         NodeConfig.checkAnyFrame(NodeOptions.MAX_BATCH_LENGTH.name(), maxBatchLength);
         NodeConfig.checkAnyFrame(NodeOptions.MAX_COMMAND_LENGTH.name(), maxCommandLength);
         return new Limits(

@@ -32,7 +32,7 @@ public final class Options
     /** Matches a comment after a value. An escaped comment sign does not match, as it follows a backslash. */
     private static final Pattern TRAILING_COMMENT = Pattern.compile("^\\s*[^\\s#!].*?\\s(#|;|//)");
 
-    /** Matches a backslash that a properties file would drop: a single one before any letter but t, n, r, f and u. */
+    /** Matches a single backslash before any letter except t, n, r, f and u. {@link Properties} would drop it. */
     private static final Pattern LOST_BACKSLASH =
         Pattern.compile("^\\s*[^\\s#!](?:[^\\\\]|\\\\[^A-Za-z]|\\\\[tnrfu])*\\\\([A-Za-z&&[^tnrfu]])");
 
@@ -117,7 +117,8 @@ public final class Options
     }
 
     /**
-     * Finds an option by a name in another case or with other separators, as from an environment variable.
+     * Returns the exact name of an option, given a spelling that may differ in case and separators, such as the name of
+     * an environment variable.
      *
      * @param spelling such as {@code RETENTION_MAX_BYTES} or {@code named-logs}.
      * @return the name that the builders take, or the argument if no option of a member or a client matches it.

@@ -9,7 +9,10 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
-/** A membership change that an administrator is waiting for. The leader replies once it is decided. */
+/**
+ * The client side of one membership change. It sends an administrator's request to the leader, and retries until the
+ * outcome is known or the time is up. The leader replies once the change is decided.
+ */
 final class PendingChange
 {
     /** The timeout for a response that the leader can give immediately. */
@@ -58,7 +61,7 @@ final class PendingChange
             (leader, nonce) -> leader.sendChangeMember(nonce, wanted), Changed.class, reply -> true, timeoutNs);
     }
 
-    /** Returns false if the leader has to be asked again. */
+    /** Sets {@link #result} from the leader's reply. Returns false if the leader has to be asked again. */
     private boolean settle(final Changed reply) throws InterruptedException
     {
         if (order.change() == MemberChange.TRANSFER ? awaitTransfer(reply) : reply.result() > 0 && reply.isDecided())
@@ -66,8 +69,8 @@ final class PendingChange
             result = MemberChangeResult.DONE;
             return true;
         }
-        // Leaders of earlier releases reply before the change is decided, and a deposed leader does not know the
-        // outcome.
+        // Record whether the change may still take effect: leaders of earlier releases reply before it is decided, and
+        // a deposed leader does not know the outcome.
         result = reply.result() > 0 ? MemberChangeResult.BUSY : MemberChangeResult.of(reply.result());
         mayBeDone |= reply.result() > 0 || result == MemberChangeResult.NO_LEADER;
         if (result == MemberChangeResult.LEADER_LEAVES)
@@ -103,7 +106,7 @@ final class PendingChange
         final boolean isVoter = MemberSet.contains(leader.voters, id);
         if (result == MemberChangeResult.NO_APPLICANT)
         {
-            // A member that replaces a voter may be a voter already, and has then stopped applying.
+            // The new member may already have replaced the voter, in which case it no longer applies for admission.
             return mayBeDone && order.change() == MemberChange.ADMIT && isVoter &&
                 MemberSet.contains(heardBy(leader), id);
         }
@@ -123,7 +126,7 @@ final class PendingChange
             .reduce(MemberSet.EMPTY, (some, more) -> some | more);
     }
 
-    /** The leader cannot remove its own vote, so leadership is transferred first. */
+    /** Transfers leadership to another voter, because a leader cannot remove or demote itself. */
     private void handOver() throws InterruptedException
     {
         final MemberStatus leader = calls.askLeader(ANSWER_NS);

@@ -133,7 +133,8 @@ public final class StatusClient implements AutoCloseable
     }
 
     /**
-     * Runs a request. This class declares no {@link InterruptedException}, so it throws Agrona's unchecked exception.
+     * Runs a request, and turns an interrupt into Agrona's unchecked {@link AgentTerminationException}. The public
+     * methods do not declare {@link InterruptedException}.
      */
     static <T> T uninterrupted(final Request<T> request)
     {

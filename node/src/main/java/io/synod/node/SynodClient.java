@@ -13,9 +13,9 @@ import io.synod.transport.keys.KeyFile;
  * A client of a cluster that runs in other processes.
  * <p>
  * <b>Threads.</b> Appenders and subscriptions share one connection, and whichever thread polls one of them also runs
- * the media driver. A background thread takes over while they are not polled. A handler that blocks does not delay the
- * others. All threads of a client are daemon threads, so an open client does not keep the JVM alive; use {@link AtExit}
- * to close it on exit.
+ * the media driver. A background thread takes over while they are not polled. A handler that blocks does not delay
+ * other appenders or subscriptions. All threads of a client are daemon threads, so an open client does not keep the JVM
+ * alive; use {@link AtExit} to close it on exit.
  */
 public final class SynodClient extends MainLog
 {
@@ -72,8 +72,8 @@ public final class SynodClient extends MainLog
 
     /**
      * Closes this client with all its appenders and subscriptions. Waits for running handlers to return, and at most a
-     * few seconds for those that another thread is closing. If a handler calls this, its own appender or subscription
-     * closes when the handler returns.
+     * few seconds for appenders and subscriptions that another thread is closing. If a handler calls this, its own
+     * appender or subscription closes when the handler returns.
      */
     @Override
     public void close()

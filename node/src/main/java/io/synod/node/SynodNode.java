@@ -352,13 +352,13 @@ public final class SynodNode extends MainLog
      * Declares that this member's application no longer needs the commands up to a sequence. A command is truncated
      * once the applications on all members have released it and two snapshots cover it.
      * <p>
-     * A release is not persisted, so call this again after every restart. The log is retained until every member has
-     * made a release. If a member's application reads nothing, release {@link Long#MAX_VALUE} there.
+     * A release is not persisted, so call this again after every restart. Nothing is truncated until this method has
+     * been called on every member. If a member's application reads nothing, release {@link Long#MAX_VALUE} there.
      *
      * @param sequence the last command that is no longer needed, at least 1. A value below an earlier one has no
      *                 effect.
      * @throws IllegalStateException if this node runs a state machine, or sets {@code retention.bytes} or {@code
-     *     retention.age}, since those determine retention instead.
+     *     retention.age}, because the state machine or these options then determine retention.
      */
     public void releaseThrough(final long sequence)
     {
@@ -428,7 +428,7 @@ public final class SynodNode extends MainLog
         return () -> addedMetrics.remove(source);
     }
 
-    /** Returns what this member last loaded from its key file, for a gateway that authenticates clients. */
+    /** Returns the keys that this member last loaded from its key file. Gateways authenticate clients with them. */
     @Internal
     public Optional<Keys> currentKeys()
     {
@@ -445,7 +445,7 @@ public final class SynodNode extends MainLog
         return members.isEmpty() ? config.members().toString() : members;
     }
 
-    /** For tests, which let the system choose a port. */
+    /** Returns the HTTP port, for tests that let the operating system choose it. */
     int httpPort()
     {
         return pages.port();

@@ -6,8 +6,9 @@ import java.util.function.Function;
 import io.synod.protocol.ConfigException;
 
 /**
- * The declaration of one option. It is completed by the chained calls that follow {@link #of}, and never changes after
- * that. The texts are Markdown for {@code docs/reference/options.md}.
+ * The declaration of one option: its name, type, default and allowed values. It is built by {@link #of} and the chained
+ * calls that follow, and never changes after that. Its descriptive texts are Markdown, and appear in {@code
+ * docs/reference/options.md}.
  *
  * @param <T> type of its values.
  */
@@ -45,7 +46,10 @@ public final class Option<T>
         return this;
     }
 
-    /** Declares a default that depends on other options or on the process, and how the manual describes it. */
+    /**
+     * Declares a default that is computed from other options or from the process. {@code text} describes that default
+     * in the manual.
+     */
     public Option<T> byDefault(final String text, final Function<OptionValues, T> value)
     {
         defaultText = text;
@@ -82,14 +86,17 @@ public final class Option<T>
         return range(newMin, newMax);
     }
 
-    /** Documents a rule that the code which uses the value enforces, typically one that involves other options. */
+    /**
+     * Adds a rule to the manual, typically one that involves other options. The rule is not checked here, but by the
+     * code that uses the value.
+     */
     public Option<T> constraint(final String text)
     {
         constraint = text;
         return this;
     }
 
-    /** Declares that a running member applies a new value. */
+    /** Declares that the option can be changed without restarting the member. */
     public Option<T> reloadable()
     {
         isReloadable = true;

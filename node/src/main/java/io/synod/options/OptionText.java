@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 import io.synod.protocol.ConfigException;
 
 /**
- * The syntax of values. Each method takes the name of the option, for the {@link ConfigException} that it throws if the
- * text is invalid.
+ * Parses and formats option values, such as durations, sizes and paths. The parsing methods throw a {@link
+ * ConfigException} if the text is invalid, and take the option's name for its message.
  */
 public final class OptionText
 {
@@ -30,7 +30,7 @@ public final class OptionText
         "must be a number, optionally followed by k, m or g for 1024, 1024^2 or 1024^3";
     private static final char REPLACEMENT = '\uFFFD';
 
-    /** Includes invisible characters, which come with text copied from a web page. */
+    /** Matches leading and trailing blanks, including the invisible characters in text copied from a web page. */
     private static final Pattern BLANKS_AROUND = Pattern.compile("^[\\s\\p{Z}\\p{Cf}]+|[\\s\\p{Z}\\p{Cf}]+$");
     private static final Pattern QUOTED = Pattern.compile("(['\"]).*\\1|\u201C.*\u201D|\u2018.*\u2019");
     private static final Pattern VARIABLE = Pattern.compile("\\$[({]|^\\$\\w");
@@ -54,7 +54,10 @@ public final class OptionText
         return text;
     }
 
-    /** Rejects variables, which nothing expands here, and characters that were lost in a wrong encoding. */
+    /**
+     * Returns the text after checking it. Rejects variables, which are not expanded, control characters, and characters
+     * that could not be decoded.
+     */
     public static String checked(final String name, final String text)
     {
         if (VARIABLE.matcher(text).find())
@@ -74,7 +77,7 @@ public final class OptionText
         return text;
     }
 
-    /** Rejects a path that only a shell understands. */
+    /** Parses a path. Rejects one that only a shell understands, such as {@code ~/data}. */
     public static Path path(final String name, final String text)
     {
         if (checked(name, text).startsWith("~"))
@@ -99,7 +102,7 @@ public final class OptionText
             "; start it with LC_ALL=C.UTF-8 in its environment";
     }
 
-    /** Returns nanoseconds. */
+    /** Parses a duration, and returns it in nanoseconds. */
     public static long duration(final String name, final String text)
     {
         try
@@ -112,7 +115,7 @@ public final class OptionText
         }
     }
 
-    /** The parser of all durations. Its result may exceed the 292 years that fit into a long of nanoseconds. */
+    /** Parses a duration, which may exceed the 292 years that fit into a long of nanoseconds. */
     public static Duration longDuration(final String name, final String text)
     {
         // Only a lowercase m is minutes: in other tools, M is months.
@@ -133,15 +136,15 @@ public final class OptionText
     }
 
     /**
-     * A number without a unit is nanoseconds, for files of earlier releases. Below a millisecond it is rejected: most
-     * likely milliseconds were meant.
+     * Parses a duration, and also accepts a plain number of nanoseconds, as in the files of earlier releases. A plain
+     * number below one million is rejected, because milliseconds were most likely meant.
      */
     static long durationOrNanoseconds(final String name, final String text)
     {
         return LONG_WITHOUT_UNIT.matcher(text).matches() ? Long.parseLong(text) : duration(name, text);
     }
 
-    /** Returns bytes. */
+    /** Parses a size, and returns it in bytes. */
     public static long size(final String name, final String text)
     {
         final Long unit = SIZES.get(unitOf(text).toLowerCase(Locale.ROOT));

@@ -30,20 +30,20 @@ public record OptionType<T>(String form, BiFunction<String, String, T> parser, F
     /** Nanoseconds. {@link Long#MAX_VALUE} means "not set". */
     public static final OptionType<Long> DURATION =
         new OptionType<>("duration", OptionText::durationOrNanoseconds, OptionText::ofDuration);
-    /** Null for an empty text. */
+    /** A path. An empty text is parsed as null. */
     public static final OptionType<Path> PATH =
         new OptionType<>("path", (name, text) -> text.isEmpty() ? null : OptionText.path(name, text), Path::toString);
     /** A path as a string, which may be empty. */
     public static final OptionType<String> PATH_TEXT =
         new OptionType<>("path", (name, text) -> OptionText.path(name, text).toString(), Function.identity());
 
-    /** A text that the code which uses it interprets. */
+    /** Returns a type for text that is not parsed here, but by the code that uses the option. */
     public static OptionType<String> text(final String form)
     {
         return new OptionType<>(form, OptionText::checked, Function.identity());
     }
 
-    /** Texts separated by commas. */
+    /** Returns a type for a comma-separated list of texts. */
     public static OptionType<List<String>> list(final String form)
     {
         return new OptionType<>(

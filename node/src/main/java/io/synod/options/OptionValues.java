@@ -17,15 +17,17 @@ public final class OptionValues
 {
     public static final OptionValues DEFAULTS = new OptionValues(Map.of());
 
-    /** The label is the name under which the user set the value: the option's name, or a command-line flag. */
+    /**
+     * A value that the user has set. The label is the name that was used: the option's name, or a command-line flag.
+     */
     private record Setting(String label, Object value)
     {
     }
 
-    /** An option that has different values in two sets. The values are formatted for a log. */
+    /** An option whose value differs between two {@link OptionValues}. Both values are formatted for logging. */
     public record Change(Option<?> option, String before, String after)
     {
-        /** What a running member logs about it. */
+        /** Returns the message that a member logs for this change when it reloads its options. */
         public String message()
         {
             return option.name() + "=" + after +
@@ -123,7 +125,7 @@ public final class OptionValues
         return with(option, label, option.parse(label, text));
     }
 
-    /** Returns a copy in which the reloadable options have the values of another set. */
+    /** Returns a copy in which the reloadable options have their values from {@code newer}. */
     public OptionValues reloadedFrom(final OptionValues newer)
     {
         final Map<Option<?>, Setting> changed = new HashMap<>(newer.settings);
@@ -138,7 +140,7 @@ public final class OptionValues
         return new OptionValues(changed);
     }
 
-    /** The options that have a different value in another set, sorted by name. */
+    /** The options that have a different value in {@code newer}, sorted by name. */
     public List<Change> changesTo(final OptionValues newer, final Collection<Option<?>> options)
     {
         return options.stream().filter(option -> !textOf(option).equals(newer.textOf(option)))

@@ -30,8 +30,9 @@ final class Spelling
     }
 
     /**
-     * 1 for equal names, 0 if they share no letter: twice the length of the longest common subsequence, divided by the
-     * sum of both lengths. The prefix up to the last dot may be omitted.
+     * Returns a similarity from 0 (no letter in common) to 1 (equal): twice the length of the longest common
+     * subsequence, divided by the sum of both lengths. If {@code one} equals the part of {@code other} after the last
+     * dot, the two count as equal.
      */
     private static double likeness(final String one, final String other)
     {

@@ -12,12 +12,16 @@ final class BatchDelay
     static final long GATHER_NS = 100_000L;
     static final int ENOUGH_UNDER_WAY = 4;
 
-    /** With this many entries in flight, more commands have probably arrived. A single command is never delayed. */
+    /**
+     * With this many entries in flight, the leader counts as busy: more commands have probably arrived. The value is
+     * above 1 so that a single command is never delayed.
+     */
     static final int BUSY = 2;
 
     /**
-     * The wait grows by {@link #GATHER_NS} for every this many entries in flight, which only a long round trip or a
-     * slow disk causes. Otherwise entries of one command each would fill the window of slots and limit the throughput.
+     * Each multiple of this many entries in flight adds {@link #GATHER_NS} to the wait. Only a long round trip or a
+     * slow disk leaves so many in flight. Without the longer wait, entries of one command each would fill the window of
+     * slots and limit the throughput.
      */
     static final int SLOTS_PER_GATHER = 64;
     private static final int MAX_GATHERS = 16;
@@ -31,7 +35,10 @@ final class BatchDelay
         return undecidedSlots >= ENOUGH_UNDER_WAY && nowNs - foundNs < gatherNs;
     }
 
-    /** A poll that found frames begins the next wait. An empty poll does not, because a waiting thread cannot sleep. */
+    /**
+     * Starts the next wait if the poll found frames. An empty poll starts none, because the thread cannot sleep during
+     * a wait, and so an idle node would spin.
+     */
     void onPolled(final long nowNs, final int frames)
     {
         if (frames > 0)

@@ -9,9 +9,10 @@ import java.util.Set;
 import org.agrona.ErrorHandler;
 
 /**
- * Limits how many entries clients can add to the distinct error log, which has a fixed size. Error messages may contain
- * names sent by clients, and each name would create another entry. So only a few messages of each kind are logged, and
- * the rest share one entry. Errors thrown at the same line of code are of one kind.
+ * Limits how many entries clients can add to the node's error log, which has a fixed size and one entry per distinct
+ * error. Error messages may contain names sent by clients, and each name would create another entry. So errors are
+ * grouped into kinds by the line of code that threw them. Only a few distinct messages of each kind are logged, and the
+ * rest share one entry.
  */
 final class ClientErrorLimit implements ErrorHandler
 {

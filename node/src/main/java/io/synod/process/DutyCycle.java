@@ -33,14 +33,17 @@ final class DutyCycle implements Agent
     /** A step that moves this many bytes has carried more than heartbeats and keep-alives. */
     private static final int TRANSFER_BYTES = 1024;
     private static final int FRAGMENT_LIMIT = 256;
-    /** Higher, because commands polled together become one entry, whose cost hardly depends on their number. */
+    /**
+     * Higher than {@link #FRAGMENT_LIMIT}, because commands that are polled together become one entry. The cost of an
+     * entry hardly depends on how many commands it has.
+     */
     private static final int CLIENT_FRAGMENT_LIMIT = 512;
 
     private final TransportDriver driver;
     private final PeerChannels peers;
     private final ClientIngress ingress;
     private final MemberDuty main;
-    /** Null without the option {@code namedLogs}: log 0 then rejects the frames of other logs. */
+    /** Runs the named logs. Null without the option {@code namedLogs}; the main log then rejects their frames. */
     private final ReplicaRouter named;
     private final FrameHandler peerFrames;
     private final ControlledFrameHandler clientFrames;
@@ -52,7 +55,10 @@ final class DutyCycle implements Agent
     private boolean isActive;
     /** Whether the clients were not polled in the last step, so that their commands accumulate. */
     private boolean isGathering;
-    /** The part of the last step's work count that comes from receiving peers' frames, which leaves nothing to send. */
+    /**
+     * The number of fragments that the last step received from peers. They count as work, but receiving them leaves
+     * nothing to send.
+     */
     private int peerFragments;
 
     DutyCycle(
@@ -87,18 +93,20 @@ final class DutyCycle implements Agent
         }
         catch (final IOException | UnsupportedOperationException ex)
         {
-            // Only Linux has this.
+            // Only Linux has /proc/thread-self.
             threadPath = null;
         }
     }
 
-    /** A counter that changes unless this thread is stalled. For any thread. */
+    /**
+     * Returns the number of steps so far, which stops growing if the replica thread stalls. Any thread may call this.
+     */
     long steps()
     {
         return steps.getAcquire();
     }
 
-    /** This thread's directory in {@code /proc}; null on systems other than Linux. */
+    /** The replica thread's directory in {@code /proc}; null on systems other than Linux. */
     Path threadPath()
     {
         return threadPath;
@@ -112,12 +120,13 @@ final class DutyCycle implements Agent
         driver.busy(isBusy());
         final int moved = driver.doWork();
         final int workCount = runReplicas(nowNs);
-        // With one command in flight, only the fsync is left, and it need not wait for the syncer's thread.
+        // If nothing is left to do but the fsync, as with a single command in flight, do it on this thread. That saves
+        // the handover to the syncer's thread.
         final boolean isIdle = workCount == peerFragments && (moved == 0 || moved < MANY_BYTES && !isBusy());
         final int forced = main.force(isIdle);
         if (forced > 0)
         {
-            // The leader is waiting for this vote, so queue it before the driver's next iteration.
+            // Queue the vote that was waiting for the fsync, so that the media driver sends it in its next iteration.
             runReplicas(System.nanoTime());
         }
         isActive = (named != null && named.takeActive()) || main.isActive() || moved >= TRANSFER_BYTES;
@@ -149,14 +158,14 @@ final class DutyCycle implements Agent
 
     private long undecidedSlots()
     {
-        // A named log with a full window must not lengthen the wait of all other logs.
+        // Cap the named logs' count, so that one log with a full window does not lengthen the batch delay of all logs.
         return Math.max(
             main.undecidedSlots(), named == null ? 0 : Math.min(BatchDelay.ENOUGH_UNDER_WAY, named.undecidedSlots()));
     }
 
     /**
-     * Whether a leader has entries in flight, or many logs have work. The media driver then continues as long as it has
-     * work. At one datagram per step, frames would queue up until every campaign times out.
+     * Whether a leader has entries in flight, or many logs have work. The media driver then runs until it is out of
+     * work. If it moved only one datagram per step, frames would queue up until every campaign times out.
      */
     private boolean isBusy()
     {

@@ -16,12 +16,16 @@ import io.synod.support.Daemon;
  * Records the first fault of a node's threads, which stops all of them. It logs the fault, and runs the registered
  * actions.
  * <p>
- * The fault may be that memory has run out, or that the error log cannot be written. So it is recorded first, without
- * allocating. A thread that was started in advance does the rest, and retries until there is enough memory.
+ * The fault may be that memory has run out, or that the error log cannot be written. So the failing thread records the
+ * fault without allocating. A thread that was started in advance then starts the actions and, if logging failed, logs
+ * the fault. It retries until there is enough memory.
  */
 final class FaultRegister implements AutoCloseable
 {
-    /** A heap reserve that is released at the first fault. It is split into pieces, which are easier to allocate. */
+    /**
+     * The number of pieces in the heap reserve, which is released at the first fault. Small pieces are easier to
+     * allocate than one large array.
+     */
     private static final int RESERVE_PIECES = 8;
     private static final int RESERVE_PIECE_LENGTH = 128 << 10;
 

@@ -4,7 +4,10 @@ package io.synod.process;
 import io.synod.protocol.ConfigException;
 import io.synod.role.Limits;
 
-/** Rejects limits that need more heap than this process has, because it would fail soon after startup. */
+/**
+ * Checks at startup that the heap is large enough for the configured session limits. A node with too little heap would
+ * fail soon after it has started.
+ */
 final class HeapCheck
 {
     private static final int MIB = 1 << 20;
@@ -19,7 +22,7 @@ final class HeapCheck
     {
     }
 
-    /** The tables grow as sessions open, so a member without enough heap for all sessions does not start. */
+    /** Throws if the heap could not hold the session tables once they have grown to the maximum number of sessions. */
     static void check(final Limits limits, final long heapLength)
     {
         final long tablesLength = tablesLength(limits);
@@ -39,7 +42,10 @@ final class HeapCheck
         return Math.max(0, Runtime.getRuntime().maxMemory() - tablesLength(limits) - OTHER_HEAP);
     }
 
-    /** Bytes of the session tables when all sessions are open. A copy of one of them must fit into a buffer. */
+    /**
+     * Returns the bytes of the session tables when all sessions are open. Throws if one table would be too large to
+     * copy into a single buffer.
+     */
     private static long tablesLength(final Limits limits)
     {
         if ((long)Integer.highestOneBit(limits.maxSessions()) * limits.rememberedRequests() > 1 << 28)

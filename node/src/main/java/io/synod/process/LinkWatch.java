@@ -16,14 +16,18 @@ import io.synod.transport.aeron.TransportDriver;
 import io.synod.transport.client.AlarmKind;
 
 /**
- * Detects one-way link failures. Aeron sends nothing to a member that does not acknowledge, so neither side hears the
- * other. But each member probes its silent peers. A member that receives a peer's probes, and no reply to its own,
- * knows that its outgoing datagrams are lost. This class also detects a silent peer that uses an unknown secret.
+ * Detects one-way link failures. They look like total failures, because Aeron sends nothing to a member that does not
+ * acknowledge. So each member probes its silent peers outside Aeron. A member that receives a peer's probes, but no
+ * reply to its own, knows that its outgoing datagrams are lost. This class also detects a peer that is silent because
+ * it encrypts with a secret that this member's key file lacks.
  */
 final class LinkWatch
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
-    /** A peer that does not hear this member probes it in each interval. An older probe may predate the failure. */
+    /**
+     * The greatest age at which a peer's probe still shows that its datagrams arrive. A peer that does not hear this
+     * member probes it once per interval, so an older probe may predate the failure.
+     */
     private static final long RECENT_NS = INTERVAL_NS * 3 / 2;
     private static final int TIMEOUT_MS = 300;
 
@@ -33,7 +37,10 @@ final class LinkWatch
     private final TransportDriver driver;
     private final CallQueue calls;
     private long checkedNs;
-    /** The previous result. Only a repeated result is reported, because a starting member replies late. */
+    /**
+     * The peers that the previous check found unreachable. They are reported only if the next check agrees, because a
+     * starting member replies late.
+     */
     private String lostBefore = "";
 
     LinkWatch(
@@ -90,7 +97,10 @@ final class LinkWatch
             isSure ? "datagrams to member " + lost + " are lost, but datagrams from there arrive" : null);
     }
 
-    /** Checks whether the hosts of peers that ignore probes send datagrams with a secret that this member lacks. */
+    /**
+     * Raises an alarm if the host of any of these unresponsive peers sends datagrams with a secret that this member
+     * lacks.
+     */
     private void reportUnknownSecrets(final long peers)
     {
         final StringJoiner cause = new StringJoiner(", ", "", ", which this member's key file does not have");

@@ -4,8 +4,8 @@ package io.synod.process;
 import io.synod.journal.SystemErrors;
 
 /**
- * The fault of a node that could not access a memory-mapped file (SIGBUS). Its cause, the JVM's error, does not explain
- * that. It is preallocated like {@link HeapFault}, because the failed file may be the error log.
+ * The fault of a node that could not access a memory-mapped file (SIGBUS). It wraps the JVM's error, whose message does
+ * not explain the problem. It is preallocated like {@link HeapFault}, because the failed file may be the error log.
  */
 final class MappingFault extends InternalError
 {

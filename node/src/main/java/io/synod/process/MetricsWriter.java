@@ -15,9 +15,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.support.Daemon;
 
 /**
- * Copies memory to a file ten times a second, with write calls on a dedicated thread. With a mapped file, the first
- * store after each writeback could block on the disk in the middle of Java code. Such a thread cannot reach a
- * safepoint, so a stalled disk would freeze the whole process at the next garbage collection.
+ * Copies a node's metrics from memory to the {@link MetricsFile} ten times a second, with write calls on a dedicated
+ * thread. The file is not mapped, because the first store after each writeback could block on the disk in the middle of
+ * Java code. A thread blocked there cannot reach a safepoint, so a stalled disk would freeze the whole process at the
+ * next garbage collection.
  */
 final class MetricsWriter implements AutoCloseable
 {
@@ -45,8 +46,8 @@ final class MetricsWriter implements AutoCloseable
     }
 
     /**
-     * Creates a file with all of the memory, and then keeps writing the changes. The memory must consist of whole 4 KiB
-     * blocks.
+     * Creates the file, copies the whole buffer into it, and starts the thread that writes the changes. The buffer's
+     * length must be a multiple of 4 KiB.
      *
      * @throws IOException if the file exists, or there is no space for it.
      */
@@ -97,7 +98,7 @@ final class MetricsWriter implements AutoCloseable
         }
     }
 
-    /** Offset of a byte that the file does not have yet; -1 if there is none. */
+    /** Returns the first offset from {@code from} on at which the memory differs from the file, or -1 if none does. */
     private int nextChange(final int from)
     {
         final int offset = memory.clear().position(from).mismatch(written.clear().position(from));

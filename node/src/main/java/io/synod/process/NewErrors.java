@@ -9,7 +9,7 @@ import org.agrona.concurrent.errors.DistinctErrorLog;
 /** Reads each new error of a {@link DistinctErrorLog} once. Not thread-safe. */
 final class NewErrors
 {
-    /** Errors that stop a thread of the node are left out: {@link NodeLog#onEnd} logs them. */
+    /** The prefix of errors that stopped a thread. They are skipped, because {@link NodeLog#onEnd} logs them. */
     private static final String FAULT = AgentTerminationException.class.getName();
 
     private final AtomicBuffer buffer;

@@ -31,7 +31,7 @@ final class NodeLog
     /** A missing leader or member is logged after this time. A normal startup or failover is quicker. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this long something is wrong, not merely late. */
+    /** After waiting this long for other members, the node logs advice: something is wrong, not merely late. */
     private static final long ADVICE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int MAX_CHANGES = 10;
@@ -62,7 +62,7 @@ final class NodeLog
     private boolean isAbsenceLogged;
     private boolean isJournalFull;
     private Set<AlarmKind> loggedAlarms = EnumSet.noneOf(AlarmKind.class);
-    /** The newest first. */
+    /** The latest leader changes, newest first. */
     private volatile List<LeaderChange> changes = List.of();
     private long startNs;
     /** The last time at which there was a leader, or the cluster was still waiting for members. */
@@ -71,7 +71,7 @@ final class NodeLog
     /**
      *
      * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
-     * @param advice       for operators whose members cannot find each other.
+     * @param advice       the text to log if the members still have not found each other after a long wait.
      * @param refusedFrom  the sender of the last rejected datagram.
      * @param calls        calls the logger, which may block.
      */
@@ -111,7 +111,7 @@ final class NodeLog
             "Use --keys to prevent this; see SECURITY.md"));
     }
 
-    /** The latest leader changes, newest first. For any thread. */
+    /** Returns the latest leader changes, newest first. Any thread may call this. */
     List<LeaderChange> leaderChanges()
     {
         return changes;
@@ -125,7 +125,7 @@ final class NodeLog
             .limit(MAX_CHANGES).toList();
     }
 
-    /** Logs that a shutdown has begun. For any thread. */
+    /** Logs that a shutdown has begun. Any thread may call this. */
     void onStopping()
     {
         write(Level.INFO, "stopping" +

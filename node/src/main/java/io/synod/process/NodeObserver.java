@@ -67,13 +67,16 @@ final class NodeObserver implements AutoCloseable
         leaderWatches.add(new LeaderWatch(listener, new CallQueue(listenerThreadName, errors)));
     }
 
-    /** Runs an action on this thread fifty times a second, until the node stops. The action must not block. */
+    /** Runs an action on the observer thread fifty times a second, until the node stops. The action must not block. */
     void onTick(final Runnable check)
     {
         checks.add(check);
     }
 
-    /** Call this when the node's threads have stopped. Reports the last changes, and waits briefly for the logger. */
+    /**
+     * Reports the last changes, stops the observer thread, and waits briefly for the logger. Call this when the node's
+     * other threads have stopped.
+     */
     @Override
     public void close()
     {
@@ -121,7 +124,7 @@ final class NodeObserver implements AutoCloseable
 
     private void check(final boolean hasEnded)
     {
-        // The metrics keep the last leader after the node has ended.
+        // Report no leader once the node has ended, although the metrics still show the last one.
         final long leaderBallot = hasEnded ? Ballot.NONE : metrics.get(Metric.LEADER_BALLOT);
         for (final LeaderWatch watch : leaderWatches)
         {

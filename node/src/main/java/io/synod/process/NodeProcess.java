@@ -63,7 +63,7 @@ import io.synod.transport.keys.KeyFile;
 
 /**
  * The parts of a node that exist once per process: the media driver, the threads, the fault register and the metrics
- * file. It runs the {@link Member} of log 0 on them, and the named logs of a {@link ReplicaManager}.
+ * file. They are shared by the main log's {@link Member} and by the named logs, which a {@link ReplicaManager} runs.
  */
 public final class NodeProcess implements AutoCloseable
 {
@@ -72,11 +72,16 @@ public final class NodeProcess implements AutoCloseable
     private static final int WALL_CLOCK_TRIES = 10;
     private static final long WALL_CLOCK_ERROR_NS = 1_000;
 
-    /** The replica thread's longest nap. Clients of this media driver, and retransmissions, may have to wait for it. */
+    /**
+     * The longest time that the idle replica thread sleeps. The thread also runs the media driver, so the driver's
+     * clients and retransmissions may be delayed by this much.
+     */
     private static final long REPLICA_NAP_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int NAPS_PER_HEARTBEAT = 10;
 
-    /** The longest nap while the node only exchanges heartbeats, which may be delayed by this much. */
+    /**
+     * The replica thread's longest sleep while the node only exchanges heartbeats. They may be delayed by this much.
+     */
     private static final long REPLICA_REST_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final int RESTS_PER_HEARTBEAT = 4;
 
@@ -88,7 +93,7 @@ public final class NodeProcess implements AutoCloseable
     /** Null without the option {@code namedLogs}. */
     private final ReplicaManager manager;
     private final MemberDuty duty;
-    /** The replica's thread. */
+    /** Wakes the replica thread. */
     private final Sleeper replica;
     private final MetricsFile metricsFile;
     /** Null without a state machine. */
@@ -98,7 +103,10 @@ public final class NodeProcess implements AutoCloseable
     private final NodeObserver observer;
     private final StallWatch stalls;
     private NodeLog log;
-    /** In closing order. The syncer is last, so that everything the others wrote is synced to disk. */
+    /**
+     * The threads' runners, in closing order. The syncer is last, so that everything the others wrote is synced to
+     * disk.
+     */
     private final List<AgentRunner> runners = new ArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     /** Why the files could not be closed cleanly; null if they could. */
@@ -184,7 +192,7 @@ public final class NodeProcess implements AutoCloseable
         }
         else
         {
-            // No thread waits for the fsync.
+            // In this mode no thread waits for the fsync, so the syncer wakes nobody.
             addRunner(member.newSyncer(() -> {}), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
         }
     }
@@ -253,7 +261,7 @@ public final class NodeProcess implements AutoCloseable
 
     /**
      * Opens all resources of a node and starts its threads. If anything fails, all that is open is closed again. The
-     * machine may be null.
+     * state machine may be null.
      */
     public static NodeProcess start(final ProcessConfig config, final ReplicatedStateMachine machine)
     {
@@ -263,7 +271,8 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.checkRights(memberConfig.directory());
         if (!Files.exists(memberConfig.directory()))
         {
-            // Checked early, so that a failed startup leaves no directory, which may be meant for a restore.
+            // Check the address before creating the directory, so that a failed startup leaves nothing at a path that
+            // may be meant for a restore.
             StartChecks.checkAddress(memberConfig);
         }
         StartChecks.makeDirectory(memberConfig.directory());
@@ -348,8 +357,8 @@ public final class NodeProcess implements AutoCloseable
     }
 
     /**
-     * Whether the caller is one of the node's threads, or a handler of a subscription to the journal. These must not
-     * close the node, because they cannot wait until it has stopped.
+     * Whether the caller is one of the node's threads, or a handler of a subscription to the journal. Such callers must
+     * not close the node, because they cannot wait until it has stopped.
      */
     public boolean isInside()
     {
@@ -375,14 +384,17 @@ public final class NodeProcess implements AutoCloseable
         observer.onLeaderChange(listener);
     }
 
-    /** Starts to summarize the named logs. {@code catalog} returns the view at a given time, on the observer thread. */
+    /**
+     * Starts the periodic summary of the named logs, for the status and the metrics. The observer thread calls {@code
+     * catalog} with the current time to get the catalog's state.
+     */
     public void startSurvey(final LongFunction<LogSurvey.CatalogView> catalog)
     {
         survey = new LogSurvey(manager, catalog, log::write);
         observer.onTick(survey);
     }
 
-    /** Null without named logs, and before {@link #startSurvey}. */
+    /** The summary of the named logs; null without named logs, and before {@link #startSurvey}. */
     public LogSurvey survey()
     {
         return survey;

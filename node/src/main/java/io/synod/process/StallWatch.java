@@ -13,8 +13,9 @@ import io.synod.transport.aeron.ProbeResponder;
 import io.synod.transport.client.AlarmKind;
 
 /**
- * Detects a stalled disk. The replica thread writes to files, so it may stall with the disk, and the media driver with
- * it. This class then reads probes in the driver's place, so that the member can still report the problem.
+ * Detects a stalled disk. The replica thread writes to files, so it may stall with the disk. That also stops the media
+ * driver, which runs on the same thread. This class then reads incoming probes (diagnostic requests) in the driver's
+ * place, so that the member can still report the problem.
  * <p>
  * All threads write with system calls, never with stores into a mapped file. A thread blocked in such a store cannot
  * reach a safepoint, so the JVM would freeze at the next garbage collection. That can still happen when a thread reads
@@ -73,7 +74,7 @@ final class StallWatch
         }
     }
 
-    /** How long the replica thread has been stalled. For any thread. */
+    /** How long the replica thread has been stalled. Any thread may call this. */
     long stalledNs()
     {
         return Math.max(0, System.nanoTime() - stepNs - NodeObserver.INTERVAL_NS);
@@ -90,8 +91,8 @@ final class StallWatch
     }
 
     /**
-     * Whether Linux reports that a thread is blocked on a device. It is not in other stalls, such as a slow state
-     * machine. On other systems, the disk is assumed to be the cause.
+     * Whether Linux reports that a thread is blocked on a device. This tells a stalled disk from other causes, such as
+     * a slow state machine. On other systems, the disk is assumed to be the cause.
      */
     private static boolean isWaitingForDisk(final Path thread)
     {

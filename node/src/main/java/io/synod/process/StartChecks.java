@@ -45,7 +45,9 @@ final class StartChecks
                 " may not write to its parent; create it for this user, or choose another directory" : problem));
     }
 
-    /** Rejects a directory that belongs to another user, which would later look like a disk failure. */
+    /**
+     * Rejects a directory that belongs to another user, because the access errors would later look like a disk failure.
+     */
     static void checkRights(final Path dataDirectory)
     {
         if (!Files.exists(dataDirectory))
@@ -54,7 +56,7 @@ final class StartChecks
         }
         refuseUnlessUsable(dataDirectory, dataDirectory);
         // Check only the journal, not everything in the directory: lost+found in the root of a file system belongs to
-        // root.
+        // the root user.
         final Path journal = dataDirectory.resolve("journal");
         if (!Files.isDirectory(journal))
         {

@@ -12,7 +12,10 @@ import io.synod.member.metrics.Alarms;
 import io.synod.support.Daemon;
 import io.synod.transport.client.AlarmKind;
 
-/** Submits the commands that a state machine's {@link StateLimit} requests, and publishes its alarm. */
+/**
+ * Runs periodically on behalf of a state machine's {@link StateLimit}, which keeps the state within the heap. It
+ * appends the commands that the limit asks for, and publishes the limit's alarm.
+ */
 public final class StateMaintenance implements Runnable
 {
     private final StateLimit limit;
@@ -35,7 +38,8 @@ public final class StateMaintenance implements Runnable
         final byte[] command = last.isDone() ? limit.ownCommand() : null;
         if (command != null)
         {
-            // Uses a new thread, because a submission can block without a leader, and the caller must not.
+            // Uses a new thread, because a submission can block while there is no leader, and the calling thread must
+            // not block.
             last = CompletableFuture.runAsync(() -> submit(command), task -> Daemon.start("synod-state-upkeep", task));
         }
     }
@@ -48,7 +52,8 @@ public final class StateMaintenance implements Runnable
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {
-            // The node is closing, or the command is lost. The limit returns it again if it is still needed.
+            // The node is closing, or the command is lost. The StateLimit asks for the command again if it is still
+            // needed.
         }
     }
 }

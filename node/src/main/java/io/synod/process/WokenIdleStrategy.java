@@ -10,8 +10,9 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * Idles as configured for a while after the last work, and then sleeps until another thread wakes it. With more threads
- * than cores, a thread that only yields delays the others, and followers' appliers have little to do.
+ * An idle strategy that uses the configured strategy for a while after the last work, and then sleeps until another
+ * thread wakes it. Some threads, such as a follower's applier, have little to do. If they only yielded, they would
+ * delay the others whenever there are more threads than cores.
  */
 final class WokenIdleStrategy implements IdleStrategy
 {
@@ -37,8 +38,8 @@ final class WokenIdleStrategy implements IdleStrategy
     }
 
     /**
-     * A strategy for one thread, which others wake through the sleeper. It first idles as configured, unless the
-     * configured strategy would sleep anyway.
+     * Creates a strategy for one thread, which other threads wake through the sleeper. If the configured strategy would
+     * sleep anyway, the thread skips it and sleeps on the sleeper.
      */
     static IdleStrategy of(final IdleStrategy configured, final Sleeper sleeper)
     {

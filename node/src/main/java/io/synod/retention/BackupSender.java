@@ -19,8 +19,8 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * Sends backups of a member's log to clients, one at a time, because the log is not truncated meanwhile. Runs on a
- * thread that may block on the disk. Each call does a bounded amount of work.
+ * Sends backups of a member's log to clients. It serves one client at a time, because a running backup holds back
+ * truncation. Runs on a thread that may block on the disk. Each call does a bounded amount of work.
  */
 @Internal
 public final class BackupSender implements AutoCloseable
@@ -28,7 +28,7 @@ public final class BackupSender implements AutoCloseable
     private static final int PARTS_PER_TURN = 8;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** How far the rate limit lets a client catch up after back pressure. */
+    /** After back pressure, a backup may exceed its rate limit to make up for at most this much lost time. */
     private static final long BURST_NS = SECOND_NS / 100;
 
     /** What a client has asked for. */
@@ -61,7 +61,10 @@ public final class BackupSender implements AutoCloseable
     private Request lastServed;
     private long completed;
 
-    /** With {@code hasMachine}, snapshots must include its state. {@code maxPartLength} limits each message. */
+    /**
+     * If {@code hasMachine} is set, a backup's snapshot must include the state machine's state. {@code maxPartLength}
+     * limits the length of each message.
+     */
     public BackupSender(
         final Parts parts,
         final boolean hasMachine,
@@ -77,8 +80,8 @@ public final class BackupSender implements AutoCloseable
     }
 
     /**
-     * Starts a backup once {@code leastSlot} is decided, unless the same one is in progress. Rejects the request if
-     * another client is getting a backup.
+     * Starts a backup once {@code leastSlot} is decided, unless this backup is already in progress. Rejects the request
+     * if another client is getting a backup.
      */
     public void start(
         final long connectionId,
@@ -184,7 +187,10 @@ public final class BackupSender implements AutoCloseable
         return sent;
     }
 
-    /** The number of backups that were sent completely or, if provisional, confirmed. */
+    /**
+     * The number of completed backups. A provisional backup, which may be only one part of a backup of several logs,
+     * counts once the client has confirmed it.
+     */
     public long completed()
     {
         return completed;

@@ -9,7 +9,10 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
-/** Chooses the snapshot of a backup. A log can be restored to any command after it, so an older one is more useful. */
+/**
+ * Chooses the snapshot to include in a backup. It prefers the oldest, because the backup can be restored to any command
+ * after its snapshot.
+ */
 final class BackupSnapshot
 {
     private BackupSnapshot()
@@ -17,8 +20,9 @@ final class BackupSnapshot
     }
 
     /**
-     * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. If a
-     * state machine is needed, snapshots without its state are skipped. Any damage found is reported.
+     * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. If
+     * {@code isMachineNeeded} is set, snapshots without a state machine's state are skipped. Any damage found is
+     * reported.
      */
     static SnapshotReader open(
         final SnapshotStore store,

@@ -5,15 +5,18 @@ import io.synod.protocol.Slot;
 import io.synod.replica.Replica;
 
 /**
- * Enforces the retention in a log that grows too slowly for its regular snapshots. It deletes expired commands, files
- * beyond the size cap, and files that new options have made unnecessary.
+ * Enforces the retention limits in a log that grows too slowly to trigger regular snapshots and truncation. It deletes
+ * expired commands, files beyond the size cap, and files that new options have made unnecessary.
  * <p>
  * Expired commands are first hidden from readers. Their file is closed if it is still being appended to, and is deleted
- * once all its commands have expired. In between, the replica may sleep for {@link #restNs}.
+ * once all its commands have expired. Between these steps, the replica may sleep for {@link #restNs}.
  */
 final class Cleaner extends RetentionPart
 {
-    /** The delay after the oldest command expires, and the minimum interval, so that deletions are batched. */
+    /**
+     * Batches deletions: a deletion happens this long after the oldest command has expired, and at least this long
+     * after the previous deletion.
+     */
     static final long DELAY_NS = 5_000_000_000L;
 
     private static final long CHECK_INTERVAL_NS = 100_000_000L;
@@ -24,7 +27,7 @@ final class Cleaner extends RetentionPart
     private final Expiry expiry;
     private long ageNs = RetentionConfig.ALL;
 
-    /** After the options have changed, the slot up to which they still have to be applied. */
+    /** The slot up to which changed retention options still have to be applied, or {@link Slot#NONE}. */
     private long reviewSlot = Slot.NONE;
 
     /** The slot that a snapshot must cover before the next deletion. */
@@ -45,7 +48,10 @@ final class Cleaner extends RetentionPart
         expiry = new Expiry(parts);
     }
 
-    /** With {@code isReviewDue}, deletes whatever the options do not keep without waiting for the log to grow. */
+    /**
+     * Sets the greatest age of commands. If {@code isReviewDue} is set, also deletes whatever the current options do
+     * not keep, without waiting for the log to grow.
+     */
     void retain(final long newAgeNs, final boolean isReviewDue)
     {
         ageNs = newAgeNs;
@@ -167,7 +173,10 @@ final class Cleaner extends RetentionPart
         return true;
     }
 
-    /** Erases truncated files, at most once per delay, so that a busy log can still recycle most of them. */
+    /**
+     * Erases truncated files, normally at most once per {@link #DELAY_NS}, so that a busy log can still recycle most of
+     * them.
+     */
     private boolean erase()
     {
         if (untilErasureNs() > 0)
@@ -210,7 +219,10 @@ final class Cleaner extends RetentionPart
             CHECK_INTERVAL_NS, Math.min(untilErasureNs(), isExpiring() ? restUntilExpiryNs() : Replica.UNTIL_WOKEN));
     }
 
-    /** Expired commands that something still retains need no deadline, because their release wakes the replica. */
+    /**
+     * Returns how long the replica may sleep until commands expire. If they have expired but are still needed, there is
+     * no deadline, because releasing them wakes the replica.
+     */
     private long restUntilExpiryNs()
     {
         final long untilNs = untilExpiryNs();

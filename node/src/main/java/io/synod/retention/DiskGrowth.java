@@ -5,12 +5,13 @@ import io.synod.annotation.Internal;
 
 /**
  * Estimates how fast a log's disk usage grows, over several minutes. Periodic truncation makes usage a sawtooth, so
- * this compares the peaks in the two halves of the window, which are equal if truncation keeps up.
+ * this class compares the peak usage in the first and second half of that period. The two peaks are equal if truncation
+ * keeps up.
  */
 @Internal
 public final class DiskGrowth
 {
-    /** There are not enough measurements yet. */
+    /** The result while there are not enough measurements. */
     public static final long UNKNOWN = -1;
 
     /** The number of measurements used: 10 minutes at one every 5 s. */

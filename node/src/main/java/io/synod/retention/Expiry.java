@@ -17,7 +17,7 @@ final class Expiry extends RetentionPart
     private long searchedTimeNs;
     private long searchedSequence;
 
-    /** Caches the time of the oldest command, valid while the log starts at this slot. */
+    /** The log's first slot when {@link #oldestTimeNs} was cached. The cache is valid until the first slot changes. */
     private long knownFirstSlot = Slot.NONE;
     private long oldestTimeNs;
 
@@ -49,7 +49,7 @@ final class Expiry extends RetentionPart
         return log.readHeader(first, entry) ? lastBefore(entry.firstSequence()) : first - 1;
     }
 
-    /** The last decided slot before the first command that is younger than an age. */
+    /** The last decided slot before the first command that is younger than {@code ageNs}. */
     long expiredThrough(final long ageNs)
     {
         searchedTimeNs = replica.timeNs() - ageNs;

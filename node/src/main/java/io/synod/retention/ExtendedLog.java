@@ -14,11 +14,12 @@ import io.synod.protocol.EntryKind;
 import io.synod.snapshot.SnapshotHead;
 
 /**
- * A log with synthetic entries after its end: a session opens, appends the given commands, and closes. These entries
- * have the time of the last real entry, so no timer expires among them. The slots must be read in order.
+ * A view of a log with extra commands after its end, used to add commands to a backup. The added entries open a
+ * session, append the given commands, and close the session. They have the time of the last real entry, so no timer
+ * expires among them. The slots must be read in order.
  * <p>
- * The table of sessions may be full, so the first added entry closes the session that was last seen. No client of the
- * old cluster can use it anyway.
+ * Before those, one more entry closes the session that appeared last in the real log, because the session table may be
+ * full. That is harmless, as clients of the old cluster cannot use their sessions after a restore.
  */
 final class ExtendedLog implements BackupSource.Log
 {

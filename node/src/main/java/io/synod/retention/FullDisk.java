@@ -8,15 +8,16 @@ import io.synod.protocol.Slot;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * Truncates the log of a member whose disk has no space for the next journal file. Such a log cannot grow until a
- * second snapshot is due. So it is truncated up to the newest snapshot, once that has been read back and verified. If
- * that frees nothing, a new snapshot is taken immediately, replacing the older ones.
+ * Truncates the log of a member whose disk has no space for the next journal file. Truncation normally waits for a
+ * second snapshot, but that never becomes due in a log that cannot grow. So the log is truncated up to the newest
+ * snapshot, once that snapshot has been read back and verified. If that frees nothing, a new snapshot is taken
+ * immediately, replacing the older ones.
  */
 final class FullDisk extends RetentionPart
 {
     private static final long INTERVAL_NS = 50_000_000L;
 
-    /** The retry interval, because a snapshot may not fit either. */
+    /** The interval between attempts to take a snapshot, which may not fit on the disk either. */
     private static final long RETRY_NS = 1_000_000_000L;
 
     private final Truncation truncation;
@@ -70,7 +71,10 @@ final class FullDisk extends RetentionPart
         return taker.startInPlaceOfOlder(verifiedSlot) ? 1 : 0;
     }
 
-    /** Verifies a snapshot. The store unlists a damaged one, so the previous one is used, or a new one is taken. */
+    /**
+     * Verifies a snapshot. If it is damaged, the store removes it from its list. The next attempt then uses the
+     * previous snapshot, or takes a new one.
+     */
     private void check(final SnapshotInfo newest)
     {
         try

@@ -4,8 +4,8 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 
 /**
- * Detects a nearly full disk: there is less free space than the member needs until its next truncation. A log that is
- * never truncated needs a fixed share of the disk, so that operators have time to act.
+ * Detects a nearly full disk: there is less free space than the member needs until its next truncation. If the log is
+ * never truncated, a fixed share of the disk must be free, so that operators have time to act.
  */
 @Internal
 public final class LowDiskDetector
@@ -14,7 +14,7 @@ public final class LowDiskDetector
     private static final int DISK_PART = 20;
     private static final long MAX_OF_DISK = 1L << 30;
 
-    /** Hysteresis: the alarm clears only when free space exceeds the mark by this fraction of it. */
+    /** Hysteresis: the alarm clears only when the free space exceeds {@link #mark()} by {@code mark / SLACK_PART}. */
     private static final int SLACK_PART = 8;
 
     private final int fileLength;

@@ -29,7 +29,7 @@ final class PieceRing
     private volatile OneToOneRingBuffer ring;
     private int capacity = MIN_CAPACITY;
 
-    /** Sets the capacity, unless the memory is already allocated. For the writing thread. */
+    /** Sets the capacity, unless the memory is already allocated. Only the writing thread may call this. */
     void expect(final int length)
     {
         if (ring == null)
@@ -38,7 +38,7 @@ final class PieceRing
         }
     }
 
-    /** In bytes. For the thread that writes. */
+    /** Returns the capacity in bytes. Only the writing thread may call this. */
     int capacity()
     {
         return capacity;

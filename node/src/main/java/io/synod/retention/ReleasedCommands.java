@@ -8,8 +8,9 @@ import io.synod.quorum.Group;
 import io.synod.transport.SnapshotEncoder;
 
 /**
- * Tracks the sequence up to which the applications of all members have released their commands. Each member repeats its
- * own value to the others. It is not persisted, so after a restart nothing is deleted until all have reported again.
+ * Tracks the sequence up to which the applications of all members have released their commands, that is, allowed them
+ * to be deleted. Each member periodically sends its own released sequence to the others. The sequences are not
+ * persisted, so after a restart nothing is deleted until all members have reported again.
  */
 final class ReleasedCommands
 {
@@ -50,7 +51,7 @@ final class ReleasedCommands
         }
     }
 
-    /** A release is permanent, so a reordered older message changes nothing. */
+    /** Records a member's release. A release is permanent, so an older message that arrives late changes nothing. */
     void release(final int member, final long throughSequence)
     {
         if (throughSequence <= releasedBy[member])
@@ -88,7 +89,10 @@ final class ReleasedCommands
         return releasedByAll;
     }
 
-    /** A replaced member's application needs the whole remaining log, whatever its predecessor had released. */
+    /**
+     * Forgets the releases of members that were replaced. The new member's application needs the whole remaining log,
+     * whatever its predecessor had released.
+     */
     private void onMembership()
     {
         epoch = group.epoch();

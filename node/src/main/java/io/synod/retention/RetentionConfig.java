@@ -20,12 +20,12 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 256L << 20;
 
     /**
-     * The interval is at most the disk size divided by this, because the log spans three intervals and snapshots need
+     * The snapshot interval is at most the disk size divided by this. The log spans three intervals, and snapshots need
      * space too.
      */
     private static final int DISK_PART = 8;
 
-    /** The interval is at least the segment length divided by this. */
+    /** The snapshot interval is at least the segment length divided by this. */
     private static final int SHORTEST_PART = 4;
     private static final long DEFAULT_SUBSCRIPTION_BYTES = 1L << 30;
 
@@ -61,8 +61,8 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     }
 
     /**
-     * Adapts the snapshot interval to one member. Without a state machine, snapshots are small, so they are taken often
-     * enough to retain little more than requested. On a small disk, they are taken before the disk fills up.
+     * Adapts the snapshot interval to one member. Without a state machine, snapshots are small, so they are taken more
+     * often, which keeps the log close to the requested size. On a small disk, they are taken before the disk fills up.
      *
      * @param hasMachine whether the member runs a state machine.
      * @param segmentLength   the size of each journal file, which is the unit of truncation.
@@ -78,8 +78,8 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     }
 
     /**
-     * The size that the log reaches before it is truncated, if snapshots succeed. Deleting only whole files adds at
-     * most half an interval, unless the files are longer than that.
+     * The size that the log reaches before it is truncated, if snapshots succeed. It includes half a snapshot interval,
+     * because only whole files are deleted. That margin is too small if the files are longer.
      */
     long greatestLength(final long appendedPerSecond)
     {

@@ -17,8 +17,8 @@ import io.synod.transport.client.TruncationBlocker;
 
 /**
  * The replica thread's part of log retention. It takes snapshots, and truncates the log up to the older of the two
- * newest or, if it cannot wait for two, up to one that was verified. It fetches a snapshot from a peer if no peer's log
- * reaches back far enough.
+ * newest snapshots. If truncation cannot wait for a second snapshot, a single verified one is enough. It also fetches a
+ * snapshot from a peer if this member needs slots that no peer's log still has.
  */
 @Internal
 public final class RetentionManager extends RetentionPart
@@ -55,7 +55,7 @@ public final class RetentionManager extends RetentionPart
     {
     }
 
-    /** After {@code timeoutNs} without progress, another peer is asked for a snapshot. */
+    /** Creates a manager. If fetching a snapshot makes no progress for {@code timeoutNs}, it asks another peer. */
     public RetentionManager(final RetentionConfig config, final Parts parts, final long timeoutNs)
     {
         super(parts);
@@ -73,7 +73,10 @@ public final class RetentionManager extends RetentionPart
         cleaner.retain(config.ageNs(), false);
     }
 
-    /** Shares a throttle with the node's other logs, for the snapshots that are taken only to delete records. */
+    /**
+     * Sets the throttle that this log shares with the node's other logs. It spaces out the snapshots that are taken
+     * only to delete records.
+     */
     public void share(final SnapshotThrottle throttle)
     {
         cover.share(throttle);
@@ -125,8 +128,8 @@ public final class RetentionManager extends RetentionPart
     }
 
     /**
-     * Keeps new journal files from using the space that the next snapshot needs. On a full disk that is mostly the
-     * space of an older snapshot, which is free while the new one is written.
+     * Keeps new journal files from using the space that the next snapshot needs. On a full disk, that space mostly
+     * comes from deleting an older snapshot, and must stay reserved while the new one is written.
      */
     private void reserveSpace()
     {
@@ -149,8 +152,8 @@ public final class RetentionManager extends RetentionPart
     }
 
     /**
-     * Takes a snapshot for a client, which repeats its request with the same nonce until it is written. Returns the
-     * snapshot's progress, or why there is none.
+     * Takes a snapshot for a client, which repeats its request with the same nonce until the snapshot is written.
+     * Returns the snapshot's progress, or why there is none.
      */
     public SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
@@ -208,7 +211,7 @@ public final class RetentionManager extends RetentionPart
         return taker.outcome();
     }
 
-    /** A peer needs a snapshot to continue. Takes one if none covers the slot. */
+    /** Called when a peer needs a snapshot. Takes a new one if none covers the slot. */
     private void onWanted(final long slot)
     {
         if (store.list().isEmpty() || store.list().get(0).head().slot() < slot)
@@ -217,7 +220,10 @@ public final class RetentionManager extends RetentionPart
         }
     }
 
-    /** Tries to truncate after each snapshot, and otherwise only after some growth: only whole files are deleted. */
+    /**
+     * Tries to truncate after each new snapshot. In between, it tries only once the log has grown somewhat, because
+     * only whole files are deleted.
+     */
     private int truncate()
     {
         final long tail = log.tailPosition();

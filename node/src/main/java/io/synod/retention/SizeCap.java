@@ -4,7 +4,7 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 
-/** The rules for {@code retention.maxBytes}. {@link RetentionConfig#ALL} means no cap. */
+/** The rules for {@code retention.maxBytes}, the cap on a log's size. {@link RetentionConfig#ALL} means no cap. */
 @Internal
 public final class SizeCap
 {
@@ -42,7 +42,10 @@ public final class SizeCap
             config.bytes(), config.ageNs(), Math.min(config.snapshotInterval(), most), config.subscriptionBytes());
     }
 
-    /** A configuration without a cap whose log grows at least as large as with these options, for forecasts. */
+    /**
+     * Folds the cap into the configuration, for forecasts of disk usage. A log with the returned configuration and no
+     * cap grows at least as large as one with {@code config} and the cap.
+     */
     public static RetentionConfig forecast(final RetentionConfig config, final long maxBytes)
     {
         final boolean isSmaller = config.ageNs() == RetentionConfig.ALL && config.bytes() <= maxBytes;

@@ -16,19 +16,22 @@ import io.synod.transport.SnapshotInbox;
 import io.synod.transport.SnapshotPart;
 
 /**
- * Fetches a snapshot when no peer's log reaches back to the slot that this member needs, and forwards peers' requests
- * to the {@link SnapshotTransfer}. It asks one peer after another. A peer that still has the slot ignores the request,
- * and sends entries instead. It also copies a follower's snapshot for a leader that does not take its own.
+ * Fetches a snapshot when no peer's log reaches back to the slot that this member needs. It asks one peer after
+ * another. A peer that still has the slot ignores the request, and sends entries instead. A leader also uses this class
+ * to copy a follower's snapshot, if taking one would block its state machine. Peers' requests for snapshots are
+ * forwarded to the {@link SnapshotTransfer}.
  */
 final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 {
-    /** The number of bytes per request. */
+    /** The length of a window, which is the part of a snapshot that one request asks for. */
     static final int WINDOW_LENGTH = 512 << 10;
 
-    /** At most one window in this time (50 MB/s), so that other traffic is not slowed down. */
+    /**
+     * The minimum time between two requests. It limits the rate to 50 MB/s, so that other traffic is not slowed down.
+     */
     private static final long WINDOW_NS = 10_000_000L;
 
-    /** The limit of windows in flight: 50 MB/s at a round trip of 150 ms. */
+    /** The maximum number of windows in flight, which is enough for 50 MB/s at a round trip of 150 ms. */
     private static final int MAX_WINDOWS = 15;
 
     private final ReplicaView view;
@@ -47,7 +50,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private long askedDigest;
     private long askedOffset = -WINDOW_LENGTH;
     private boolean isRepeated;
-    /** Whether the snapshot has grown since the last request that was sent after a timeout. */
+    /** Whether the transfer has advanced since the last timeout. */
     private boolean isFlowing;
     private boolean hasPieceArrived;
 
@@ -80,7 +83,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         isCopyDue = true;
     }
 
-    /** A snapshot replaces the whole log, which is not allowed on a member configured to retain all of it. */
+    /** Sets whether a snapshot may replace the whole log. It must not on a member configured to retain all of it. */
     void allowReplacingLog(final boolean isAllowed)
     {
         isLogReplaceable = isAllowed;
@@ -145,7 +148,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
             movedNs = nowNs;
             isRepeated = false;
         }
-        // Duplicate pieces, and those after a lost one, delay the useful ones. Asking again would only add more.
+        // Count any piece as progress. Duplicates, and pieces that follow a lost one, delay the useful pieces, and
+        // asking again would only add more of them.
         movedNs = hasPieceArrived ? nowNs : movedNs;
         hasPieceArrived = false;
         // A peer that lacks the requested snapshot sends a different one from its start.
@@ -181,14 +185,20 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return 1;
     }
 
-    /** Uses several windows only while the peer sends the requested snapshot, and all of them fit in the mailbox. */
+    /**
+     * Returns how many windows may be in flight. That is more than one only while the peer is sending the requested
+     * snapshot, and never more than fit in the mailbox.
+     */
     private int windowsInFlight(final SnapshotMailbox.Progress progress)
     {
         return isFlowing && progress.digest() == askedDigest ?
             Math.min(windowsFor(peer), mailbox.received.capacity() / WINDOW_LENGTH - 1) : 1;
     }
 
-    /** Enough windows to fill the round trip. An older release has no measured round trip, and supports only one. */
+    /**
+     * Returns the number of windows that fill the round trip to a peer. A peer with an older release supports only one,
+     * and gets one because its round trip is not measured.
+     */
     private int windowsFor(final int sender)
     {
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);

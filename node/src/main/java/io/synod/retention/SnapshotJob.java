@@ -31,7 +31,7 @@ final class SnapshotJob implements SnapshotWork
 
     /**
      *
-     * @param neededFrom the slot that older snapshots must reach up to, or else they are deleted.
+     * @param neededFrom the first slot that the log must keep. Older snapshots that leave a gap before it are deleted.
      * @param log        the log's state at a slot.
      * @param machine    the state machine's state at the same slot; null without one. This job closes it.
      * @param reports    receives errors that do not stop the member.

@@ -43,7 +43,10 @@ final class SnapshotRequest
         return first;
     }
 
-    /** Call this after each step of the taker, because its next step may start another snapshot. */
+    /**
+     * Records the outcome once the requested snapshot has ended. Call this after each {@link SnapshotTaker#work},
+     * because the next call of that method may start another snapshot.
+     */
     void work()
     {
         if (answer == null || answer.outcome() != SnapshotOutcome.UNDER_WAY ||

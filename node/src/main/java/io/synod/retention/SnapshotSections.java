@@ -22,16 +22,16 @@ import io.synod.snapshot.SnapshotWriter;
 @Internal
 public final class SnapshotSections
 {
-    /** The open sessions, as {@link io.synod.session.SessionsCopy} has them. */
+    /** The open sessions, in the format of {@link io.synod.session.SessionsCopy}. */
     public static final int SESSIONS = 1;
 
     /** What {@link MachineState#writeTo} has written. */
     public static final int MACHINE = 2;
 
-    /** Positions of named subscriptions, as {@link io.synod.session.SavedPositions} copies them. */
+    /** Positions of named subscriptions, in the format of {@link io.synod.session.SavedPositions}. */
     public static final int POSITIONS = 3;
 
-    /** The membership, as in {@link io.synod.protocol.MembershipDescriptor}; empty for the first one. */
+    /** The membership, as in {@link io.synod.protocol.MembershipDescriptor}; empty for the initial membership. */
     public static final int MEMBERSHIP = 4;
 
     private static final int CHUNK_LENGTH = 64 << 10;

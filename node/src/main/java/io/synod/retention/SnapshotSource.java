@@ -8,10 +8,10 @@ import io.synod.machine.MachineState;
 @Internal
 public interface SnapshotSource
 {
-    /** Requests a snapshot at a slot that the machine has not passed yet. */
+    /** Requests a snapshot at a slot that the state machine has not passed yet. */
     void request(long slot);
 
-    /** Returns the requested snapshot, once; null before it is ready and afterward. */
+    /** Returns the requested snapshot, or null if it is not ready or has already been returned. */
     MachineState poll();
 
     /** Whether a request has shown that the machine does not support snapshots, so the whole log must be kept. */
@@ -26,6 +26,8 @@ public interface SnapshotSource
     /** Called when a snapshot from {@link #poll} has been written. Any thread may call this. */
     void onWritten();
 
-    /** Makes the machine restore the newest snapshot, which is at this slot, because the log before it is gone. */
+    /**
+     * Makes the state machine restore the newest snapshot, which is at this slot, because the log before it is gone.
+     */
     void restore(long slot);
 }

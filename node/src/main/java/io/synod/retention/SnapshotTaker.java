@@ -15,8 +15,9 @@ import io.synod.transport.client.SnapshotOutcome;
 
 /**
  * Takes a snapshot each time the log has grown by a given number of bytes. The states of the log and the state machine
- * are captured at the same slot, and written by another thread. Members are staggered, so that they start at different
- * log lengths. A leader whose state machine would be blocked meanwhile copies a follower's snapshot instead.
+ * are captured at the same slot, and written by another thread. Members stagger their snapshots, by starting them at
+ * different log lengths. If writing a snapshot would block the leader's state machine, the leader copies a follower's
+ * snapshot instead.
  */
 final class SnapshotTaker extends RetentionPart
 {
@@ -55,7 +56,7 @@ final class SnapshotTaker extends RetentionPart
         return (position - offset + interval) / interval * interval + offset;
     }
 
-    /** A shorter interval may make the next snapshot due immediately. */
+    /** Sets the snapshot interval, in bytes. A shorter interval may make the next snapshot due immediately. */
     void interval(final long newInterval)
     {
         interval = newInterval;
@@ -81,7 +82,10 @@ final class SnapshotTaker extends RetentionPart
         return isWanted && log.appendedBytes() >= duePosition && (copy() || start()) ? 1 : 0;
     }
 
-    /** Requests a follower's snapshot. If the previous copy has not arrived, this member takes its own instead. */
+    /**
+     * Requests a follower's snapshot if this member leads and taking one would block its state machine. Returns false
+     * if it has to take its own snapshot, which is also the case if the previous copy has not arrived.
+     */
     private boolean copy()
     {
         final boolean isBetter = machine != null && machine.isBlockedByWriting() &&
@@ -112,7 +116,7 @@ final class SnapshotTaker extends RetentionPart
         return 1;
     }
 
-    /** Number of snapshots that were due since the last one succeeded, without the one that is due now. */
+    /** Number of snapshots that were due since the last one succeeded, not counting the one that is due now. */
     long missed()
     {
         return Math.max(0, (log.appendedBytes() - coveredPosition) / interval - 1);

@@ -4,8 +4,8 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 
 /**
- * Spaces out the snapshots that the logs of one node take only to delete records. With many such logs, each of them
- * deletes later and more at a time, so their number does not raise the load on the disk. Thread-safe.
+ * Spaces out the snapshots that the logs of one node take only to delete records. With many such logs, each one deletes
+ * later and in larger batches, so the load on the disk does not grow with the number of logs. Thread-safe.
  */
 @Internal
 public final class SnapshotThrottle
@@ -14,7 +14,7 @@ public final class SnapshotThrottle
 
     private long lastNs = Long.MIN_VALUE / 2;
 
-    /** Reserves the next free turn, and returns its time. */
+    /** Reserves the next time at which a snapshot may start, and returns that time. */
     synchronized long reserve(final long nowNs)
     {
         lastNs = Math.max(nowNs, lastNs + SPACING_NS);

@@ -56,8 +56,8 @@ public final class SnapshotTransfer implements AutoCloseable
     private long nowNs;
 
     /**
-     * The mailbox is shared with the replica thread. {@code isMachineWanted} rejects snapshots without a state
-     * machine's state. {@code reports} receives errors that do not stop the member.
+     * The mailbox is shared with the replica thread. If {@code isMachineWanted} is set, snapshots without a state
+     * machine's state are rejected. {@code reports} receives errors that do not stop the member.
      */
     public SnapshotTransfer(
         final SnapshotStore store,
@@ -106,7 +106,8 @@ public final class SnapshotTransfer implements AutoCloseable
         {
             final boolean isContinued = sending.reader.info().digest() == asked.digest();
             final long from = isContinued ? asked.offset() : 0;
-            // A distant peer requests the next window before it has received the previous one.
+            // If this request continues the previous window, do not skip the unsent rest of that window. A distant peer
+            // requests the next window before it has received the previous one.
             sending.offset = from == sending.limit ? sending.offset : from;
             sending.limit = Math.min(sending.reader.info().length(), from + SnapshotFetch.WINDOW_LENGTH);
             sending.askedNs = nowNs;

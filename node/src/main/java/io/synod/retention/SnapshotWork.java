@@ -3,14 +3,17 @@ package io.synod.retention;
 
 import io.synod.annotation.Internal;
 
-/** The writing of a snapshot, with what an executor needs to schedule it. */
+/** A task that writes a snapshot. Its additional methods help an executor to schedule and monitor it. */
 @Internal
 public interface SnapshotWork extends Runnable
 {
     /** Whether the state machine applies no commands until this work is done. */
     boolean blocksMachine();
 
-    /** A number that grows while the state machine writes; negative outside its code. For any thread. */
+    /**
+     * Returns a number that grows while the state machine writes its state, and is negative before and after that. Any
+     * thread may call this.
+     */
     long progress();
 
     /** Releases the work's resources, instead of running it. */

@@ -34,9 +34,9 @@ import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 
 /**
- * The log in one member's directory, after its cluster has lost its majority. It includes accepted entries that the
- * member did not know to be decided, because they may have been acknowledged. The log is copied to a backup, from which
- * a new cluster can be restored. The directory is not modified, and its member must not be running.
+ * Reads the log in one member's directory, for recovery after the cluster has lost its majority. The log is copied to a
+ * backup, from which a new cluster can be restored. It includes accepted entries that the member did not know to be
+ * decided, because they may have been acknowledged. The directory is not modified, and its member must not be running.
  */
 @Internal
 public final class Survivor implements AutoCloseable
@@ -77,7 +77,10 @@ public final class Survivor implements AutoCloseable
         return open(dataDirectory, false);
     }
 
-    /** Like {@link #open}, for a replica of the node in this process. The result is outdated if the replica runs. */
+    /**
+     * Like {@link #open}, but for a replica that belongs to the node in this process, so the directory may be in use.
+     * If the replica is running, the result becomes outdated.
+     */
     public static Survivor openOwn(final Path dataDirectory) throws IOException
     {
         return open(dataDirectory, true);
@@ -119,7 +122,7 @@ public final class Survivor implements AutoCloseable
     /**
      * Finds the longest readable log. A damaged entry does not matter if a snapshot covers it; otherwise the log ends
      * there. Undecided entries from earlier leaders are included as long as each continues the previous one, because no
-     * peer is left that could know better.
+     * peer is left to report newer entries for those slots.
      */
     private void findSlots()
     {
@@ -179,10 +182,13 @@ public final class Survivor implements AutoCloseable
         return files.clusterId();
     }
 
-    /** How far a copy of a log reaches. */
+    /**
+     * How far one member's copy of a log reaches: the last slot known to be decided, the ballot of the last entry, and
+     * the last slot.
+     */
     public record Reach(long certainSlot, long lastBallot, long lastSlot)
     {
-        /** Whether this copy has more than another copy of the same log, or newer entries. */
+        /** Whether this copy has more entries, or newer ones, than another copy of the same log. */
         public boolean isBeyond(final Reach other)
         {
             if (other.certainSlot >= lastSlot || certainSlot >= other.lastSlot)
@@ -193,7 +199,10 @@ public final class Survivor implements AutoCloseable
         }
     }
 
-    /** Unlike {@link #acceptedThrough()}, this leaves out the entries after damage or a gap. */
+    /**
+     * Returns how far the readable log reaches. Unlike {@link #acceptedThrough()}, this leaves out the entries after
+     * damage or a gap.
+     */
     public Reach reach()
     {
         return new Reach(certainSlot, lastBallot, lastSlot);
@@ -261,7 +270,10 @@ public final class Survivor implements AutoCloseable
         return lastSequence;
     }
 
-    /** Sequence of the last command that this member knew to be decided, so that clients may have seen it; or 0. */
+    /**
+     * The sequence of the last command that this member knew to be decided; 0 if there is none. Clients may have seen
+     * the commands up to it.
+     */
     public long certainSequence()
     {
         return certainSequence;

@@ -4,7 +4,7 @@ package io.synod.retention;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
-/** The operations on a member's journal that truncation needs. For the replica thread. */
+/** The operations on a member's journal that truncation needs. Only the replica thread calls them. */
 @Internal
 public interface TruncatableLog
 {
@@ -22,10 +22,13 @@ public interface TruncatableLog
 
     int segmentLength();
 
-    /** Grows like {@link #tailPosition}, except when a file is closed early. */
+    /** Like {@link #tailPosition}, but excludes the bytes that are skipped when a file is closed early. */
     long appendedBytes();
 
-    /** The position after which the records occupy this many bytes; negative if all records occupy fewer. */
+    /**
+     * The position from which to keep the journal so that this many bytes of records remain; negative if the journal
+     * has fewer.
+     */
     long positionKeeping(long bytes);
 
     /** The position of a slot's record; 0 if there is none. */
@@ -37,10 +40,7 @@ public interface TruncatableLog
     /** The first slot that is not truncated; at least 1. */
     long firstSlotKept();
 
-    /**
-     * The position from which the journal has all records since a replicated time, in nanoseconds since 1970; 0 if that
-     * is not known.
-     */
+    /** A position before all entries with this or a later timestamp, in nanoseconds since 1970; 0 if none is known. */
     long positionFrom(long timeNs);
 
     /** The sequence of the first command after a slot: at least 1, or {@link #UNKNOWN}. */
@@ -49,16 +49,22 @@ public interface TruncatableLog
     /** Removes old slots, as far as whole files can be removed. Keeps the records from {@code neededPosition} on. */
     boolean truncate(long throughSlot, long neededPosition);
 
-    /** Truncates slots without removing their records. A restart brings them back while their file exists. */
+    /**
+     * Makes the slots up to this one unreadable, but leaves their records on disk. They reappear after a restart if
+     * their file still exists.
+     */
     void dropThrough(long slot);
 
-    /** Whether a file that is not truncated has records of truncated slots. */
+    /** Whether a file that is still in use has records of truncated slots. */
     boolean hasDroppedRecords();
 
-    /** Begins to close the file that is appended to, if it has records of truncated slots. */
+    /** Begins to close the file currently being written, if it has records of truncated slots. */
     void closeFileWithDroppedRecords();
 
-    /** Deletes all copies of the records in truncated files. */
+    /**
+     * Erases the records of truncated files from wherever they remain: files kept for recycling, and the write-ahead
+     * file.
+     */
     void eraseTruncated();
 
     /** Whether {@link #truncate} would remove anything, which requires a whole file that is old enough. */

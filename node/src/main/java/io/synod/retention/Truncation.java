@@ -49,7 +49,10 @@ final class Truncation extends RetentionPart
         return isCapped() && log.firstPosition() < log.tailPosition() - maxBytes;
     }
 
-    /** The last slot, at most the given one, that no minimum size, subscription, backup or state machine needs. */
+    /**
+     * The last slot, at most the given one, that is not needed by {@code retention.bytes}, a subscription, a backup or
+     * the state machine.
+     */
     long unneededThrough(final long slot)
     {
         final long needed = positionForBytes();
@@ -75,7 +78,7 @@ final class Truncation extends RetentionPart
         return next != 0 && next <= searchedPosition;
     }
 
-    /** Returns false if there was nothing to remove. */
+    /** Truncates the log, at most up to the snapshot's slot. Returns false if there was nothing to remove. */
     boolean run(final long snapshotSlot)
     {
         return cut(snapshotSlot, removal);
@@ -104,10 +107,14 @@ final class Truncation extends RetentionPart
             TruncationBlocker.READERS : TruncationBlocker.OPTIONS;
     }
 
-    /** Named subscriptions retain the log only up to a size limit. The size cap overrides all other options. */
+    /**
+     * Applies the retention rules, as a truncation or as a dry run. Named subscriptions retain the log only up to a
+     * size limit. The size cap overrides all other options.
+     */
     private boolean cut(final long snapshotSlot, final Cut how)
     {
-        // A file's time is its last decided entry's, but undecided entries may have followed much later.
+        // Check the age by entry, not only by file. A file has the timestamp of its last decided entry, but undecided
+        // entries may have been added to it much later.
         final long expired =
             config.ageNs() == RetentionConfig.ALL ? snapshotSlot : expiry.expiredThrough(config.ageNs());
         final long throughSlot = throughSlot(Math.min(snapshotSlot, expired));
@@ -129,7 +136,7 @@ final class Truncation extends RetentionPart
     /** The last slot that this member can safely delete, regardless of its options. */
     private long safeThrough(final long snapshotSlot)
     {
-        // A slow machine may lag behind snapshots that were copied from peers.
+        // A slow state machine may lag behind snapshots that were copied from peers.
         final long applied = machine == null ? Long.MAX_VALUE : machine.appliedThrough();
         // A peer's snapshot may be on disk before the replica has installed it.
         final long taken = Math.min(snapshotSlot, replica.decidedThrough());

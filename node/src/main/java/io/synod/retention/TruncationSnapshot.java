@@ -8,8 +8,8 @@ import io.synod.protocol.Slot;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * Provides the snapshot for a truncation that cannot wait until the log has grown enough for two. A single snapshot
- * suffices once it has been read back and verified.
+ * Provides the snapshot for a truncation that cannot wait until the log has grown enough to have two snapshots. A
+ * single snapshot suffices once it has been read back and verified.
  */
 final class TruncationSnapshot extends RetentionPart
 {
@@ -59,7 +59,10 @@ final class TruncationSnapshot extends RetentionPart
         return isVerifying || taker.isAtWork();
     }
 
-    /** Does one step toward covering a decided slot. Returns false if it has to wait. */
+    /**
+     * Takes the next step toward a verified snapshot that covers a decided slot: starts a snapshot, or verifies the
+     * newest. Returns false if it has to wait.
+     */
     boolean cover(final long slot, final long nowNs)
     {
         final List<SnapshotInfo> snapshots = store.list();
@@ -91,7 +94,7 @@ final class TruncationSnapshot extends RetentionPart
         return Math.max(0, (hasTurn ? turnNs : startedNs + pauseNs) - nowNs);
     }
 
-    /** Verifies a snapshot. The store unlists a damaged one, and another snapshot is then taken. */
+    /** Verifies a snapshot. If it is damaged, the store removes it from its list, and another snapshot is taken. */
     private void verify(final SnapshotInfo snapshot)
     {
         try

@@ -11,13 +11,13 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NoOpIdleStrategy;
 
 /**
- * Stops an agent at its first exception. AgentRunner would call it again after most exceptions, but no iteration may
- * follow one that is half done. It also stops the agent after a fault on another thread of the node, because a member
- * whose disk has failed must not keep leading.
+ * Stops an agent at its first exception. AgentRunner would call it again after most exceptions, but an agent must not
+ * continue after a half-finished iteration. This class also stops the agent after a fault on another thread of the
+ * node, because a member whose disk has failed must not keep leading.
  * <p>
  * This must work without free memory, so the handler is notified before anything is allocated. AgentRunner only ever
- * sees a preallocated exception, after which it always closes the agent. It would not do so after an {@link Error},
- * even one from the idle strategy, so this class, and not the runner, does the idling.
+ * sees a preallocated exception, after which it always closes the agent. It would not close the agent after an {@link
+ * Error}. The idle strategy may throw an Error too, so this class calls that strategy in the runner's place.
  */
 public final class FaultStop implements Agent
 {
@@ -30,13 +30,13 @@ public final class FaultStop implements Agent
     private final BooleanSupplier isFaulted;
     private boolean hasFailed;
 
-    /** For a thread that does not depend on others. The idle strategy is called after each step. */
+    /** Wraps an agent that stops only for its own faults. The idle strategy is called after each step. */
     public FaultStop(final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler faults)
     {
         this(agent, idleStrategy, faults, () -> false);
     }
 
-    /** For one of several threads that stop together. */
+    /** Wraps one of several agents that stop together. This agent also stops once {@code isFaulted} returns true. */
     public FaultStop(
         final Agent agent, final IdleStrategy idleStrategy, final ErrorHandler faults, final BooleanSupplier isFaulted)
     {
@@ -46,7 +46,7 @@ public final class FaultStop implements Agent
         this.isFaulted = isFaulted;
     }
 
-    /** Returns a runner for this agent, which does not report the exception that stops it as a fault. */
+    /** Returns a runner for this agent. The runner does not report the preallocated stop exception as a fault. */
     public AgentRunner newRunner()
     {
         return new AgentRunner(NoOpIdleStrategy.INSTANCE, this::onRunnerError, null, this);

@@ -11,8 +11,8 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
 /**
- * Events for JDK Flight Recorder, which show, next to the JVM's events, what a member was doing when it was slow. Does
- * nothing in a Java runtime without the module {@code jdk.jfr}.
+ * Records events for JDK Flight Recorder. Together with the JVM's own events, they show what a member was doing when it
+ * was slow. Does nothing in a Java runtime without the module {@code jdk.jfr}.
  */
 @SuppressWarnings("UnusedVariable") // Flight Recorder reads the fields.
 public final class FlightEvents

@@ -17,8 +17,8 @@ public final class JvmFlags
     }
 
     /**
-     * Checks that Agrona's buffers can use a package that the JDK does not export. Without the flag the first buffer
-     * fails with an IllegalAccessError that does not name it.
+     * Checks that Agrona's buffers can use a package that the JDK does not export. That needs an {@code --add-opens}
+     * flag. Without it, the first buffer fails with an IllegalAccessError that does not name the flag.
      *
      * @throws ConfigException if the flag is missing; the message explains where to add it.
      */
@@ -38,8 +38,9 @@ public final class JvmFlags
     }
 
     /**
-     * Logs what {@link #check} would throw. A state machine with a buffer fails in its constructor, before the node
-     * starts, and a builder that only validates options does not need the flag.
+     * Logs the error that {@link #check} would throw. This is called early, because a state machine that creates a
+     * buffer fails in its constructor, before the node starts. It does not throw, because a builder that only validates
+     * options does not need the flag.
      */
     public static void logIfMissing()
     {

@@ -25,7 +25,7 @@ public final class LibraryVersions
     private static final String TOO_NEW_AERON = "1.52.0";
     private static final String SUPPORTED_AERON = OLDEST_AERON + " or later, and before " + TOO_NEW_AERON;
     private static final String ASYNC_EXECUTOR = "asyncExecutorEnabled";
-    /** The version that the oldest Aeron depends on. */
+    /** The version that the oldest supported Aeron depends on. */
     private static final String OLDEST_AGRONA = "2.4.1";
     private static final Pattern VERSION = Pattern.compile("(\\d{1,9})\\.(\\d{1,9})\\.(\\d{1,9})");
 
@@ -33,7 +33,10 @@ public final class LibraryVersions
     {
     }
 
-    /** Throws a {@link ConfigException} that names each library that is unsupported, with both versions. */
+    /**
+     * Throws a {@link ConfigException} that names each library that is unsupported, with the version found and the
+     * version needed.
+     */
     public static void check()
     {
         final List<String> problems = new ArrayList<>();
@@ -65,14 +68,20 @@ public final class LibraryVersions
         }
     }
 
-    /** A shaded jar does not state the version of Aeron, so its methods have to show it. */
+    /**
+     * Tests for a method that Aeron 1.52.0 removes. This is the fallback for a shaded jar, which does not state the
+     * version of Aeron.
+     */
     private static boolean hasAsyncExecutor()
     {
         return Arrays.stream(MediaDriver.Context.class.getMethods())
             .anyMatch(method -> ASYNC_EXECUTOR.equals(method.getName()));
     }
 
-    /** Null if it is unknown, as in a shaded jar, whose manifest describes the application. */
+    /**
+     * Returns a library's version, or null if it is unknown, as in a shaded jar, whose manifest describes the
+     * application.
+     */
     private static String versionOf(final Class<?> type, final String title)
     {
         if (type.getModule().isNamed())

@@ -127,7 +127,10 @@ final class ClientAppends
         return isNamedLog;
     }
 
-    /** Offers a command, or a rejection in its place, so that a later leader cannot execute the rejected command. */
+    /**
+     * Offers a command. If the leader rejects the command, it offers a substitute that records the rejection in the
+     * log, so that a later leader cannot execute the command.
+     */
     private long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -144,7 +147,8 @@ final class ClientAppends
             replica.role() == Role.LEADER ? CommandSubstitution.in(list, offset, length, admission) : list;
         final long result = admitted == list ? replica.offerAll(connection.sessionId, requestId, list, offset, length) :
             replica.offerAll(connection.sessionId, requestId, admitted, 0, admitted.capacity());
-        // Substitutes may be longer than the commands. The client cannot know that, and would resend them forever.
+        // Close the connection if substitutes for rejected commands have made the list too long. The client cannot know
+        // that, and would resend the list forever.
         connection.isCloseWanted |= result == Proposal.TOO_LONG;
         return result;
     }
@@ -153,7 +157,7 @@ final class ClientAppends
     {
         if (result == Proposal.NOT_LEADER || result == Proposal.HANDING_OVER || result == Proposal.TOO_LONG)
         {
-            // The member's state names the leader and the limit on command length.
+            // Send the member's state, which gives the client the leader and the limit on command length.
             connection.isStateDue = true;
         }
         else if (result == Proposal.SESSION_UNKNOWN)
@@ -162,7 +166,8 @@ final class ClientAppends
         }
         else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
         {
-            // The gap may come from an earlier request that did not fit into the journal.
+            // Send the member's state if the journal is full. Even a gap in request ids may come from an earlier
+            // request that did not fit into the journal.
             connection.isStateDue |= replica.isJournalFull();
             connection.isExpectedDue = true;
             watch.onHeard(sessionId, nowNs);

@@ -38,7 +38,7 @@ public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
         return of(client, bytes);
     }
 
-    /** Members and clients without credentials have no name, and no limit. */
+    /** Looks up a limit. Members have no name, nor do clients without credentials, so neither is limited. */
     private static long of(final String client, final Map<String, Long> limits)
     {
         return client.isEmpty() ? 0 : limits.getOrDefault(client, limits.getOrDefault(OTHERS, 0L));

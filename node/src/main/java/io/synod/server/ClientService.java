@@ -23,8 +23,8 @@ import io.synod.transport.client.RequestInbox;
 /**
  * Dispatches the requests of a member's clients: commands to {@link ClientAppends}, other requests that need a log
  * entry to a {@link PendingProposal}, and subscriptions to {@link Feeds}. It keeps no list of pending commands. A
- * command is acknowledged once the session table at {@code decidedThrough} has it, so nothing has to be undone when
- * leadership is lost. Runs on the replica thread, with no sockets and no clock.
+ * command is acknowledged once it appears in the session table, which reflects only decided entries. So nothing has to
+ * be undone when leadership is lost. Runs on the replica thread, with no sockets and no clock.
  */
 public final class ClientService implements RequestInbox
 {
@@ -95,12 +95,12 @@ public final class ClientService implements RequestInbox
             return 0;
         }
         final boolean watchesSessions = replica.role() == Role.LEADER && replica.sessions().openSessions() > 0;
-        // Often enough that the timeouts do not mistake the sleep for a process pause, which would reset them.
+        // Wake up often enough that the sleep is not mistaken for a process pause, which would restart the timeouts.
         return watchesSessions || connections.size() > 0 ?
             config.sessionTimeoutNs() / STEPS_PER_TIMEOUT : Replica.UNTIL_WOKEN;
     }
 
-    /** Sets the clients' rate limits, which cover all logs together. Only log 0 sets them. */
+    /** Sets the clients' rate limits, which cover all logs together. Has no effect on a named log. */
     public void limits(final ClientLimits limits)
     {
         if (!isNamedLog)
@@ -142,8 +142,8 @@ public final class ClientService implements RequestInbox
     }
 
     /**
-     * Sets the cluster's formation id. Clients of an earlier cluster then end their sessions, which are not in this
-     * log.
+     * Sets the formation id, which distinguishes this cluster from earlier ones. A client that sees a new id ends its
+     * sessions, because they are not in this log.
      *
      * @param formation the same on all members, and different for each cluster that is formed.
      */
@@ -177,7 +177,8 @@ public final class ClientService implements RequestInbox
     @Override
     public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
     {
-        // Keep the session alive even if the connection is unknown here: the client has to connect again first.
+        // Keep the session alive even if the connection is unknown here, so that it survives while the client
+        // reconnects.
         watch.onHeard(sessionId, nowNs);
         final Connection connection = connections.heard(connectionId);
         if (connection != null)
@@ -204,7 +205,9 @@ public final class ClientService implements RequestInbox
         connections.wake(connection);
     }
 
-    /** Sends the member's state instead of a reply. It names the leader, which the client then asks. */
+    /**
+     * Sends the member's state instead of a reply. The state names the leader, and the client then asks that member.
+     */
     private static boolean sendState(final Connection connection)
     {
         connection.isStateDue = true;

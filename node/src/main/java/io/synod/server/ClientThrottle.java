@@ -11,7 +11,10 @@ import java.util.function.Consumer;
  */
 final class ClientThrottle
 {
-    /** The burst that a client may send after a pause, because commands arrive in frames and are read at intervals. */
+    /**
+     * After a pause, a client may send this much time's worth of commands at once. Some burst is needed, because
+     * commands arrive in frames and are read at intervals.
+     */
     private static final long BURST_NS = 100_000_000L;
     private static final long SECOND_NS = 1_000_000_000L;
     private static final long REPORT_AFTER_NS = 60 * SECOND_NS;
@@ -24,7 +27,7 @@ final class ClientThrottle
     {
         private final long commandsPerSecond;
         private final long bytesPerSecond;
-        /** The times at which the accepted commands, and their bytes, are within the limit again. */
+        /** The time from which the limit on commands allows another append. The next field is the same for bytes. */
         private long commandsDueNs;
         private long bytesDueNs;
         private long throttledNs;

@@ -9,7 +9,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.CommandList;
 
-/** Applies a check of single commands to each command of an atomic append. */
+/** Checks the commands of an atomic append one by one. The check may keep, replace or reject each command. */
 final class CommandSubstitution
 {
     @FunctionalInterface
@@ -23,7 +23,10 @@ final class CommandSubstitution
     {
     }
 
-    /** Returns the same buffer if all commands are kept, null if one is rejected, or else a new {@link CommandList}. */
+    /**
+     * Checks each command in a list. Returns the same buffer if all are kept, null if one is rejected, or else a new
+     * {@link CommandList} with the replacements.
+     */
     static DirectBuffer in(final DirectBuffer list, final int offset, final int length, final Check check)
     {
         ExpandableArrayBuffer changed = null;

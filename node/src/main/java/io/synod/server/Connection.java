@@ -34,7 +34,10 @@ final class Connection
     ClusterMembers reportedMembers;
 
     long sessionId;
-    /** The next two request ids, the last proposed and the last acknowledged, are valid only at this ballot. */
+    /**
+     * The ballot at which {@link #takenThrough} (the last request id proposed) and {@link #ackedThrough} (the last one
+     * acknowledged) were recorded. They are valid only at this ballot.
+     */
     long takenBallot;
     long takenThrough;
     long ackedThrough;
@@ -135,7 +138,7 @@ final class Connection
         return proposal != null && !proposal.isAnswered();
     }
 
-    /** Switches to another session, and resets the state of the previous one. */
+    /** Switches to another session, and discards the state of the previous one. */
     void use(final long newSessionId)
     {
         if (newSessionId != sessionId)
@@ -152,8 +155,8 @@ final class Connection
     }
 
     /**
-     * Records the ballot at which a request arrives. At a new ballot, counting restarts at this request. Other leaders
-     * may have acknowledged the earlier requests, so nothing here may wait for them.
+     * Records the ballot at which a request arrives. At a new ballot, all earlier requests count as acknowledged.
+     * Another leader may have acknowledged them, so this member must not wait for them.
      */
     void lead(final long ballot, final long requestId)
     {

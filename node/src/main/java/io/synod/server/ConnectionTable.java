@@ -11,7 +11,10 @@ import org.agrona.collections.Long2ObjectHashMap;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.ReplyOutbox;
 
-/** The connections to clients, and the list of those with answers due. */
+/**
+ * The client connections of one log on this member. It accepts connections, drops those that time out, and keeps a list
+ * of the busy ones, which have responses due.
+ */
 final class ConnectionTable
 {
     /** A failed response channel is opened again at most once a second: each attempt may do a DNS lookup. */
@@ -130,8 +133,8 @@ final class ConnectionTable
     }
 
     /**
-     * The connection of a client that connects; null if it is new, or if its response channel has failed or changed
-     * and must be opened again.
+     * Returns the existing connection for a connect request, or null if there is none. If its response channel has
+     * failed or changed, the connection is dropped so that it can be opened again, and null is returned.
      */
     private Connection connecting(final long connectionId, final String client)
     {
@@ -169,9 +172,9 @@ final class ConnectionTable
     }
 
     /**
-     * Binds a connection to a session. The client gets the state machine's replies for it unless it is closed. A closed
-     * session has no owner, so any client can name it, while the state machine may not yet have answered its last
-     * commands. Those replies must not follow the session to another connection.
+     * Binds a connection to a session, and routes the session's state machine replies to it. Replies are not rerouted
+     * if the session is closed. A closed session has no owner, so any client can name it, and would receive the replies
+     * to its last commands if they are still outstanding.
      */
     void use(final Connection connection, final long sessionId, final DueReplies replies)
     {
@@ -267,8 +270,8 @@ final class ConnectionTable
 
     /**
      * Whether one more connection of a client can be served. At the limit, this first drops the connections that were
-     * silent for half the timeout, which is many keep-alives. A reconnecting client must not lose its session because a
-     * dead connection occupies its place.
+     * silent for half the timeout, and so have missed many keep-alives. A reconnecting client must not lose its session
+     * because a dead connection occupies its place.
      */
     private boolean ensureCapacity(final String client, final int maxClients)
     {

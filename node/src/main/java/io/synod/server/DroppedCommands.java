@@ -2,14 +2,18 @@
 package io.synod.server;
 
 /**
- * The commands of one connection that a named log had no capacity for. Log 0 leaves such commands in their stream. A
- * named log shares that stream with other logs, so it drops them, and asks for them again when it may have capacity.
+ * The commands of one connection that a named log had no capacity for. The main log leaves such commands in the
+ * client's stream. A named log cannot, because that would block the other logs that share its stream. So it drops the
+ * commands, and asks the client to resend them when there may be capacity.
  */
 final class DroppedCommands
 {
     private static final long FIRST_DELAY_NS = 1_000_000L;
     private static final long MAX_DELAY_NS = 256_000_000L;
-    /** Dropping ends after this time: a client with an earlier leader's acknowledgement never resends the command. */
+    /**
+     * How long to wait for the first dropped command to be resent, before later commands are accepted again. A client
+     * never resends a command that an earlier leader has acknowledged.
+     */
     private static final long RESEND_TIMEOUT_NS = 500_000_000L;
 
     /** The request id of the first dropped command; 0 if there is none. */
@@ -56,7 +60,10 @@ final class DroppedCommands
         return first != 0 && !wasAskedFor;
     }
 
-    /** Asks the client to resend, once a decision has freed some of the window, or else after a delay. */
+    /**
+     * Asks the client to resend, once another slot is decided, which frees space in the leader's window, or else after
+     * a delay.
+     */
     int askIfDue(final Connection connection, final long presentDecidedThrough, final long nowNs)
     {
         final boolean isDue = presentDecidedThrough != decidedThrough || nowNs - sinceNs >= delayNs;

@@ -97,8 +97,8 @@ final class DueReplies
     }
 
     /**
-     * The code for a request beyond the in-flight limit. If acknowledgements are due, they will free capacity for it;
-     * otherwise earlier requests are missing.
+     * Returns the {@link Proposal} code for a request beyond the in-flight limit. If acknowledgements are due, the
+     * request only has to wait for them. Otherwise, earlier requests are missing.
      */
     long tooMany(final Connection connection, final long sessionId)
     {
@@ -179,8 +179,8 @@ final class DueReplies
         }
         if (runs.size() == 0)
         {
-            // The sequences of these requests are no longer kept. The client has to ask for the outcome, and learns
-            // that it is forgotten.
+            // Skip these requests, because their sequences are no longer kept. The client has to ask for their outcome,
+            // and then learns that the member has forgotten it.
             connection.ackedThrough = last - config.maxInFlight() > connection.ackedThrough ?
                 last - config.maxInFlight() : last;
             return 1;

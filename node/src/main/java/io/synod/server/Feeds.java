@@ -15,13 +15,13 @@ public interface Feeds
         // Only named logs use credit.
     }
 
-    /** Queues a search for a thread that may block on the disk. */
+    /** Queues a search by time, to be run on a thread that may block on the disk. */
     void search(TimeSearch search);
 
     void unsubscribe(long connectionId, long subscriptionId);
 
     /**
-     * Sends a backup of the log to a client. A repeated request has no effect while it is being sent.
+     * Sends a backup of the log to a client. A repeated request has no effect while the backup is being sent.
      *
      * @param leastSlot the slot that must be decided before the backup starts.
      */

@@ -8,12 +8,14 @@ import io.synod.transport.keys.Party.Right;
 /** Which log a {@link RightsCheck} guards, and what a client's credentials allow there. */
 public final class LogScope
 {
-    /** Log 0. Every client may connect to it and ask for its status, because it has the list of nodes. */
+    /**
+     * The main log (log 0). Every client may connect to it and ask for its status, because it has the list of nodes.
+     */
     public static final LogScope DEFAULT = new LogScope("");
 
     /**
-     * Every client of named logs may send queries and commands to the catalog, whose state machine checks its
-     * grants. Only clients that reach all logs may read or administer the catalog's log itself.
+     * The catalog. Every client of named logs may send it queries and commands, and its state machine checks the
+     * client's grants. Reading or administering the catalog's log itself requires that right on all logs.
      */
     public static final LogScope CATALOG = new LogScope("");
 
@@ -54,7 +56,7 @@ public final class LogScope
         return hasFull(party, Right.READ) && !hasKeyPrefix(party);
     }
 
-    /** Whether a prefix of store keys confines the client here. */
+    /** Whether the client is restricted to store keys with a prefix. Such a prefix applies only to the main log. */
     boolean hasKeyPrefix(final Party party)
     {
         return this == DEFAULT && !party.prefix().isEmpty();

@@ -26,8 +26,8 @@ public final class MachineResponses
      * Sends the state machine's reply to the client, if it is connected to this member. Queues it under back pressure.
      *
      * @param sequence the command's sequence; 0 if the replies up to this request are lost.
-     * @param buffer   copied before the call returns, unless the reply is longer than {@link
-     *                 MachineReplies#MAX_PART_LENGTH}: then it must never change.
+     * @param buffer   contains the reply, which is copied before the call returns. A reply longer than {@link
+     *                 MachineReplies#MAX_PART_LENGTH} is not copied, and must never change.
      * @param length   the reply's length; may be 0.
      * @return false if the client's queue is full. The caller must then offer the same reply again before it applies
      *     the next command.
@@ -63,7 +63,7 @@ public final class MachineResponses
         if (!answer(connection, nonce, AnswerPart.QUERY, result, buffer, offset, length) &&
             connection.version >= MachineReplies.PARTS_SINCE_VERSION)
         {
-            // Queued after the answers that have filled the queue.
+            // Tell the client to ask again. This code is queued after the answers that have filled the queue.
             answer(connection, nonce, AnswerPart.QUERY, MachineReplies.AGAIN, buffer, offset, 0);
         }
     }
@@ -96,7 +96,8 @@ public final class MachineResponses
             services.onAnswerTooLong();
         }
         final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
-        // Version 0 has no message for this, and its clients do not wait for answers.
+        // Send nothing to a client of protocol version 0, which has no message for the code and does not wait for
+        // answers.
         return connection.version == 0 ||
             connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
     }

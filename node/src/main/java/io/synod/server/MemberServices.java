@@ -15,7 +15,7 @@ import io.synod.transport.client.SnapshotOutcome;
 @FunctionalInterface
 public interface MemberServices
 {
-    /** The first version of the protocol between members that has producers. */
+    /** The first version of the protocol between members that supports producers. */
     int PRODUCERS_SINCE_VERSION = 4;
 
     void fill(MemberStatus status);
@@ -47,7 +47,7 @@ public interface MemberServices
         return "";
     }
 
-    /** The sender of the current request, as the owner of named subscriptions. */
+    /** The identity under which the current request's sender owns named subscriptions. */
     default Claimant claimant()
     {
         return Claimant.ANONYMOUS;
@@ -65,7 +65,10 @@ public interface MemberServices
         // There is no audit log.
     }
 
-    /** The membership, a new object after each change; null if it has not changed since the cluster was formed. */
+    /**
+     * The current membership, or null if it has not changed since the cluster was formed. Each change creates a new
+     * object.
+     */
     default ClusterMembers members()
     {
         return null;
@@ -89,7 +92,7 @@ public interface MemberServices
         // Without a state machine, no answers are retained.
     }
 
-    /** Called when a client asks for all answers from the first that it lacks, even those that were sent before. */
+    /** Called when a client asks for all answers from {@code fromRequest} on, including those already sent. */
     default void onRepliesAsked(final long connectionId, final long sessionId, final long fromRequest)
     {
         // Without a state machine there are no answers.
@@ -118,7 +121,10 @@ public interface MemberServices
         // There is no state machine by default.
     }
 
-    /** Takes a snapshot, or returns its progress or why there is none. The client repeats its request and nonce. */
+    /**
+     * Starts a snapshot, and returns its progress or why there is none. A client polls by repeating the request with
+     * the same nonce.
+     */
     default SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
         return SnapshotAnswer.without(SnapshotOutcome.UNSUPPORTED);

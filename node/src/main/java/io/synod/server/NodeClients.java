@@ -4,19 +4,26 @@ package io.synod.server;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.Object2ObjectHashMap;
 
-/** The client counts that all logs of a node share, because client limits apply per node. For the replica thread. */
+/**
+ * The client counts that all logs of a node share, because client limits apply per node. Only the replica thread uses
+ * it.
+ */
 public final class NodeClients
 {
     /** The number of connections above the limit that get a rejection; further ones get no response. */
     static final int MAX_REFUSALS = 16;
 
     /**
-     * The period for that number of rejections. A closed channel keeps its socket for two seconds, and rejected clients
-     * retry immediately, so together they could use up all file descriptors.
+     * At most {@link #MAX_REFUSALS} rejections are sent in this period. Each needs a channel, which keeps its socket
+     * for two seconds after it closes. Rejected clients retry immediately, and could otherwise use up all file
+     * descriptors.
      */
     private static final long REFUSALS_NS = 3_000_000_000L;
 
-    /** The limit on all connections together. The configured limit counts processes, which may have many each. */
+    /**
+     * The limit on all connections together. The configured limit counts client processes, and each process may have
+     * many connections.
+     */
     private static final int MAX_CONNECTIONS = 1 << 16;
 
     final ClientThrottle throttle = new ClientThrottle();

@@ -18,7 +18,8 @@ record PositionReplies(Replica replica, MemberServices services)
     /** Proposes a position. Returns the slot of the entry, or a code of {@link Proposal}. */
     long propose(final String name, final long nextSequence, final Claimant claimant)
     {
-        // If the log already has such entries, the older member is stuck anyway, and rejecting more would not help.
+        // Reject the position while a member's release cannot read it. If the log already has positions, that member is
+        // stuck anyway, and rejecting more would not help.
         if (services.hasOlderMember() && replica.positions().size() == 0)
         {
             return Proposal.OLDER_MEMBER;
@@ -52,7 +53,7 @@ record PositionReplies(Replica replica, MemberServices services)
             nonce, position(name, replica.positions().find(nameBytes, 0, nameBytes.capacity())), 0);
     }
 
-    /** Sends the position of the next name after the given one, in ascending order. */
+    /** Sends the position of the subscription whose name follows {@code after} in ascending order. */
     void sendNext(final Connection connection, final long nonce, final String after)
     {
         final int i = replica.positions().findNext(bytes(after));
@@ -66,7 +67,7 @@ record PositionReplies(Replica replica, MemberServices services)
             nonce, position(name.getStringWithoutLengthAscii(0, name.capacity()), i), 0);
     }
 
-    /** The decided position of a name; 0 if it has none. */
+    /** The decided position of a named subscription; 0 if it has none. */
     long nextSequence(final String name)
     {
         return position(name, replica.positions().find(bytes(name), 0, name.length())).nextSequence();

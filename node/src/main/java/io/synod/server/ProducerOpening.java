@@ -11,11 +11,12 @@ import io.synod.session.ProducerTable;
 
 /**
  * Serves one request for a producer's session, as a {@link PendingProposal}. A rejection is final, but a deposed leader
- * may reject wrongly. So the leader first proposes an empty entry, and responds when that is decided.
+ * may reject wrongly. So before it rejects a request, the leader proposes an empty entry, and responds only when that
+ * entry is decided.
  */
 final class ProducerOpening
 {
-    /** How long a request waits for a member that the leader has not heard from yet. */
+    /** How long a request waits for the leader to learn the protocol version of every member. */
     private static final long VERSION_WAIT_NS = 5_000_000_000L;
 
     private final Replica replica;
@@ -41,7 +42,8 @@ final class ProducerOpening
     /** Returns the slot of an entry, or a code of {@link Proposal}. */
     long propose(final long nowNs)
     {
-        // Once the log has a producer, every member was upgraded, including those that are down now.
+        // Check that all members support producers, unless the log already has one. In that case every member has been
+        // upgraded, including those that are down.
         final int version = services.clusterVersion();
         if (replica.role() == Role.LEADER && version < MemberServices.PRODUCERS_SINCE_VERSION &&
             replica.sessions().producers().size() == 0)
@@ -61,7 +63,7 @@ final class ProducerOpening
         final ProducerTable producers = replica.sessions().producers();
         if (result > 0 && rejection == 0)
         {
-            // If the session is already closed again, the client repeats its request.
+            // If the session has been closed meanwhile, send nothing. The client then repeats its request.
             final ProducerState state = producers.ofSession(result);
             return state == null || connection.answers.sendProducerOpened(nonce, result, state.epoch(), state);
         }

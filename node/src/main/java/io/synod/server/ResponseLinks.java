@@ -36,6 +36,6 @@ public interface ResponseLinks
     /** Sets what runs when the log closes, just before all its response channels do. */
     default void onClose(final Runnable action)
     {
-        // These links outlive their log.
+        // By default the channels stay open when the log closes, so the action never runs.
     }
 }

@@ -17,14 +17,17 @@ import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * Passes on the requests that a client's credentials allow, and drops the rest: the client library reports a missing
- * right before it sends anything. A connection and a session can be used only with the credentials that opened them.
- * Ids of subscriptions, backups and queries are scoped to a connection. The leader checks who owns a named
- * subscription, because that depends on undecided entries.
+ * Passes on the requests that a client's credentials allow, and silently drops the rest. No error is sent, because the
+ * client library reports a missing right before it sends a request. A connection and a session can be used only with
+ * the credentials that opened them. Ids of subscriptions, backups and queries are scoped to a connection. The owner of
+ * a named subscription is not checked here but by the leader, because it depends on undecided entries.
  */
 public final class RightsCheck implements RequestInbox
 {
-    /** The owner of a session that this member has not decided yet. No client may use it here. */
+    /**
+     * Stands for the owner of a session whose opening this member does not yet know to be decided. No client may use
+     * such a session on this member.
+     */
     public static final long UNDECIDED = -1;
 
     /** See {@link io.synod.StateLimit#authorize}. */
@@ -49,8 +52,8 @@ public final class RightsCheck implements RequestInbox
     /**
      * Looks up owners, as in {@link Sender#owner}.
      *
-     * @param ofConnection 0 if there is no such connection.
-     * @param ofSession    0 if the session is closed or has no owner; or {@link #UNDECIDED}.
+     * @param ofConnection returns a connection's owner; 0 if there is no such connection.
+     * @param ofSession    returns a session's owner; 0 if the session is closed or has no owner; or {@link #UNDECIDED}.
      */
     public record Owners(LongUnaryOperator ofConnection, LongUnaryOperator ofSession)
     {
@@ -109,7 +112,8 @@ public final class RightsCheck implements RequestInbox
     private boolean begin(final long connectionId)
     {
         sender = senders.get();
-        // Frames that were still queued when their sender's handshake expired have no rights, and open nothing.
+        // Drop a frame without any grants: it was still queued when its sender's handshake expired. It must not even
+        // open a connection.
         return !sender.party().grants().list().isEmpty() &&
             (scope.admits(sender.party()) || refuse("its credentials do not reach this log")) &&
             (sender.owns(owners.ofConnection.applyAsLong(connectionId)) || refuse("the connection is not its own"));
@@ -127,7 +131,10 @@ public final class RightsCheck implements RequestInbox
             "it has no right to " + right.word());
     }
 
-    /** Checks a session's owner: ids can be guessed, and replies go to the connection that used the session last. */
+    /**
+     * Whether the sender may use a session. The owner must be checked, because session ids can be guessed, and replies
+     * go to the connection that used the session last.
+     */
     private boolean mayUse(final long sessionId)
     {
         final long owner = owners.ofSession.applyAsLong(sessionId);
@@ -193,7 +200,7 @@ public final class RightsCheck implements RequestInbox
     {
         if (begin(connectionId))
         {
-            // The connection is kept alive in any case.
+            // Keep the connection alive even if the sender may not use the session.
             final boolean isOwn = sessionId != 0 && mayUse(sessionId);
             next.onKeepAlive(connectionId, isOwn ? sessionId : 0, isOwn ? ackedThrough : 0);
         }
@@ -374,7 +381,7 @@ public final class RightsCheck implements RequestInbox
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        // A backup contains everything that is stored.
+        // A backup contains everything that is stored, so it also needs the right to read the log.
         if (begin(connectionId) && may(Right.ADMINISTER) && mayReadLog() && mayAdminister("backup"))
         {
             next.onAskBackup(connectionId, backupId, leastSlot, bytesPerSecond);
@@ -384,7 +391,7 @@ public final class RightsCheck implements RequestInbox
     @Override
     public void onChangeMember(final long connectionId, final long nonce, final MemberOrder order)
     {
-        // The placement of a log's replicas affects the whole cluster.
+        // Rights on this log alone are not enough, because the placement of its replicas affects the whole cluster.
         if (begin(connectionId) && (mayChangeMembers() || refuse("it may not change members")) &&
             mayAdminister("change of members: " + order))
         {

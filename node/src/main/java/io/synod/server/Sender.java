@@ -25,16 +25,16 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 public final class Sender
 {
     private static final long LOWER_HALF = 0xFFFF_FFFFL;
-    /** Precedes a group's name in the note about its lag. */
+    /** The text before a consumer group's name in a {@link LogNote} about the group's lag. */
     private static final String GROUP_READER = "group ";
 
     private final Party party;
     private final long owner;
     private final Caller caller;
     private final Caller catalogCaller;
-    /** For whole named logs: one for each combination of rights, at {@link #indexOf}. */
+    /** The callers for unrestricted access to a named log: one per combination of rights, at {@link #indexOf}. */
     private final Caller[] namedCallers = new Caller[indexOf(true, true, true) + 1];
-    /** By the name of a log with consumer groups. */
+    /** The callers that are confined to some consumer groups, by the name of the log that stores those groups. */
     private final Map<String, Caller> groupCallers = new HashMap<>();
     private final Predicate<String> targets = this::mayWriteTo;
 
@@ -79,21 +79,25 @@ public final class Sender
         return owner;
     }
 
-    /** The caller, as the default log's state machine sees it. */
+    /** The caller, as the main log's state machine sees it. */
     Caller caller()
     {
         return caller;
     }
 
-    /** The caller, as the catalog sees it. The prefix is the prefix of log names, or else the text of all grants. */
+    /**
+     * The caller, as the catalog sees it. Its {@code prefix} is the prefix of the log names that the client may use or,
+     * for grants that release 0.1.0 cannot express, the text of all grants.
+     */
     Caller catalogCaller()
     {
         return catalogCaller;
     }
 
     /**
-     * The caller, as a named log's state machine sees it. A consumer is confined to its groups, unless other grants
-     * allow all such requests. A group's commands have conditions, so those grants must include {@code read}.
+     * The caller, as a named log's state machine sees it. A client with grants for consumer groups is confined to those
+     * groups, unless it also has rights on the whole log. A query then needs {@code read}. A command needs {@code
+     * append} and {@code read}, because a group's commands have conditions, which read stored data.
      */
     Caller callerOn(final String log, final boolean isCommand)
     {
@@ -105,15 +109,19 @@ public final class Sender
             namedCallers[indexOf(mayAppend, mayRead, grants.allow(Right.ADMINISTER, log))];
     }
 
-    /** Accepts the names of the logs that a command of this client may write to through another log. */
+    /**
+     * A test for the names of the logs that this client may write to indirectly, when the state machine of one log
+     * passes its command on to others.
+     */
     Predicate<String> targets()
     {
         return targets;
     }
 
     /**
-     * Writing also needs {@code read}, because the client confirms such a write with a query. Credentials in the format
-     * of release 0.1.0 have the same rights on all their logs.
+     * Whether the client may write to a log indirectly. That needs {@code read} as well as {@code append}, because the
+     * client confirms the write with a query. For credentials in the format of release 0.1.0, {@code append} is enough,
+     * since they have the same rights on all their logs.
      */
     private boolean mayWriteTo(final String log)
     {
@@ -121,7 +129,10 @@ public final class Sender
             (!party.hasGrantForm() || party.grants().allow(Right.READ, log));
     }
 
-    /** A client sees the notes about its logs. If it has only some groups of a topic, it sees only their lag. */
+    /**
+     * Whether the client may see a status note. It sees the notes about the logs that it may use. If its grants cover
+     * only some consumer groups of a topic, it sees the lag of only those groups.
+     */
     public boolean maySee(final LogNote note)
     {
         final Grants grants = party.grants();
@@ -156,7 +167,10 @@ public final class Sender
         return recorded == owner || recorded == (owner & LOWER_HALF) || recorded == 0;
     }
 
-    /** The sender as the owner of named subscriptions. That is its name, so ownership outlasts a change of rights. */
+    /**
+     * The identity under which the sender owns named subscriptions. It is the sender's name, so ownership outlasts a
+     * change of rights.
+     */
     public Claimant claimant(final LogScope scope)
     {
         return new Claimant(party.isMember() ? Claimant.CLUSTER : party.name(), scope.allows(party, Right.ADMINISTER));

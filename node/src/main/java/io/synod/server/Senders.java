@@ -8,7 +8,7 @@ import io.synod.transport.keys.Party;
 /** Caches the {@link Sender} of each client, so that checking a command neither hashes nor allocates. */
 public final class Senders
 {
-    /** Each handshake creates a new {@link Party}, and nothing reports when it is unused, so the cache is bounded. */
+    /** Bounds the cache. Each handshake creates a new {@link Party}, and nothing reports when one is no longer used. */
     private static final int MAX_CACHED = 1 << 14;
 
     private final IdentityHashMap<Party, Sender> cached = new IdentityHashMap<>();

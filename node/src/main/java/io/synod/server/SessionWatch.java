@@ -39,7 +39,7 @@ final class SessionWatch
         }
     }
 
-    /** Closes expired sessions at intervals, and drops closed ones. */
+    /** Periodically closes expired sessions, and stops tracking the closed ones. */
     int work(final long nowNs)
     {
         // Restart the timeouts after a pause of this thread, because messages sent meanwhile are still unread.

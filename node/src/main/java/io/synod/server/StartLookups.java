@@ -11,9 +11,10 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.StartFound;
 
 /**
- * Looks up where a subscription starts. The end of the log and the position of a name are linearizable reads on the
- * leader. Any member can search for a time, on the feeder thread. A connection has one lookup at a time. A client
- * repeats its request until it has the result, so a lookup that cannot be completed is simply dropped.
+ * Looks up where a subscription starts: at the end of the log, at a named subscription's saved position, or at a time.
+ * The first two are linearizable reads on the leader. Any member can search for a time, on the thread that serves
+ * subscriptions. A connection has one lookup at a time. A client repeats its request until it has the result, so a
+ * lookup that cannot be completed is simply dropped.
  */
 final class StartLookups
 {
@@ -23,9 +24,11 @@ final class StartLookups
         private final Connection connection;
         private final long nonce;
         private final String name;
-        /** Null for the end of the log. */
+        /** The search for a time; null if the client asks for the end of the log. */
         private final TimeSearch search;
-        /** The number of the read, and the ballot at which it began; 0 before that. */
+        /**
+         * The number of the linearizable read; 0 until it has begun. The next field is the ballot at which it began.
+         */
         private long read;
         private long ballot;
 
@@ -55,7 +58,7 @@ final class StartLookups
 
     void onRequest(final Connection connection, final long nonce, final long timeNs, final String name)
     {
-        // Shows the client that this member's release supports the request.
+        // Respond at once, so that the client knows that this member's release supports the request.
         connection.answers.sendStartFound(nonce, StartFound.PENDING);
         if (pending.stream().noneMatch(lookup -> lookup.connection == connection))
         {

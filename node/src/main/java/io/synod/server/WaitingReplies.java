@@ -19,7 +19,10 @@ import io.synod.transport.client.ReplyOutbox;
  */
 final class WaitingReplies
 {
-    /** The queue's limit: enough for a thousand short results, the default limit of requests in flight. */
+    /**
+     * The queue's limit. It holds about a thousand short results, which is how many requests a client may have in
+     * flight by default.
+     */
     static final int MAX_BYTES = 1 << 24;
 
     /** A pseudo sequence, which means that the answers up to this request are no longer retained. */
@@ -32,14 +35,17 @@ final class WaitingReplies
     private static final int IDLE_BYTES = 1 << 16;
 
     private final ReplyOutbox answers;
-    /** A record has the source, request id (0 for a query), result, and the answer or, if it is long, its length. */
+    /**
+     * The queue. Each record has the source, the request id (0 for a query) and the result, followed by a short
+     * answer's bytes or a long answer's length. Long answers themselves are in {@link #longAnswers}.
+     */
     private final ExpandableRingBuffer ring = new ExpandableRingBuffer(0, MAX_BYTES, false);
     private final ExpandableArrayBuffer scratch = new ExpandableArrayBuffer();
     private final ExpandableRingBuffer.MessageConsumer sender = this::send;
     private final ArrayDeque<DirectBuffer> longAnswers = new ArrayDeque<>(1);
     private final AnswerPart part = new AnswerPart();
     private int longBytes;
-    /** The progress of the first long answer. */
+    /** How many bytes of the first long answer have been sent. */
     private int sentLength;
     private int sentParts;
     private boolean isFull;
@@ -55,15 +61,19 @@ final class WaitingReplies
         return ring.isEmpty();
     }
 
-    /** True from when a result is rejected until the queue is at most half full. */
+    /**
+     * Whether the queue is full. This becomes true when a result does not fit, and stays true until the queue is at
+     * most half full.
+     */
     boolean isFull()
     {
         return isFull;
     }
 
     /**
-     * Whether acknowledgements may be sent although answers are queued. Long answers are always queued, and a client
-     * that expects them keeps few requests in flight.
+     * Whether acknowledgements may be sent although answers are queued. That is allowed while a long answer is queued,
+     * unless the queue is over half full. Long answers are always queued, even without back pressure, and a client that
+     * expects them keeps few requests in flight.
      */
     boolean allowsAcksAfterLongAnswer()
     {
@@ -124,7 +134,8 @@ final class WaitingReplies
         final int sent = ring.consume(sender, Integer.MAX_VALUE);
         if (sent > 0)
         {
-            // Hysteresis: a client that reads a result now and then could otherwise stall all others forever.
+            // Stay full until half of the queue is free. Otherwise a client that reads only an occasional result would
+            // never time out, and could stall all other clients forever.
             isFull &= ring.size() + longBytes > MAX_BYTES / 2;
         }
         return sent + sentParts;

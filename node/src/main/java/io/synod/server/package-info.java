@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * Serves clients, without threads, sockets or clocks: passes their requests to the replica, and reads the outcomes from
- * the session table at {@code decidedThrough}.
+ * the session table, which reflects only decided entries.
  *
  * <pre>
  *   ClientService (requests) ----&gt; ClientAppends (commands) ---&gt; Replica

@@ -14,9 +14,9 @@ import io.synod.store.engine.ShareLimit;
 import io.synod.support.FieldWriter;
 
 /**
- * Rejects batches while an appender's outbox is too large, and batches for a target that the client may not write to.
- * The leader replaces such a batch with a rejection before it is in the log, so replicas with another heap size or
- * release still agree.
+ * The admission check of an {@link AtomicAppender}'s log. It rejects batches while the outbox of undelivered commands
+ * is too large, and batches for a target log that the client may not write to. The leader replaces such a batch with a
+ * rejection before it is in the log, so replicas with another heap size or release still agree.
  */
 final class AppenderLimit extends ShareLimit
 {
@@ -68,7 +68,7 @@ final class AppenderLimit extends ShareLimit
         }
         catch (final IllegalArgumentException ex)
         {
-            // The state machine rejects it.
+            // The batch is malformed, and the state machine will reject it.
             return List.of();
         }
     }
@@ -82,7 +82,7 @@ final class AppenderLimit extends ShareLimit
     @Override
     public String alarm()
     {
-        // The courier raises the alarm, because it knows which target the outbox is waiting for.
+        // The Courier raises the alarm, because it knows which target the outbox is waiting for.
         return null;
     }
 }

@@ -16,8 +16,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * Sends a client's requests to an appender's log. It continues after a restore, which keeps the log's id. It fails if
- * the log was dropped and created again, because the new log's offsets would silently start at 0.
+ * Sends a client's requests to an {@link AtomicAppender}'s log. It keeps working after a restore, which keeps the log's
+ * id. It fails if the log was dropped and created again, because the new log's offsets would silently start at 0.
  */
 final class AppenderLink
 {
@@ -65,7 +65,7 @@ final class AppenderLink
             });
     }
 
-    /** Opens a log. Fails with the given message if no log has the name, or if it has another id. */
+    /** Opens a log. Fails with the given message if no log has the name, or if the log has another id. */
     static CompletableFuture<OrderedLog> openSame(
         final NamedLogs logs, final String name, final int id, final String otherwise)
     {

@@ -15,9 +15,9 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * The state machine of an {@link AtomicAppender}'s log. One command checks and moves offsets, and fills the outbox. It
- * needs no prepare phase, because a target cannot refuse a command. The leader's {@link AppenderLimit} may replace an
- * APPEND with OUTBOX_FULL or FORBIDDEN.
+ * The state machine of an {@link AtomicAppender}'s log. A single APPEND checks and moves a batch's offsets, and puts
+ * its commands into the outbox for delivery to the target logs. No two-phase commit is needed, because a target cannot
+ * refuse a command. The leader's {@link AppenderLimit} may replace an APPEND with OUTBOX_FULL or FORBIDDEN.
  * <pre>
  *   APPEND       offsets, commands -&gt; DONE, log id, (target, last number)* | CONFLICT | BUSY, target | INVALID, text
  *   OUTBOX_FULL                    -&gt; BUSY, empty target. Release 0.1.0 replies INVALID, and also changes nothing.
@@ -114,7 +114,8 @@ final class AppenderMachine implements MessagingMachine
             return new FieldWriter().writeByte(INVALID)
                 .writeText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
         }
-        // During a consistent cut, an offset must not advance beyond the point at which its log was cut.
+        // Reject the batch if a target's queue is full, or during a ConsistentCut for a backup. During the cut, an
+        // offset must not advance beyond the point at which the backup ends the log that the offset refers to.
         final String full = targets.stream().filter(target -> !outbox.hasRoom(target)).findFirst().orElse("");
         if (outbox.isPaused() || !full.isEmpty())
         {
@@ -135,7 +136,7 @@ final class AppenderMachine implements MessagingMachine
         return known.size() + names.stream().filter(name -> !known.containsKey(name)).count() > MAX_NAMES;
     }
 
-    /** Returns the offsets that are positions in a known log, by name. */
+    /** Returns, by name, the offsets that were stored as a {@link LogPosition}, and not as a plain number. */
     Map<String, LogPosition> positions()
     {
         final Map<String, LogPosition> positions = new TreeMap<>();

@@ -15,8 +15,9 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * Waits for an appender's commands to arrive in one target, with a single query for all batches in flight. It must be
- * replaced after a restore or a drop, because message numbers are then reused for other commands.
+ * Waits, on the client, for an {@link AtomicAppender}'s commands to arrive in one target log. A single query serves all
+ * batches in flight. An instance must be replaced after a restore or after a log is dropped, because message numbers
+ * are then reused for other commands.
  */
 final class Arrivals
 {
@@ -84,8 +85,8 @@ final class Arrivals
     }
 
     /**
-     * Opens the target, and then queries the appender. That query fails if the cluster was restored meanwhile, so both
-     * handles belong to the same cluster.
+     * Opens the target, and then queries the appender. That query fails if the cluster was restored meanwhile, so
+     * success shows that both handles belong to the same cluster.
      */
     private CompletableFuture<OrderedLog> open()
     {

@@ -34,15 +34,16 @@ import io.synod.messaging.codec.FieldReader;
  *     .add(invoice.log(), invoice.command())
  *     .moveOffset("orders/" + order.partition(), stored, order.logPosition())).join();
  * }</pre>
- * A consumer reads {@code stored} with {@link #position} when it gains a partition or an append returns false, and
- * seeks there.
+ * Here {@code stored} is the consumer's position as the appender has it. The consumer reads it with {@link #position},
+ * and seeks to it, whenever it gains a partition or an append returns false.
  * <p>
  * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
  * even if the client or a member crashes. Readers never see an aborted command, but may see one log's command before
  * another's.
  * <p>
- * <b>Targets</b> must be created with {@link #targetOptions}; they also accept ordinary appends. Readers need no
- * change, but must have {@code synod-partitions} on their class path. The sequences that they see may have gaps.
+ * <b>Targets</b>, the logs that receive the commands, must be created with {@link #targetOptions}; they also accept
+ * ordinary appends. Readers need no change, but must have {@code synod-partitions} on their class path. The sequences
+ * that they see may have gaps.
  * <p>
  * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and for each target of
  * its batches. Otherwise the batch fails with {@link Reason#NOT_PERMITTED}, and nothing has changed.
@@ -84,7 +85,7 @@ public final class AtomicAppender
             .thenCompose(info -> info.options().machine().equals(Optional.of(AppenderMachine.KIND)) ?
                 logs.logAsync(name) : CompletableFuture.failedFuture(new SynodException(
                     Reason.LOG_EXISTS, "log " + name + " exists, and is not an atomic appender: use another name")))
-            // A log may get another id while it is being created.
+            // Look the log up again, because it may get another id while it is being created.
             .thenCompose(log -> logs.find(name).thenApply(found -> new AtomicAppender(logs, found.orElseThrow(() ->
                 new SynodException(Reason.NO_SUCH_LOG, "log " + name + " was dropped: open it again")), log)));
     }
@@ -111,10 +112,11 @@ public final class AtomicAppender
     }
 
     /**
-     * Returns a handler for one subscription to a target. It passes on ordinary commands, and those of atomic appends
-     * without their envelopes and duplicates. At the first command of an atomic append, it waits for a query, for at
-     * most 30 seconds; if that fails, the subscription's poll throws {@link SynodException} and can be repeated. The
-     * subscriptions of clients and nodes do this automatically, and doing it twice is harmless.
+     * Returns a handler for one subscription to a target. It passes ordinary commands on unchanged. It removes the
+     * envelopes from the commands of atomic appends, and skips their duplicates. At the first such command it queries
+     * the target, and waits at most 30 seconds. If the query fails, the subscription's poll throws {@link
+     * SynodException} and can be repeated. The subscriptions of clients and nodes wrap their handlers automatically,
+     * and wrapping twice is harmless.
      *
      * @param target  the log that is subscribed to.
      * @param handler receives the commands.
@@ -127,12 +129,13 @@ public final class AtomicAppender
     }
 
     /**
-     * Appends a batch. Batches that are in flight together may take effect in any order. Like
-     * {@link OrderedLog#append}, the future has no timeout: it also waits while a target has no quorum, or is more than
-     * {@link MessageOutbox#CAPACITY} behind, or all targets together are {@link #MAX_UNDELIVERED} behind.
+     * Appends a batch. Batches that are in flight together may take effect in any order. Like {@link
+     * OrderedLog#append}, the future has no timeout. It also waits while a target has no quorum, and while the
+     * undelivered commands reach {@link MessageOutbox#CAPACITY} bytes for one target or {@link #MAX_UNDELIVERED} for
+     * all together.
      * <p>
-     * It first looks the targets up. If one is missing, or is not a target of this appender, it fails with
-     * {@link Reason#NO_SUCH_LOG} or {@link Reason#REJECTED}, and nothing has changed.
+     * This method first looks the targets up. If one is missing, or is not a target of this appender, the future fails
+     * with {@link Reason#NO_SUCH_LOG} or {@link Reason#REJECTED}, and nothing has changed.
      *
      * @param batch the batch, which may be changed once this method returns.
      * @return true once all commands are in their logs; false if an offset did not have the expected value, in which
@@ -209,7 +212,8 @@ public final class AtomicAppender
      * {@link OrderedLog#subscribe(LogPosition, CommandHandler)}, which check that it belongs to the log.
      *
      * @param offsetName as in {@link AtomicBatch#moveOffset(String, LogPosition, LogPosition)}.
-     * @return a bare sequence if the offset was last moved as a number; sequence 1 if it has never been moved.
+     * @return the position. It is a bare sequence, which identifies no log, if the offset was last moved as a number.
+     *     It is sequence 1 if the offset has never been moved.
      */
     public CompletableFuture<LogPosition> position(final String offsetName)
     {

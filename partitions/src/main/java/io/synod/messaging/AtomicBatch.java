@@ -63,10 +63,10 @@ public final class AtomicBatch
     }
 
     /**
-     * Moves an offset that the appender stores, and makes the whole batch conditional on its present value. A consumer
-     * that appends its results together with its offset processes each record exactly once, even if it has stalled and
-     * another consumer has taken over. For a position in a log or topic, use
-     * {@link #moveOffset(String, LogPosition, LogPosition)}: a bare sequence does not show that its log was replaced.
+     * Moves an offset that the appender stores, and makes the whole batch conditional on the offset's present value. A
+     * consumer that appends its results together with its offset processes each record exactly once, even if it has
+     * stalled and another consumer has taken over. For a position in a log or topic, use {@link #moveOffset(String,
+     * LogPosition, LogPosition)}: a bare sequence number cannot reveal that its log was replaced.
      *
      * @param name     1 to 255 printable ASCII characters, such as a group, a topic and a partition.
      * @param expected the offset's present value; 0 if it has never been moved.
@@ -84,9 +84,9 @@ public final class AtomicBatch
     }
 
     /**
-     * Like {@link #moveOffset(String, long, long)}, for a position that knows its log. Seeking to such a position fails
-     * if the log was replaced, or has lost commands in a restore. A position counts as three of the appender's 16,384
-     * offsets. Its sequence is also the value of {@link AtomicAppender#offset}.
+     * Like {@link #moveOffset(String, long, long)}, for a position that identifies its log. Seeking to such a position
+     * fails if the log was replaced, or has lost commands in a restore. A position counts as three of the appender's
+     * 16,384 offsets. Its sequence is also the value of {@link AtomicAppender#offset}.
      *
      * @param name     1 to 255 printable ASCII characters, such as a group, a topic and a partition.
      * @param expected what {@link AtomicAppender#position} has returned, or the {@code next} of the last batch. If it
@@ -116,8 +116,9 @@ public final class AtomicBatch
     }
 
     /**
-     * For a position that is expected as a bare sequence, also expects the stored log id and time, so that only the
-     * sequence can differ. An offset that was never moved is at sequence 1.
+     * Completes an expected position that was given as a bare sequence. If that sequence matches the stored one, the
+     * batch expects the stored log id and time too, so that only the sequence decides. An offset that was never moved
+     * is at sequence 1.
      */
     void expect(final String name, final StoredPosition stored)
     {
@@ -182,7 +183,9 @@ public final class AtomicBatch
             .toBytes();
     }
 
-    /** Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot have written. */
+    /**
+     * Decodes a batch. Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot have written.
+     */
     static AtomicBatch read(final FieldReader in)
     {
         FieldReader.require(in.readByte() == AppenderMachine.APPEND, "the command is not an atomic batch");

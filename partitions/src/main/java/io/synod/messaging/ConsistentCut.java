@@ -14,12 +14,12 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Finds a point in each of several logs such that the logs, restored to those points, neither lose nor repeat a
- * message between them. Backups use it.
+ * Finds a consistent cut for a backup of several logs that send each other messages. A cut is one point in each log,
+ * such that restoring the logs to those points neither loses nor repeats a message.
  * <p>
- * It pauses the outboxes of the logs, lets the caller record the last sequence of each log, and resumes them. Messages
- * in flight belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after two seconds.
- * The caller needs the right {@code administer}.
+ * This class pauses the outboxes of the logs, lets the caller record the last sequence of each log, and resumes them.
+ * Messages in flight belong to the cut, and are delivered after a restore. If the caller dies, the pause ends after two
+ * seconds. The caller needs the right {@code administer}.
  */
 public final class ConsistentCut
 {
@@ -31,7 +31,7 @@ public final class ConsistentCut
      * Takes a cut.
      *
      * @param logs    all logs that {@linkplain Messaging#hasOutbox have an outbox}, and no others.
-     * @param token   any number except 0 that no other cut uses, such as a random one.
+     * @param token   a nonzero number that no other cut uses, such as a random one.
      * @param atPause is called once all logs are paused. It must find the last decided sequence of each log.
      * @param <T> the type of the result of {@code atPause}.
      * @return the result of {@code atPause}. The future fails with {@link Reason#BACK_PRESSURED} if another cut is

@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.synod.MachineContext;
 
 /**
- * Delivers a replica's outbox to the targets while the replica leads, as an ordinary client. Safety does not depend on
- * the courier: the outbox contains only decided messages and the targets drop duplicates, so two couriers may send at
- * once.
+ * Delivers the messages in a replica's outbox to their target logs. It is active while the replica leads, and submits
+ * the messages as an ordinary client would. Safety does not depend on the courier: the outbox contains only decided
+ * messages and the targets drop duplicates, so two couriers may send at once.
  * <p>
  * It runs on a {@link CourierExecutor}, and has no timer while the outbox is empty.
  */
@@ -21,11 +21,14 @@ final class Courier
 {
     /** The interval at which the courier checks for leadership, retries, and acknowledges deliveries in its own log. */
     static final long TICK_MS = 25;
-    /** The ticks between acknowledgements of small deliveries, which are costly because all replicas apply them. */
+    /**
+     * The number of ticks between acknowledgements while little is delivered. An acknowledgement is costly, because it
+     * is a command that all replicas apply.
+     */
     private static final int TICKS_PER_ACKNOWLEDGEMENT = 8;
     /**
-     * The most links for which the state machine's thread sends after each command. Sending iterates over all links, so
-     * with more of them, the background thread sends once for many commands.
+     * With up to this many links (one per target), the state machine's thread sends after each command. With more, the
+     * background thread sends once for many commands, because sending iterates over all links.
      */
     private static final int MAX_LINKS_AT_ONCE = 64;
     private static final long DISCARD_ALARM_MS = 60_000;
@@ -105,8 +108,8 @@ final class Courier
     }
 
     /**
-     * Creates links while this replica leads. A follower keeps none, because their cursors would retain acknowledged
-     * messages.
+     * Creates links while this replica leads. A follower keeps none, because a link's reference into its queue would
+     * keep acknowledged messages in memory.
      */
     @SuppressWarnings("ReferenceEquality")
     private void updateLinks()
@@ -149,8 +152,8 @@ final class Courier
     }
 
     /**
-     * Removes delivered messages from the outbox, with a command. While the outbox is paused, the command only advances
-     * replicated time, so that the pause can expire.
+     * Submits a command that removes the delivered messages from the outbox. While the outbox is paused, the command
+     * only advances replicated time, so that the pause can expire.
      */
     private void acknowledge()
     {

@@ -62,7 +62,8 @@ final class CourierExecutor implements Executor
         }
         catch (final RuntimeException | Error ex)
         {
-            // A calling future would swallow the exception, so let the executor report it.
+            // Rethrow on the executor, which reports it. This may be a future's callback, which would swallow the
+            // exception.
             context.executor().execute(() ->
             {
                 throw new IllegalStateException("the courier of log " + context.logName() + " has failed", ex);

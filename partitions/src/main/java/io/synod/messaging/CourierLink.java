@@ -18,23 +18,29 @@ import io.synod.failure.Reason;
 import io.synod.support.FieldWriter;
 
 /**
- * Sends one outbox queue to its target log, in batches. The link first asks the target what it has received. That query
- * also keeps commands out of a log whose state machine does not understand them. After any failure, the link starts
- * again at the next tick.
+ * The part of a {@link Courier} that sends one outbox queue to its target log, in batches. The link first asks the
+ * target what it has received. That query also keeps commands out of a log whose state machine does not understand
+ * them. After any failure, the link starts again at the next tick.
  * <p>
- * Couriers have all rights, so an appender's courier sends only to logs that the catalog lists as its targets. Messages
- * for a dropped log are discarded by acknowledging them, which has the same effect in every release.
+ * Couriers have all rights, so the courier of an {@link AtomicAppender} sends only to logs that the catalog lists as
+ * its targets. Messages for a dropped log are discarded by acknowledging them, which has the same effect in every
+ * release.
  */
 final class CourierLink
 {
     private static final int BATCH_LENGTH = 32 << 10;
     /** The maximum number of batches in flight. It is small, so that batches grow under load. */
     private static final int MAX_IN_FLIGHT = 2;
-    /** The limit for the commands of atomic appends, which are sent singly so that each gets its own sequence. */
+    /**
+     * The maximum number in flight for an atomic appender. Its commands are sent singly, so that each gets its own
+     * sequence.
+     */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
     private static final long LOOKUP_TICKS = 10_000 / Courier.TICK_MS;
-    /** The delay before messages are discarded, in which an operator can recreate a dropped target. */
+    /**
+     * The delay before the messages for a dropped target are discarded. An operator can recreate the target meanwhile.
+     */
     private static final long DISCARD_TICKS = 300_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
@@ -94,8 +100,8 @@ final class CourierLink
     }
 
     /**
-     * Discards the messages if the catalog shows that the target was dropped or replaced. A target that has merely
-     * failed keeps its messages, because it must receive them when it recovers.
+     * Discards the messages if the catalog shows that the target was dropped or replaced. The messages for a target
+     * that has merely failed are kept, because it must receive them when it recovers.
      */
     private void discardIfDropped()
     {
@@ -172,7 +178,8 @@ final class CourierLink
     {
         final byte[] query =
             Envelope.begin(Envelope.RECEIVED).writeInt(context.logId()).writeText(context.logName()).toBytes();
-        // Opening a log may start the client, which must not block a state machine's thread.
+        // Open the log on the background thread. Opening may start the client, which must not block a state machine's
+        // thread.
         request(() -> CompletableFuture.completedFuture(queue.target)
             .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(this::checked)
             .thenCompose(log -> log.queryAsync(query, Consistency.LINEARIZABLE)
@@ -275,7 +282,7 @@ final class CourierLink
         return Math.min(delivered, queue.releasedThrough()) > queue.head().number;
     }
 
-    /** Returns whether the outbox might fill up unless it is acknowledged soon. */
+    /** Returns whether the outbox might fill up unless the delivered messages are acknowledged soon. */
     boolean hasSentMuch()
     {
         return sentBytes >= BATCH_LENGTH;

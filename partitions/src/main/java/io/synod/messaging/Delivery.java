@@ -7,8 +7,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.MalformedException;
 
 /**
- * An envelope with one command of an atomic append. A target's state machine and its readers both use this class to
- * detect duplicates and gaps, so they skip the same commands.
+ * A decoded {@link Envelope#DELIVER} that carries one command of an atomic append to its target log. A target's state
+ * machine and its readers both use this class to detect duplicates and gaps, so they skip the same commands.
  */
 @SuppressWarnings("ArrayRecordComponent")
 record Delivery(int senderId, String sender, long acknowledged, long number, byte[] command)
@@ -31,8 +31,9 @@ record Delivery(int senderId, String sender, long acknowledged, long number, byt
     }
 
     /**
-     * Returns whether this command directly follows the last one received. The acknowledged number exceeds {@code last}
-     * only if a dropped log of the same name received the first commands.
+     * Returns whether this command directly follows the last one received. Commands that the sender records as
+     * acknowledged count as received. That number exceeds {@code last} only if the first commands went to an earlier
+     * log of the same name, which was dropped.
      */
     boolean isNextAfter(final long last)
     {

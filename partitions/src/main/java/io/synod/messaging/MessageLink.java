@@ -14,10 +14,10 @@ import io.synod.recovery.copy.Finding;
 import io.synod.recovery.copy.LogCopy;
 
 /**
- * The messages from one log to another, according to the copies of both logs that survived the loss of a majority. The
- * copies agree up to some message number. Later messages that only the sender has are <i>missed</i>, and later messages
- * that only the target has are <i>orphans</i>. A link has both kinds only if the sender's copy ends with commands that
- * were never decided.
+ * The messages from one log to another, as compared during recovery from the loss of a majority. The comparison uses
+ * the surviving copy of each log. The copies agree up to some message number. Later messages that only the sender has
+ * are <i>missed</i>, and later messages that only the target has are <i>orphans</i>. A link has both kinds only if the
+ * sender's copy ends with commands that were never decided.
  *
  * @hidden
  */
@@ -31,7 +31,7 @@ public final class MessageLink
     final NavigableMap<Long, byte[]> sentMessages = new TreeMap<>();
     /** The messages that the target has applied after {@link #acknowledged}, as far as they can be read. */
     final NavigableMap<Long, byte[]> appliedMessages = new TreeMap<>();
-    /** The sequences of these messages in the target's log. */
+    /** The sequences of the {@link #appliedMessages} in the target's log, by message number. */
     final NavigableMap<Long, Long> appliedSequences = new TreeMap<>();
 
     long acknowledged;
@@ -94,7 +94,7 @@ public final class MessageLink
         return sent + received - 2 * agreed() - missed().size() - orphans().size();
     }
 
-    /** Empties the sender's queue, and continues with the number that the target expects. */
+    /** Empties the sender's queue, and makes the sender continue with the message number that the target expects. */
     public void discard()
     {
         if (sent != received || agreed() != sent)
@@ -103,7 +103,10 @@ public final class MessageLink
         }
     }
 
-    /** Delivers what the target has missed, continues with the number that it expects, and reports the rest. */
+    /**
+     * Delivers the messages that the target has missed, and makes the sender continue with the number that the target
+     * expects. Reports what was resent and what cannot be repaired.
+     */
     public void repair(final Consumer<Finding> report)
     {
         if (target == null)
@@ -120,8 +123,8 @@ public final class MessageLink
         }
         else if (received > agreed())
         {
-            // If the sender's state machine was not replayed, its outbox may contain further messages that the target
-            // already has.
+            // Discard the sender's messages up to the last agreed one. If its state machine was not replayed, discard
+            // all that the target has received, because the outbox may contain more of them than is known here.
             renumber(isExact ? agreed() : received, received);
             report.accept(describeOrphans());
         }

@@ -21,9 +21,10 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.recovery.copy.OfflineContext;
 
 /**
- * Finds the {@link MessageLink}s between copies of logs, in three passes. It scans each receiver for the numbers that
- * it has received. It replays each sender, to find its outbox and the messages that a receiver lacks. Finally, it scans
- * again each receiver that is ahead of its sender.
+ * Finds the {@link MessageLink}s between the surviving copies of logs, during recovery from the loss of a majority. It
+ * makes three passes. It scans each receiver for the message numbers that it has received. It replays each sender, to
+ * find its outbox and the messages that a receiver lacks. Finally, it scans again each receiver that is ahead of its
+ * sender.
  *
  * @hidden
  */
@@ -86,7 +87,7 @@ public final class MessageLinks
         });
     }
 
-    /** Appends a command that passes a message without a number to a copy's state machine. */
+    /** Appends a command to a copy that delivers a message to its state machine, outside the sender's numbering. */
     public static void inject(final LogCopy target, final String sender, final byte[] message)
     {
         target.append(Envelope.begin(Envelope.INJECT).writeText(sender).writeBytes(message).toBytes());
@@ -196,7 +197,7 @@ public final class MessageLinks
             {
                 if (wrapper.outbox.isPaused())
                 {
-                    // A backup was taking its cut, during which an appender rejects batches.
+                    // Resume the appender, which a backup had paused. While it is paused, it rejects batches.
                     copy.append(Envelope.begin(Envelope.RELEASE).writeLong(wrapper.outbox.pausedBy()).toBytes());
                 }
                 appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));

@@ -5,24 +5,24 @@ package io.synod.messaging;
  * Stores the messages of a {@link MessagingMachine} until their targets have them. The outbox is replicated state, and
  * Synod includes it in snapshots. Send only while the state machine applies a command, a message or a timer.
  * <p>
- * The outbox is bounded in this way: start new work with {@link #offer}, or after checking {@link #hasRoom}, and reject
- * that work if the outbox is full. Use {@link #send} for messages that finish work, such as replies, which must not be
- * lost.
+ * The state machine must keep the outbox bounded: start new work with {@link #offer}, or after checking {@link
+ * #hasRoom}, and reject that work if the outbox is full. Use {@link #send} for messages that finish work, such as
+ * replies, which must not be lost.
  * <p>
  * A target must be a named log whose state machine is hosted by {@link Messaging}. Messages to a log that does not
  * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm. If a
  * target has received messages and is then dropped, its messages are discarded after five minutes, with
  * an alarm and a warning in the leader's log.
  * <p>
- * Undelivered messages count in the node's heap budget. They reduce the heap that the state machine's
- * {@link io.synod.StateLimit} is offered, so a state machine with many targets should have one.
+ * Undelivered messages count in the node's heap budget. They reduce the heap that is offered to the state machine's
+ * {@link io.synod.StateLimit}, so a state machine with many targets should have such a limit.
  */
 public interface MessageOutbox
 {
     /** The maximum length of a message in bytes: 512 KiB. */
     int MAX_MESSAGE_LENGTH = 512 << 10;
 
-    /** The amount of undelivered messages to one target at which {@link #hasRoom} becomes false: 1 MiB. */
+    /** The total size of undelivered messages to one target at which {@link #hasRoom} becomes false: 1 MiB. */
     int CAPACITY = 1 << 20;
 
     /**
@@ -60,14 +60,14 @@ public interface MessageOutbox
     }
 
     /**
-     * Returns whether a {@link ConsistentCut} is being taken, which delays delivery for some milliseconds. A state
-     * machine that rejects new work meanwhile makes the cut consistent with the real-time order of its clients, too.
+     * Returns whether a {@link ConsistentCut} is being taken, which delays delivery for some milliseconds. If the state
+     * machine rejects new work meanwhile, the cut also respects the real-time order of its clients' commands.
      */
     boolean isPaused();
 
     /**
-     * Returns whether a text is a valid name for a log. Check a target that comes from a command, because an exception
-     * stops the state machine.
+     * Returns whether a text is a valid name for a log. Use it to check a target that comes from a command: {@link
+     * #send} throws for an invalid name, and an exception stops the state machine.
      *
      * @param target any text.
      */

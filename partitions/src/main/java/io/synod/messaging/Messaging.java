@@ -15,7 +15,7 @@ import io.synod.ReplicatedStateMachine;
 
 /**
  * Runs state machines that send messages to other named logs, exactly once and in order, whichever members crash.
- * Register the kind on every member, and create logs with it:
+ * Register the {@link MachineKind} on every member, and create logs with it:
  * <pre>{@code
  * MachineKind accounts = Messaging.kind("account", (context, outbox) -> new Account(outbox));
  * SynodNode node = builder.machineKind(accounts).start();
@@ -34,7 +34,7 @@ public final class Messaging
     }
 
     /**
-     * Returns the options for a log that sends or receives messages. Besides the state machine, they have the property
+     * Returns the options for a log that sends or receives messages. They name the state machine and set the property
      * {@code outbox=true}, by which a backup finds the logs that it must pause.
      *
      * @param kind the name of a kind whose state machines are hosted by this class.

@@ -13,11 +13,12 @@ import io.synod.Caller;
 import io.synod.StateLimit;
 
 /**
- * Lets only members deliver and acknowledge messages, and leaves all other requests to the state machine's own limit.
- * A message is never rejected for lack of heap, because its sender cannot take it back. The outbox counts in the node's
- * heap budget, and reduces what the state machine's own limit may use.
+ * The {@link StateLimit} of a log with messaging. It lets only members deliver and acknowledge messages, and leaves all
+ * other requests to the state machine's own limit. A message is never rejected for lack of heap, because its sender
+ * cannot take it back. The outbox counts in the node's heap budget, and reduces what the state machine's own limit may
+ * use.
  *
- * @param inner null if the state machine has no limit.
+ * @param inner the state machine's own limit; null if it has none.
  */
 record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<String> courierAlarm) implements StateLimit
 {

@@ -83,7 +83,10 @@ final class MessagingWrapper implements ReplicatedStateMachine
         return Envelope.begin(Envelope.RESULT).writeLong(step.getAsLong());
     }
 
-    /** Decodes a whole command, and returns the action that applies it. So a malformed command changes nothing. */
+    /**
+     * Decodes a whole command, and returns the action that applies it. Decoding comes first, so that a malformed
+     * command changes nothing.
+     */
     private LongSupplier decode(final FieldReader in, final long timeNs)
     {
         final int kind = in.readByte();
@@ -138,7 +141,8 @@ final class MessagingWrapper implements ReplicatedStateMachine
 
     private long deliver(final Batch batch, final long timeNs)
     {
-        // The acknowledged number is higher only if a dropped log of this name received the first messages.
+        // Messages that the sender records as acknowledged count as received. The sender's number is the higher one
+        // only if the first messages went to an earlier log of this name, which was dropped.
         long last = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
         long number = batch.firstNumber();
         for (final byte[] message : batch.messages())

@@ -8,8 +8,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * The unacknowledged messages to one target, numbered from 1. The state machine's thread changes it, and the courier
- * reads it without a lock.
+ * The queue of unacknowledged messages to one target log. Messages are numbered from 1. The state machine's thread
+ * changes the queue, and the {@link Courier} reads it without a lock.
  */
 final class OutboxQueue
 {
@@ -32,7 +32,10 @@ final class OutboxQueue
     final String target;
     /** The last acknowledged message, which is no longer part of the queue. */
     private volatile Item head;
-    /** The last number that the courier may send. It lags behind the last message only while the outbox is paused. */
+    /**
+     * The number of the last message that the courier may send. It lags behind the last message only while the outbox
+     * is paused.
+     */
     private volatile long releasedThrough;
     private Item tail;
     private long bytes;

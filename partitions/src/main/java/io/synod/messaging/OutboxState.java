@@ -12,7 +12,10 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 import io.synod.support.Names;
 
-/** The replicated state of a sender: a queue for each target, and whether a {@link ConsistentCut} has paused it. */
+/**
+ * The replicated state of a log's outbox: a queue for each target, and whether a {@link ConsistentCut} has paused
+ * delivery.
+ */
 final class OutboxState implements MessageOutbox
 {
     /** The maximum duration of a pause. It expires because the client that takes the cut may die. */
@@ -115,7 +118,7 @@ final class OutboxState implements MessageOutbox
         }
     }
 
-    /** Returns whether the courier has new work. */
+    /** Ends the application of a command or timer. Returns whether the {@link Courier} has new work. */
     boolean endStep()
     {
         final boolean hadCourierWork = hasCourierWork;
@@ -125,8 +128,8 @@ final class OutboxState implements MessageOutbox
     }
 
     /**
-     * Removes delivered messages, unless the outbox is paused. A target may have received them after its point in the
-     * cut, so a restore must find them in the outbox.
+     * Removes delivered messages, unless the outbox is paused. During a pause they are kept, because the target's
+     * backup may end before it received them. A restore must then find them in the outbox.
      */
     void acknowledge(final String target, final long through)
     {
@@ -140,8 +143,8 @@ final class OutboxState implements MessageOutbox
     }
 
     /**
-     * Discards the messages up to a number, and gives the others the numbers after {@code last}. The queue is replaced,
-     * so that the courier forgets the old numbers too. Returns the number of the last message.
+     * Discards the messages up to {@code discardedThrough}, and renumbers the others from {@code last + 1}. The queue
+     * is replaced, so that the courier forgets the old numbers too. Returns the number of the last message.
      */
     long renumber(final String target, final long discardedThrough, final long last)
     {
