@@ -9,27 +9,27 @@ import org.agrona.concurrent.UnsafeBuffer;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * A point-in-time copy of the open sessions. It is built in small steps, so that a large table does not stall the
- * replica. The table may change meanwhile: a session that has not been copied yet is copied before it changes.
+ * A point-in-time copy of the open sessions of a {@link SessionTable}, for a snapshot. It is built in small steps, so
+ * that a large table does not stall the replica. The table may change meanwhile: a session that has not been copied yet
+ * is copied before it changes.
  *
  * <pre>
  *    8 bytes each, little-endian, for each session:
  *    id | last request id | its time | number of sequences | sequences of the last requests, oldest first
  * </pre>
  * <p>
- * The upper 32 bits of the number of sequences contain the lower 32 bits of the session's
- * {@link SessionTable#ownerOf owner}. If the owner's upper 32 bits are not 0, they are stored as an extra sequence
- * before the oldest one, with the sign bit set. Earlier releases treat a negative sequence as one that is no longer
- * retained.
+ * The field "number of sequences" also stores the session's 64-bit {@link SessionTable#ownerOf owner}: the field's
+ * upper half holds the owner's lower half. If the owner's upper half is not 0, it is stored as an extra sequence before
+ * the oldest one, with the sign bit set. Earlier releases treat a negative sequence as one that is no longer retained.
  * <p>
  * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step. Releases before 0.2.0
- * reject such a snapshot as malformed, so they cannot silently lose the producers.
+ * reject a snapshot with producers as malformed, so they cannot silently lose the producers.
  */
 public final class SessionsCopy
 {
     private static final int HEAD_LENGTH = 4 * Long.BYTES;
 
-    /** These limit the duration of one step: the bytes that it copies and the buckets that it visits. */
+    /** The number of bytes after which a step ends. This and {@link #STEP_BUCKETS} limit a step's duration. */
     private static final int STEP_LENGTH = 64 << 10;
     private static final int STEP_BUCKETS = 1024;
 
@@ -68,7 +68,9 @@ public final class SessionsCopy
         return nextBucket == isPending.length;
     }
 
-    /** The copy, when it is complete, for {@link SessionTable#load}. */
+    /**
+     * Returns the encoded copy, which {@link SessionTable#load} reads. It is complete once {@link #step} returns true.
+     */
     public UnsafeBuffer buffer()
     {
         return buffer;
@@ -130,7 +132,7 @@ public final class SessionsCopy
                 from.getLong(at + 16, LITTLE_ENDIAN), countAndOwner >>> Integer.SIZE);
             final int count = (int)countAndOwner;
             at += HEAD_LENGTH;
-            // A table that remembers fewer requests keeps the last ones.
+            // If this table retains fewer requests per session than the copy holds, it keeps the latest ones.
             for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
             {
                 final long sequence = from.getLong(at, LITTLE_ENDIAN);

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Which requests of which sessions are in the log, so that each is in it at most once. The table follows from the log
- * alone: every member has the same one at the same slot.
+ * Tracks which requests of each client session are in the log, so that no request is appended twice. The session table
+ * is derived from the log alone, so every member has the same table at the same slot.
  *
  * <pre>
  *   decided entries ---&gt; SessionTable (decided)            on every member

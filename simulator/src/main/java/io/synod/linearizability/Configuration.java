@@ -9,7 +9,7 @@ package io.synod.linearizability;
  * <li>free: it may or may not have taken effect, so it can still do so, but need not;
  * <li>owed, if it is neither: it must take effect before it returns.
  * </ul>
- * Every combination of the free operations is possible, so the search does not have to enumerate them.
+ * One configuration stands for every combination of its free operations, so the search need not enumerate them.
  */
 final class Configuration<S>
 {
@@ -75,8 +75,8 @@ final class Configuration<S>
     }
 
     /**
-     * Whether every continuation of another configuration with the same state is also possible from this one: each
-     * operation is free here, or has the same status in both.
+     * Whether this configuration makes {@code other}, which has the same state, redundant: whatever can follow {@code
+     * other} can also follow this one. That holds if each operation is free here, or has the same status in both.
      */
     boolean covers(final Configuration<S> other)
     {

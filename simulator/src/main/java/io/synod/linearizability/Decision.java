@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Decides whether the history of one key is linearizable. The search first keeps only a few {@link Configuration}s,
- * which usually finds an order if there is one. If that fails, it returns to the first event at which it dropped some,
- * and keeps more.
+ * which is usually enough to find a valid order of the operations if one exists. If that fails, the search goes back to
+ * the first event at which it dropped configurations, and tries again with a higher limit.
  */
 final class Decision<S, I, O>
 {
@@ -24,7 +24,9 @@ final class Decision<S, I, O>
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
-    /** The complete (not narrowed) frontiers before the most recent events, oldest first. */
+    /**
+     * The frontier before each recent event, oldest first. Recorded only while the search has dropped no configuration.
+     */
     private final Deque<Frontier<S>> complete = new ArrayDeque<>();
     private int completeLimit;
 
@@ -34,7 +36,7 @@ final class Decision<S, I, O>
         this.timeline = new Timeline<>(operations);
     }
 
-    /** Whether some order explains the history. */
+    /** Whether some sequential order of the operations produces the recorded responses. */
     boolean isLinearizable()
     {
         int width = FIRST_WIDTH;

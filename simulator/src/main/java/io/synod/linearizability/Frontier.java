@@ -8,7 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** All configurations that are possible at one time, except those that another one {@link Configuration#covers}. */
+/**
+ * The configurations that are possible at one point in a history. A configuration is omitted if another one {@link
+ * Configuration#covers covers} it, that is, makes it redundant.
+ */
 final class Frontier<S>
 {
     private final Map<StateNode<S>, List<Configuration<S>>> byState = new LinkedHashMap<>();

@@ -7,12 +7,14 @@ import java.util.Deque;
 import java.util.concurrent.CancellationException;
 
 /**
- * Walks through a history and keeps all possible configurations. Only a return requires work: the operation must have
- * taken effect by then, possibly after other pending ones. If no configuration is left, no order explains the history.
+ * Walks through the calls and returns of a history, and tracks every possible {@link Configuration}. Only a return
+ * requires work: the returning operation must have taken effect by then, possibly after other pending operations. If no
+ * configuration is left, the history is not linearizable.
  * <p>
- * Trying orders is due to Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). Caching configurations, and
- * applying operations only when a return needs them, is due to Lowe ("Testing for linearizability", 2017). This class
- * adds free operations, which let one configuration cover many.
+ * The search over orders of operations is from Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). Lowe
+ * ("Testing for linearizability", 2017) added caching of configurations, and applies operations only when a return
+ * needs them. This class adds <i>free</i> operations, which may or may not have taken effect. With them, one
+ * configuration stands for many.
  */
 final class Search<S, I, O>
 {
@@ -141,7 +143,10 @@ final class Search<S, I, O>
         }
     }
 
-    /** Returns all reachable configurations in which the slot's operation is taken or free. */
+    /**
+     * Processes the return of the slot's operation. Returns all reachable configurations in which that operation has
+     * taken effect or is free, with the slot cleared.
+     */
     private Frontier<S> settle(final int slot)
     {
         final Frontier<S> settled = new Frontier<>();
@@ -238,9 +243,10 @@ final class Search<S, I, O>
     }
 
     /**
-     * Marks as free each hidden operation: one that could have happened right before the slot's operation without
-     * affecting that operation's resulting state or response. Any subset of the hidden operations must be possible, in
-     * the order in which they are found here. So each must leave the same state whether or not the others preceded it.
+     * Marks each hidden operation as free. An operation is hidden if it could have happened right before the slot's
+     * operation without changing that operation's resulting state or response. Free operations must be possible in any
+     * combination, in the order in which they are found here. So a hidden operation must lead to the same state whether
+     * or not other hidden operations precede it.
      */
     private Configuration<S> freeHidden(final Configuration<S> before, final int slot, final Configuration<S> after)
     {

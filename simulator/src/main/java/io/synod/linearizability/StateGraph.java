@@ -7,7 +7,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Caches the model's transitions, because the same states recur often. */
+/**
+ * Caches the transitions of a {@link SequentialModel} during a search, because the same states recur often. Pending
+ * operations are identified by their slots (see {@link Timeline}).
+ */
 final class StateGraph<S, I, O>
 {
     private static final int MAX_NODES = 1 << 13;
@@ -20,10 +23,10 @@ final class StateGraph<S, I, O>
     private final int[] pending;
     private final Map<S, StateNode<S>> nodes = new HashMap<>();
 
-    /** Slots of operations without an answer, in the order of their calls. */
+    /** The slots of the unanswered operations (those that never return), in the order of their calls. */
     private final int[] unanswered;
     private int unansweredCount;
-    /** For each unanswered operation's slot, the first resulting state that was observed. */
+    /** For each unanswered operation's slot, the state that the operation produced when it was first applied. */
     private final StateNode<S>[] usualNexts;
     /** The slots of unanswered operations whose resulting state depends on the previous state. */
     private final long[] dependent;
@@ -124,8 +127,8 @@ final class StateGraph<S, I, O>
     }
 
     /**
-     * Returns one 64-bit word of a bit set of slots: the unanswered operations that change the state {@code after}, and
-     * may have a different effect in the state {@code before}.
+     * Finds the unanswered operations that change the state {@code after}, and may have a different effect in the state
+     * {@code before}. Their slots form a bit set, of which this returns the 64-bit word at index {@code word}.
      */
     long dependentEffects(final StateNode<S> before, final StateNode<S> after, final int word)
     {

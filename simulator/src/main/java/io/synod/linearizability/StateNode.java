@@ -5,13 +5,16 @@ package io.synod.linearizability;
 final class StateNode<S>
 {
     final S state;
-    /** For each slot, the index of the operation whose effect is cached, plus 1. */
+    /** For each slot (see {@link Timeline}), 1 plus the index of the operation whose effect is cached; 0 if none is. */
     final int[] tried;
     /** For each slot, whether the cached operation could return the recorded response. */
     final boolean[] isRight;
     /** For each slot, the state after the cached operation. */
     final StateNode<S>[] nexts;
-    /** The slots of the unanswered operations that change this state, among the first {@code knownEffects} of them. */
+    /**
+     * A bit set of the slots of the unanswered operations that change this state. Only the first {@code knownEffects}
+     * unanswered operations have been examined.
+     */
     final long[] effects;
     int knownEffects;
 

@@ -120,8 +120,8 @@ final class Timeline<I, O>
     }
 
     /**
-     * For an unanswered operation, the latest earlier unanswered one with the same input, or -1. Such twins are
-     * indistinguishable, so it is enough to try them in the order of their calls.
+     * Returns the twin of an unanswered operation: the most recent unanswered operation before it that has the same
+     * input, or -1. Twins are indistinguishable, so it is enough to try them in the order of their calls.
      */
     int twinOf(final int operation)
     {

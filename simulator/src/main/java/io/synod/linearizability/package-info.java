@@ -2,9 +2,9 @@
 /**
  * A linearizability checker for the client histories of any system.
  * <pre>
- *   History --&gt; Linearizability --a key each--&gt; Decision --&gt; Search: all configurations that are possible now
- *                                                  |
- *                                                  +--&gt; Verdict, with a contradiction if there is none
+ *   History --&gt; Linearizability --for each key--&gt; Decision --&gt; Search: all currently possible configurations
+ *                                                    |
+ *                                                    +--&gt; Verdict, with a contradiction if none is left
  * </pre>
  * May import: nothing of Synod.
  */

@@ -11,17 +11,20 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.protocol.Ballot;
 
 /**
- * Which links of a cluster are cut: a small file in shared memory. The test writes it, and the processes of the members
- * read it.
+ * Records which network links of a test cluster are cut, in a small file in shared memory. The test writes the file,
+ * and the members' processes read it.
  */
 final class CutLinks
 {
-    /** The party that represents all clients. Other parties are member ids. */
+    /** The id that stands for all clients as one party (end) of a link. Any other party is a member id. */
     static final int CLIENTS = Ballot.MAX_MEMBER_ID + 1;
 
     private static final int PARTIES = CLIENTS + 1;
 
-    /** A byte for each ordered pair, 1 if its link is cut. Freed by the garbage collector, after its last user. */
+    /**
+     * One byte for each ordered pair of parties: 1 if their link is cut. The garbage collector unmaps the file once the
+     * buffer is unreachable.
+     */
     private final UnsafeBuffer pairs;
 
     /** Opens the file that all processes share, or creates it with all links up. */

@@ -23,7 +23,8 @@ import io.synod.transport.aeron.ReceiveEndpoint;
 import io.synod.transport.aeron.SendEndpoint;
 
 /**
- * A member's sockets, which drop all datagrams on cut links.
+ * Replaces the sockets of a member's Aeron media driver with ones that drop all datagrams on links that the test has
+ * cut.
  *
  * <pre>
  *   member 0                                member 1
@@ -32,13 +33,15 @@ import io.synod.transport.aeron.SendEndpoint;
  *   Receiver     &lt;-- data, setup ---------  Sender to 0
  *                --- status, NAK --------&gt;
  * </pre>
- * Each stream has its own {@code Sender}, which knows the address of the other end. So the two senders of a link see
- * all of its traffic and can drop it, whereas receivers cannot identify peers by address. Client traffic must be
- * dropped in both kinds of socket, because the clients' senders are not controlled here.
+ * Each stream has its own {@code Sender}, which knows the address of the other end. A {@code Receiver} cannot identify
+ * peers by address. So traffic between two members is dropped by their two senders, which together see all of it.
+ * Client traffic must be dropped by the receiver too, because the clients' senders are not replaced.
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /** Streams from members use these ids, and streams from clients never do: see docs/internals/wire.md. */
+    /**
+     * Only members send on this stream and on {@link #PEERS_STREAM_ID}; clients never do. See docs/internals/wire.md.
+     */
     private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 

@@ -166,9 +166,9 @@ public final class ProcessCluster implements AutoCloseable
     /**
      * Cuts a member off from all other members until {@link #heal}. Clients still reach it.
      * <p>
-     * If it was the leader, the others soon elect a new one and clients follow. Commands sent to the old leader take
-     * effect once, and complete a little later. The isolated member may serve {@link io.synod.Consistency#LOCAL}
-     * queries until it notices that it has no leader.
+     * If it was the leader, the others soon elect a new one and clients follow. Commands sent to the old leader still
+     * take effect exactly once, but complete a little later. The isolated member may serve {@link
+     * io.synod.Consistency#LOCAL} queries until it notices that it has no leader.
      */
     public void isolate(final int memberId)
     {
@@ -227,7 +227,10 @@ public final class ProcessCluster implements AutoCloseable
         });
     }
 
-    /** Finds the leader. Ignores one that cannot reach a majority, because it steps down only after a delay. */
+    /**
+     * Finds the leader. Ignores a leader that cannot reach a majority, because such a leader steps down only after a
+     * delay.
+     */
     private int leader()
     {
         return launcher.leader(id -> counter(id, "role") == Role.LEADER.ordinal() && links.reachesMajority(id, size()) ?

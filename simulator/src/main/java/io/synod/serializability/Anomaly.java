@@ -4,12 +4,13 @@ package io.synod.serializability;
 import java.util.List;
 
 /**
- * Evidence that a history is not serializable. The G names are from Adya, "Weak Consistency", 1999.
+ * Evidence that a history is not serializable. The names G0, G1a and so on are from Adya, "Weak Consistency", 1999.
  *
  * @param kind          what went wrong.
  * @param needsRealTime whether the evidence relies on one transaction ending before another started. Such an anomaly
  *                      violates strict serializability only.
- * @param transactions  the transactions involved; for a cycle, each must precede the next, and the last the first.
+ * @param transactions the transactions involved; in a cycle, each must precede the next, and the last must precede the
+ *     first.
  * @param description   a readable explanation.
  */
 public record Anomaly(Kind kind, boolean needsRealTime, List<RecordedTransaction> transactions, String description)
@@ -39,7 +40,9 @@ public record Anomaly(Kind kind, boolean needsRealTime, List<RecordedTransaction
         DUPLICATE("Duplicate element"),
         /** A read returned something that was never written, or a key outside its range. */
         GARBAGE("Garbage read"),
-        /** Every order of the writes to registers leads to a cycle, although no cycle is common to all. */
+        /**
+         * Every possible order of the writes to registers leads to a cycle, but no single cycle occurs in all orders.
+         */
         NO_SERIAL_ORDER("No serial order");
 
         private final String title;

@@ -17,7 +17,10 @@ import static io.synod.serializability.DependencyGraph.REAL_TIME;
 import static io.synod.serializability.DependencyGraph.WRITE_READ;
 import static io.synod.serializability.DependencyGraph.WRITE_WRITE;
 
-/** Reports a short cycle of each kind that the graph contains, and that has not been reported yet. */
+/**
+ * Searches a {@link DependencyGraph} for cycles, which prove that a history is not serializable. Reports one short
+ * cycle for each kind of anomaly, unless that kind has been reported already.
+ */
 final class CycleSearch
 {
     /** How many cycles of each kind are searched for. The shortest one is reported. */
@@ -30,7 +33,9 @@ final class CycleSearch
     private final int[] reachedIn;
     private int searchCount;
 
-    /** {@code extraTypes} is {@link DependencyGraph#REAL_TIME} or 0. */
+    /**
+     * Creates a search. {@code extraTypes} is {@link DependencyGraph#REAL_TIME} to follow real-time edges too, or 0.
+     */
     CycleSearch(final DependencyGraph graph, final Findings findings, final int extraTypes)
     {
         this.graph = graph;
@@ -56,7 +61,10 @@ final class CycleSearch
         search(Kind.G2, suspects, READ_WRITE, edge -> flow.close(edge).isEmpty() ? all.close(edge) : List.of());
     }
 
-    /** {@code closer} returns a cycle that starts with the given edge, or an empty list. */
+    /**
+     * Reports the shortest cycle found that starts with a suspect edge of the given type. {@code closer} returns a
+     * cycle that starts with a given edge, or an empty list.
+     */
     private void search(
         final Kind kind, final List<Edge> suspects, final int type, final Function<Edge, List<Edge>> closer)
     {
@@ -118,8 +126,9 @@ final class CycleSearch
         }
 
         /**
-         * Searches breadth first for a path back to the edge's source. The cycle omits edges that start at a {@link
-         * DependencyGraph#moment}.
+         * Returns a cycle that starts with {@code first}, or an empty list, by a breadth-first search for a path back
+         * to that edge's source. The result omits edges that start at a {@link DependencyGraph#moment}, a node that
+         * stands for a point in time rather than a transaction.
          */
         List<Edge> close(final Edge first)
         {

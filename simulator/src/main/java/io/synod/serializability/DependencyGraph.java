@@ -6,8 +6,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Which transaction must precede which. Nodes are the transactions' indexes, followed by one node for each moment at
- * which a transaction ended. A search follows only the edges whose type bits are all in its mask.
+ * A graph in which an edge means that its source must precede its target in any serial order. The nodes are the
+ * transactions' indexes, followed by one node for each moment at which a transaction ended. A search follows only the
+ * edges whose type bits are all in its mask.
  */
 final class DependencyGraph
 {
@@ -15,9 +16,12 @@ final class DependencyGraph
     static final int WRITE_WRITE = 1;
     /** The target read the source's write. */
     static final int WRITE_READ = 2;
-    /** The target wrote a later version than the source read: an anti-dependency. */
+    /** The source read a version of a key, and the target wrote a later version: an anti-dependency. */
     static final int READ_WRITE = 4;
-    /** Without other bits: the source ended before the target started. Otherwise: inferred from timestamps. */
+    /**
+     * Alone, this bit means that the source ended before the target started. Combined with another bit, it means that
+     * the dependency was inferred from timestamps.
+     */
     static final int REAL_TIME = 8;
 
     private static final int UNSET = -1;
@@ -77,8 +81,9 @@ final class DependencyGraph
     }
 
     /**
-     * Numbers the strongly connected components, by Tarjan's algorithm without recursion. No edge leads to a higher
-     * number. The search starts with the latest transactions, so that close numbers tend to be close in time.
+     * Numbers the strongly connected components, by Tarjan's algorithm without recursion. No edge leads from a
+     * component to one with a higher number. The search starts with the latest transactions, so that close numbers tend
+     * to be close in time.
      */
     int[] components(final int mask)
     {

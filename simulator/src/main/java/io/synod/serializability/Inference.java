@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import io.synod.serializability.Anomaly.Kind;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
-/** Builds the dependency graph of a history, and reports the anomalies that show without a cycle. */
+/** Builds the dependency graph of a history, and reports the anomalies that need no search for cycles. */
 final class Inference
 {
     private final Findings findings;
@@ -48,8 +48,8 @@ final class Inference
     }
 
     /**
-     * Adds the real-time order. Transactions are linked through a chain of their end times, which needs only three
-     * edges per transaction.
+     * Adds edges for the real-time order: a transaction precedes those that start after it ends. The edges lead through
+     * a chain of nodes that stand for the end times, so each transaction needs only three.
      */
     void addRealTime()
     {
@@ -134,7 +134,7 @@ final class Inference
         }
     }
 
-    /** A range read is a read of every key in the range that is written at any time, which exposes phantoms. */
+    /** Treats a range read as a read of every key in the range that any transaction writes. This exposes phantoms. */
     private void addRange(final int id, final Access.ReadRange range, final Map<Long, Version> own)
     {
         for (final long key : keys.subMap(range.from(), range.limit()).keySet())

@@ -15,7 +15,10 @@ abstract class KeyHistory
 {
     final long key;
     final Findings findings;
-    /** The transactions that are known to have committed, shared by all keys. Reads add to it. */
+    /**
+     * The transactions that are known to have committed, shared by all keys. A transaction is added when one of its
+     * writes is read.
+     */
     final BitSet committed;
     final Version initial = new Version(Version.NO_TRANSACTION, 0, null);
     final Map<Long, Version> versions = new LinkedHashMap<>();
@@ -28,7 +31,7 @@ abstract class KeyHistory
         this.committed = committed;
     }
 
-    /** {@code own} is the reader's latest write to this key before the read, or null. */
+    /** Records a read. {@code own} is the reader's latest write to this key before the read, or null. */
     abstract void onRead(int reader, List<Long> result, Version own);
 
     /** Adds the dependencies that follow from the order of the versions. */
@@ -53,7 +56,10 @@ abstract class KeyHistory
         lastWrites.put(writer, version);
     }
 
-    /** Looks up a value that was read. Returns null, and reports it, if it cannot have been committed. */
+    /**
+     * Returns the version that holds a value that was read, and marks its writer as committed. If the value was never
+     * written, or its writer aborted, reports an anomaly and returns null.
+     */
     final Version observe(final int reader, final long value)
     {
         final Version version = versions.get(value);
@@ -72,7 +78,10 @@ abstract class KeyHistory
         return version;
     }
 
-    /** Records the version that a transaction found, not counting its own earlier writes. */
+    /**
+     * Records the version that a transaction read, ignoring any writes that the transaction itself made before the
+     * read.
+     */
     final void onFound(final int reader, final Version version)
     {
         if (version.writer == reader)
@@ -117,7 +126,7 @@ abstract class KeyHistory
         }
     }
 
-    /** The writer and the readers of a version precede the writer of any later version. */
+    /** Adds edges from the writer and the readers of the earlier version to the writer of the later one. */
     final void addSuccession(final DependencyGraph graph, final Version earlier, final Version later)
     {
         if (earlier != initial)

@@ -8,7 +8,10 @@ import java.util.Set;
 
 import io.synod.serializability.Anomaly.Kind;
 
-/** A key that is appended to. The longest read gives the order of the versions; all other reads are its prefixes. */
+/**
+ * The history of a key that holds a list. The longest list that was read gives the order of the versions. Every other
+ * list that was read must be a prefix of it.
+ */
 final class ListHistory extends KeyHistory
 {
     private List<Long> longest = List.of();
@@ -90,7 +93,8 @@ final class ListHistory extends KeyHistory
                 last = version;
             }
         }
-        // Committed appends that no read contains come after all that were read, in an unknown order.
+        // Committed appends that were never read come after all appends that were read. Their order among themselves is
+        // unknown.
         final Set<Long> seen = new HashSet<>(longest);
         for (final Version version : versions.values())
         {

@@ -18,10 +18,11 @@ import java.util.stream.IntStream;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
 /**
- * Searches for a serial order, because reads do not reveal the order of all writes to a register. A transaction may be
- * placed next if all its predecessors in the graph are placed, and it overwrites no version that another transaction
- * has yet to read. That depends only on the set of placed transactions, so no set is tried twice (Biswas and Enea, "On
- * the Complexity of Checking Transactional Consistency", 2019). The problem is NP-complete, so the search can give up.
+ * Searches for a serial order of the transactions. This is needed for registers, whose reads do not reveal the order of
+ * all writes. The search places one transaction at a time. A transaction may come next if all its predecessors in the
+ * graph are placed, and it overwrites no version that another transaction has yet to read. These conditions depend only
+ * on the set of placed transactions, so no set is tried twice (Biswas and Enea, "On the Complexity of Checking
+ * Transactional Consistency", 2019). The problem is NP-complete, so the search may give up.
  */
 final class OrderSearch
 {
@@ -33,7 +34,10 @@ final class OrderSearch
     private static final int NO_NODE = -1;
     private static final int MAX_BLOCKED = 8;
 
-    /** The transaction's last write to a register, and whether it has read that register before. */
+    /**
+     * A transaction's last write to a register. {@code readers} counts the transactions that read this write. {@code
+     * hasRead} is whether the writer read the register before writing it.
+     */
     private record Write(int register, int readers, boolean hasRead)
     {
     }
@@ -52,7 +56,7 @@ final class OrderSearch
     private final int mask;
     private final List<List<Write>> writes = new ArrayList<>();
     private final List<List<Integer>> reads = new ArrayList<>();
-    /** For each register, the transactions that have yet to read its current version. */
+    /** For each register, the number of transactions that have yet to read its current version. */
     private final int[] pendingReaders;
     private final int[] predecessors;
     private final NavigableSet<Integer> ready;
@@ -136,7 +140,7 @@ final class OrderSearch
         return Result.FOUND;
     }
 
-    /** Returns some transactions that could not continue the longest order that was found. */
+    /** Returns some of the transactions that were blocked at the end of the longest partial order found. */
     int[] blocked()
     {
         return blocked.clone();
@@ -144,7 +148,7 @@ final class OrderSearch
 
     /**
      * Whether none of the node's writes is ever read. Such a node blocks no other node. So if placing it next leads to
-     * no order, no other choice does.
+     * a dead end, every other choice does too.
      */
     private boolean isHarmless(final int node)
     {

@@ -27,7 +27,10 @@ public record RecordedTransaction(long client, long startedAt, long endedAt, Out
         UNKNOWN
     }
 
-    /** Keeps a copy of the list. Rejects a committed transaction that ends before it starts, or lacks a result. */
+    /**
+     * Keeps a copy of the list. Rejects a committed transaction that ends before it starts, or has a read without a
+     * result.
+     */
     public RecordedTransaction
     {
         Objects.requireNonNull(outcome, "outcome");

@@ -13,12 +13,13 @@ import io.synod.serializability.Anomaly.Kind;
 import io.synod.serializability.RecordedTransaction.Outcome;
 
 /**
- * A key that is overwritten. Only part of the order of its versions is known: the initial state is first, a write
- * follows what its transaction read, and in real time it follows all versions that were known before it started.
+ * The history of a register, a key that is overwritten. The order of its versions is only partly known. The initial
+ * state comes first, and a write follows the version that its transaction read. If real time is checked, a write also
+ * follows every version that was known to exist before its transaction started.
  */
 final class RegisterHistory extends KeyHistory
 {
-    /** The version that each transaction found before it wrote. */
+    /** The version that each transaction read first, before any write of its own. */
     private final Map<Integer, Version> firstReads = new HashMap<>();
 
     RegisterHistory(final long key, final Findings findings, final BitSet committed)
@@ -48,7 +49,9 @@ final class RegisterHistory extends KeyHistory
         }
     }
 
-    /** Reports a transaction that reads two versions: it has both seen and missed the writer of the later one. */
+    /**
+     * Reports a transaction that reads two different versions of this key. It has both seen and missed the later write.
+     */
     private void checkRepeated(final int reader, final Version found)
     {
         final Version first = firstReads.computeIfAbsent(reader, absent -> found);
@@ -60,8 +63,8 @@ final class RegisterHistory extends KeyHistory
     }
 
     /**
-     * Whether the version is another transaction's final write. Repeated reads of other versions are found as cycles,
-     * or as separate anomalies.
+     * Whether the version is another transaction's final write. Repeated reads that involve any other kind of version
+     * are reported elsewhere, as cycles or as separate anomalies.
      */
     private boolean isOfAnother(final Version version, final int reader)
     {
@@ -89,7 +92,7 @@ final class RegisterHistory extends KeyHistory
             .forEach(version -> addSuccession(graph, initial, version));
     }
 
-    /** A version took effect at some time from {@code start} to {@code end}. */
+    /** The interval, from {@code start} to {@code end}, within which a version took effect. */
     private record Span(Version version, long start, long end)
     {
     }
@@ -107,7 +110,7 @@ final class RegisterHistory extends KeyHistory
             {
                 latestStart = Math.max(latestStart, byEnd.get(endedCount++).start());
             }
-            // A version that ended before latestStart is already ordered before this one, through another version.
+            // A version that ended before latestStart is already ordered before "later", through another version.
             for (int i = endedCount - 1; i >= 0 && byEnd.get(i).end() >= latestStart; i--)
             {
                 for (final int reader : byEnd.get(i).version().readers)

@@ -13,7 +13,10 @@ import java.util.Set;
  */
 public record Report(List<Anomaly> anomalies, String description)
 {
-    /** The prefix of the description of an undecided report. A flag would change the record's released components. */
+    /**
+     * The prefix of the description of an undecided report. A boolean component would be simpler, but would change this
+     * record's released API.
+     */
     static final String UNDECIDED = "Could not decide whether ";
 
     /** Keeps a copy of the list. */
@@ -31,7 +34,9 @@ public record Report(List<Anomaly> anomalies, String description)
         return !description.startsWith(UNDECIDED);
     }
 
-    /** Returns whether no anomaly was found. That proves the history serializable only if it {@link #isDecided}. */
+    /**
+     * Returns whether no anomaly was found. That proves the history serializable only if {@link #isDecided} is true.
+     */
     public boolean isValid()
     {
         return anomalies.isEmpty();

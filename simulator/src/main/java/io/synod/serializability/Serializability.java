@@ -22,16 +22,16 @@ import java.util.List;
  * The checker infers from the reads which transactions must precede which, and searches these dependencies for cycles
  * (Kingsbury and Alvaro, "Elle: Inferring Isolation Anomalies from Experimental Observations", 2020). All keys must be
  * absent at the start, and none may be deleted. A transaction with an unknown outcome counts as committed if a
- * committed one has read any of its writes.
+ * committed transaction has read any of its writes.
  * <p>
- * A reported anomaly is always real. With lists, a history without one is serializable. With registers, reads leave the
- * order of some writes open, so the checker also searches for a serial order. If there are too many to try, the report
- * is not {@linkplain Report#isDecided decided}. A history of 100,000 transactions from a {@link Workload} takes a few
- * seconds.
+ * A reported anomaly is always real. If all keys are lists, a history with no reported anomaly is serializable. With
+ * registers, reads leave the order of some writes open, so the checker also searches for a serial order. If there are
+ * too many orders to try, the report is not {@linkplain Report#isDecided decided}. A history of 100,000 transactions
+ * from a {@link Workload} takes a few seconds to check.
  */
 public final class Serializability
 {
-    /** These limit the search for a serial order to less than a second, plus some time for each transaction. */
+    /** Limits the search for a serial order to less than a second. Each transaction raises the limit a little. */
     private static final long SEARCH_STEPS = 250_000;
     private static final long SEARCH_STEPS_PER_TRANSACTION = 50;
     private static final int WITHOUT_REAL_TIME =
@@ -58,7 +58,8 @@ public final class Serializability
     }
 
     /**
-     * Checks for strict serializability: a transaction must also follow all that committed before it started.
+     * Checks for strict serializability: a transaction must also follow every transaction that committed before it
+     * started.
      *
      * @param transactions the history, in any order.
      * @return the anomalies.
@@ -75,7 +76,7 @@ public final class Serializability
         return findings.toReport("Strictly serializable", decide(inference, findings, true));
     }
 
-    /** Returns false if the search has given up. */
+    /** Searches for a serial order if one is needed for a verdict. Returns false if the search gives up. */
     private static boolean decide(final Inference inference, final Findings findings, final boolean isStrict)
     {
         if (!findings.isEmpty() || inference.registers().isEmpty())

@@ -27,8 +27,8 @@ public final class TransactionHistory
     }
 
     /**
-     * Records the start of a transaction. Its outcome is unknown until one is recorded. If the system retries
-     * transactions, record all tries as one, with the results of the last.
+     * Records the start of a transaction. It counts as having an unknown outcome until a commit or abort is recorded.
+     * If the system retries transactions, record all tries as one, with the results of the last.
      *
      * @param client any number; used only in messages.
      * @param plan   the accesses that the transaction will make.

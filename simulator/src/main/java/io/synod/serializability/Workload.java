@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  * same transactions. This class is thread-safe: all clients share one instance.
  * <p>
  * Transactions use a window of consecutive keys, which starts at key 0 and slides upwards. So lists stay short, and
- * range reads keep meeting keys that are being created. Each {@code with} method returns a new generator.
+ * range reads often cover keys that are just being created. Each {@code with} method returns a new generator.
  */
 public final class Workload
 {
@@ -77,7 +77,10 @@ public final class Workload
         return copy;
     }
 
-    /** Sets the first number to write; 1 by default. Generators of one history need numbers that do not overlap. */
+    /**
+     * Sets the first number to write; 1 by default. If several generators contribute to one history, their numbers must
+     * not overlap.
+     */
     public Workload withFirstValue(final long value)
     {
         final Workload copy = copy();

@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The buffer in which a state machine gets a command or query. The payload follows a prefix of equal length, which
- * alternates between a copy and its complement, to expose a state machine that ignores the offset. The buffer is
- * emptied after the call.
+ * The buffer in which a state machine receives a command or query. To expose a state machine that ignores the offset,
+ * the payload is preceded by a prefix of the same length. From call to call, the prefix alternates between a copy of
+ * the payload and its bitwise complement. The buffer is emptied after each call.
  */
 final class CallBuffer
 {

@@ -15,8 +15,8 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 
 /**
- * Wraps one member's state machine from one start to the next crash, and compares its behaviour with that of the {@link
- * Reference} at the same position in the log. Snapshots are prefixed with that position.
+ * Wraps a member's state machine, from the member's start until it crashes. Compares the machine's behaviour with the
+ * expected behaviour ({@link Reference}) at the same position in the log. Each snapshot is prefixed with its position.
  */
 final class CheckedMachine<M extends ReplicatedStateMachine> implements ReplicatedStateMachine
 {
@@ -140,7 +140,9 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
         }
     }
 
-    /** A snapshot that is written some commands later, as a node's background thread would write it. */
+    /**
+     * A snapshot that is written out only after further commands have been applied, as on a node's background thread.
+     */
     private final class Written implements Snapshot
     {
         private final Snapshot snapshot;

@@ -24,7 +24,7 @@ record ClientGroup(int count, Function<? super Random, byte[]> source)
         return groups.stream().mapToInt(ClientGroup::count).sum();
     }
 
-    /** Draws the requests of all clients for one run: {@code each} commands or queries per client. */
+    /** Generates the random requests of all clients for one run. Every client gets {@code each} commands or queries. */
     static List<List<byte[]>> draw(final List<ClientGroup> groups, final long seed, final int each)
     {
         final SplittableRandom seeds = new SplittableRandom(seed);

@@ -25,13 +25,14 @@ final class Clients
         /** Null for a command. */
         private final Consistency consistency;
         /**
-         * The highest sequence known to any client when this request was sent. For a query, it is the highest sequence
-         * that any member knew to be decided, which is stricter than clients could observe and finds bugs sooner.
+         * For a command, the highest sequence known to any client when the command was sent. For a query, the highest
+         * sequence that any member then knew to be decided. That bound is stricter than clients could observe, so it
+         * finds bugs sooner.
          */
         private long knownBefore;
         private long sequence;
         private boolean isAnswered;
-        /** Whether the command was appended after a backup from which the cluster was then restored. */
+        /** Whether a restore has discarded the command, because it was appended after the backup was taken. */
         private boolean isLost;
 
         private Request(final byte[] bytes, final Consistency consistency, final long knownBefore)
@@ -46,7 +47,7 @@ final class Clients
             return consistency != null;
         }
 
-        /** The sequence that the state must include when it answers this query. */
+        /** The lowest sequence that the state machine must have applied before it answers this query. */
         private long leastSequence()
         {
             return consistency == Consistency.LINEARIZABLE ? knownBefore : consistency.leastSequence();
@@ -140,7 +141,7 @@ final class Clients
         answered.add(new Answered(query, sequence, answer));
     }
 
-    /** Forgets the commands after a backup from which the cluster is restored, even if they were acknowledged. */
+    /** Handles a restore from a backup: forgets the commands after {@code throughSequence}, even acknowledged ones. */
     void restore(final long throughSequence)
     {
         while (order.size() > throughSequence)

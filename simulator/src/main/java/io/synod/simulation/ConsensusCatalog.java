@@ -21,7 +21,10 @@ import io.synod.catalog.CatalogLink;
 import io.synod.simulator.NodeSettings;
 import io.synod.simulator.WholeNodes;
 
-/** The catalog of a run with consensus: the production code, running on {@link WholeNodes}. */
+/**
+ * The catalog of named logs in a {@link LogsSimulation} that runs with consensus. It uses the production code, on the
+ * simulated nodes of {@link WholeNodes}.
+ */
 final class ConsensusCatalog extends SimulatedCatalog
 {
     /** Extra client capacity, for the replicas of other logs and for the unexpired sessions of crashed processes. */
@@ -104,7 +107,7 @@ final class ConsensusCatalog extends SimulatedCatalog
         return new RemoteClient(nodeId, name);
     }
 
-    /** A process with the production client of the catalog. Its futures have timeouts in virtual time. */
+    /** A simulated process that uses the production {@link CatalogClient}. Its futures time out in virtual time. */
     private final class RemoteClient extends VirtualProcess implements CatalogLink
     {
         private final VirtualConnection log;

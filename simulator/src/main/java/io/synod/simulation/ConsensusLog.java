@@ -17,7 +17,10 @@ import io.synod.simulator.LogSubscription;
 import io.synod.simulator.MachineSource;
 import io.synod.simulator.NodeFaults;
 
-/** A named log on {@link WholeNodes}, with the production code of consensus, journals, snapshots and sessions. */
+/**
+ * A named log on the simulated nodes of {@link io.synod.simulator.WholeNodes}. It runs the production code for
+ * consensus, journals, snapshots and sessions.
+ */
 final class ConsensusLog extends SimulatedLog implements MachineSource
 {
     private static final long RETRY_NS = 10 * VirtualWorld.MS;

@@ -13,10 +13,10 @@ final class Failure extends Error
     /** Packages whose stack frames are skipped when locating a failure in the program. */
     private static final List<String> HELPERS = List.of("java.", "jdk.", "org.junit.", "org.opentest4j.",
         "org.assertj.", "org.hamcrest.", "io.synod.simulator.", "io.synod.client.", "io.synod.transport.");
-    /** The class that calls all program code. Frames below it belong to the simulator. */
+    /** The class that calls all program code. Stack frames below it belong to the simulator. */
     private static final String CALLER = SimProcess.class.getName();
 
-    /** The first sentence, which is the same for all failures of this kind. */
+    /** The start of the message. It identifies the kind of failure, and contains no details of the run. */
     private final String what;
 
     Failure(final String what, final String details, final Throwable cause)
@@ -37,7 +37,10 @@ final class Failure extends Error
         return other != null && what.equals(other.what);
     }
 
-    /** Wraps a program's exception. Failures at different source lines are distinct: a program may have many checks. */
+    /**
+     * Wraps a program's exception. Exceptions from different source lines count as different failures, because a
+     * program may have many checks.
+     */
     static Failure ofProgram(final Throwable thrown)
     {
         final Throwable reason = Causes.unwrap(thrown);

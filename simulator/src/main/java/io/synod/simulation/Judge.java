@@ -43,8 +43,8 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
      *
      * @param longest the maximum command length that members accept.
      * @param lines   receives the trace, line by line; may be null.
-     * @param faults  receives the number of each injected fault.
-     * @param names   receives the name of each command and query that is sent.
+     * @param faults receives the {@link Fault#number} that identifies each injected fault.
+     * @param names receives the {@link Name} (client and request number) of each command and query that is sent.
      */
     Judge(
         final Supplier<M> machines,
@@ -138,7 +138,10 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return (name == null ? "a command" : clients.describe(name)) + ", sequence " + event.sequence();
     }
 
-    /** Records a failure, because the code under test might catch it when it is thrown. Returns the run's first one. */
+    /**
+     * Records a failure, and returns the first failure of the run. Throwing alone is not enough, because the code under
+     * test might catch the error.
+     */
     Failure fail(final int memberId, final String where, final Throwable thrown)
     {
         if (failure == null)

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/** The faults of a {@link LogsSimulation}. Those from {@link #PROGRAM_CRASH} on affect a program, the others a log. */
+/**
+ * The faults of a {@link LogsSimulation}. {@link #PROGRAM_CRASH} and the constants after it affect a program. The
+ * others affect a log.
+ */
 enum LogsFault
 {
     REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,
@@ -14,8 +17,8 @@ enum LogsFault
     }
 
     /**
-     * Whether a run can have this fault. With consensus, replicas install snapshots as needed, so none is forced. Runs
-     * without consensus have no network, sessions or membership changes.
+     * Whether a run can have this fault. With consensus, replicas install snapshots as needed, so {@link
+     * #SNAPSHOT_INSTALL} is not injected. Runs without consensus have no network, sessions or membership changes.
      */
     boolean isPossible(final boolean hasConsensus)
     {

@@ -12,22 +12,26 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.NamedLogs;
 
-/** The simulated process of a program in a {@link LogsSimulation}. Each restart gets a new host. */
+/** The simulated process of a program in a {@link LogsSimulation}. Each restart of the program gets a new instance. */
 public interface LogsHost
 {
-    /** Returns the program's number, from 1, which survives restarts; 0 for {@code atStart} and {@code atEnd}. */
+    /**
+     * Returns the program's number, which counts from 1 and stays the same across restarts. Returns 0 for the {@code
+     * atStart} and {@code atEnd} programs.
+     */
     int number();
 
     /**
-     * Returns this process's access to the logs. They support the methods that append, submit and query, and none of
-     * them blocks. With consensus they also support subscriptions, which the program polls without a timeout.
+     * Returns this process's access to the logs. The logs support the methods that append, submit and query, none of
+     * which blocks. If the simulation runs with consensus, the logs also support subscriptions, which the program polls
+     * without a timeout.
      */
     NamedLogs logs();
 
     /** Returns an executor that runs tasks one at a time, in virtual time. */
     ScheduledExecutorService executor();
 
-    /** Returns a monotonic clock in virtual time. All programs have the same one, so it can time a history. */
+    /** Returns a monotonic clock in virtual time. All programs share it, so their timestamps are comparable. */
     NanoClock clock();
 
     /** Returns a random number generator that is derived from the seed. */
@@ -75,10 +79,10 @@ public interface LogsHost
     long lastSequence(String log);
 
     /**
-     * Restores the cluster from a backup: removes the end of each log, drops the logs that are not named, and restarts
-     * all replicas. Commands in flight end with an unknown outcome.
+     * Restores the cluster from a backup: removes the end of each log, drops the logs that are not in {@code
+     * sequences}, and restarts all replicas. Commands in flight end with an unknown outcome.
      *
-     * @param sequences the last command to keep, by the name of the log.
+     * @param sequences maps each log's name to the sequence of the last command to keep.
      * @throws UnsupportedOperationException unless the simulation runs {@link LogsSimulation#withoutConsensus}.
      */
     void restore(Map<String, Long> sequences);

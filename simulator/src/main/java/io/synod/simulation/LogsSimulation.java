@@ -36,11 +36,12 @@ import io.synod.protocol.InvariantViolation;
  * code for the main log, the catalog, consensus, journals, the write-ahead file, snapshots and clients. A seed decides
  * the delays and the faults:
  * <ul>
- * <li>Nodes crash, lose power and pause, with all their replicas. Leaders change, and a former one may not know it yet.
+ * <li>Nodes crash, lose power and pause, with all their replicas. Leaders change, and a former leader may believe that
+ * it still leads.
  * <li>The network loses and reorders messages, and is partitioned. Sessions expire.
  * <li>Nodes are added, removed and replaced, or lose directories. The catalog then moves replicas.
  * <li>A log loses its quorum, its clock jumps forward, or a client cannot reach it.
- * <li>A command ends with an unknown outcome, and is in the log at once, later or never.
+ * <li>A command ends with an unknown outcome, and enters the log at once, later or never.
  * <li>Programs pause, and crash and restart.
  * </ul>
  * A run fails if a state machine or a task throws, if replicas differ in their digests, or if a program fails or
@@ -81,7 +82,7 @@ public final class LogsSimulation
      *
      * @param name    the log's name.
      * @param options the simulation uses only the state machine, the replicas, the properties and the retention in
-     *                bytes. Without that retention, a log with a state machine is truncated as early as possible.
+     *     bytes. If no retention in bytes is set, a log with a state machine is truncated as early as possible.
      * @return this.
      */
     public LogsSimulation log(final String name, final LogOptions options)
@@ -121,7 +122,8 @@ public final class LogsSimulation
     }
 
     /**
-     * Sets a program that checks the result. It starts when the others have finished and no more faults will begin.
+     * Sets a program that checks the result. It starts when the other programs have finished and no more faults will
+     * begin.
      *
      * @param program returns a future that completes when it has finished. It must not block.
      * @return this.
@@ -137,7 +139,7 @@ public final class LogsSimulation
      * their faults. The added programs get the next numbers. The other simulation's {@link #atStart} and {@link #atEnd}
      * programs run after this simulation's.
      *
-     * @param other is not changed. Its other settings are ignored.
+     * @param other the simulation to add, which is not modified. Its remaining settings are ignored.
      * @return this.
      */
     public LogsSimulation and(final LogsSimulation other)
@@ -168,9 +170,9 @@ public final class LogsSimulation
     }
 
     /**
-     * Replaces each log by an ordered list of commands, which its replicas apply at their own pace. Runs are then much
-     * faster, also compare the replicas' results and snapshots, and support {@link LogsHost#restore}. They have no
-     * network partitions, expiring sessions, membership changes or subscriptions.
+     * Replaces each log by an ordered list of commands, which its replicas apply at their own pace. Such runs are much
+     * faster. They also compare the replicas' results and snapshots, and support {@link LogsHost#restore}. However,
+     * they have no network partitions, expiring sessions, membership changes or subscriptions.
      *
      * @return this.
      */

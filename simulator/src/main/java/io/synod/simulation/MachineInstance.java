@@ -18,7 +18,7 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
     static final long CANCELLED = Long.MIN_VALUE;
 
     final M machine;
-    /** The real timers of a member; null for a reference instance. */
+    /** The real timers of a member; null for an instance that belongs to the {@link Reference}. */
     private final ReplicatedStateMachine.Timers timers;
     private Map<Long, Long> changedTimers = new TreeMap<>();
     private ByteBuffer answer;
@@ -63,7 +63,10 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
         return new Outcome(answer, changedTimers, machine.digest(), withSnapshot ? snapshot() : null);
     }
 
-    /** Only members call {@code isShort}, so any side effect of it shows as a difference from the reference. */
+    /**
+     * Calls {@code isShort} and discards the result. The reference instances skip this call, so any side effect of it
+     * makes a member differ from them.
+     */
     private void askWhetherShort(final Event event)
     {
         try

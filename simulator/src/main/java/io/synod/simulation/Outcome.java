@@ -8,13 +8,16 @@ import java.util.Objects;
 /**
  * The observable behaviour of a state machine after a command or timer.
  *
- * @param answer   null if it gave none.
+ * @param answer the state machine's answer; null if it gave none.
  * @param timers   the timers that it set, with their deadlines, and those that it cancelled.
  * @param snapshot the snapshot that it would write; null if it takes none, or was not asked.
  */
 record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffer snapshot)
 {
-    /** Describes the first difference in two lines; returns null if the outcomes are equal. */
+    /**
+     * Describes the first difference between two outcomes; returns null if they are equal. {@code mine} and {@code
+     * others} are the labels for this outcome and the other one.
+     */
     String differenceFrom(final Outcome other, final String mine, final String others)
     {
         if (!Objects.equals(answer, other.answer))

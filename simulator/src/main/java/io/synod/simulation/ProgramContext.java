@@ -12,7 +12,10 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.simulator.ProgramLog;
 import io.synod.simulator.SimProcess;
 
-/** What a {@link Program} sees of its process. {@code objects} are shared by all programs of the run. */
+/**
+ * The {@link ProgramHost} through which a {@link Program} uses its simulated process. {@code objects} holds the objects
+ * that all programs of the run share.
+ */
 record ProgramContext(int number, SimProcess process, Consumer<String> lines, Map<Class<?>, Object> objects)
     implements ProgramHost
 {

@@ -11,8 +11,8 @@ import io.synod.OrderedLog;
 import io.synod.simulator.ProgramLog;
 
 /**
- * The simulated process in which a {@link Program} runs. Each restart gets a new host. A host returns the same log,
- * executor, clock and random generator on every call.
+ * The simulated process in which a {@link Program} runs. Each restart of the program gets a new instance. An instance
+ * returns the same log, executor, clock and random generator on every call.
  */
 public interface ProgramHost
 {
@@ -29,8 +29,8 @@ public interface ProgramHost
     ScheduledExecutorService executor();
 
     /**
-     * Returns this machine's monotonic clock, whose readings are meaningless on other machines. It drifts by up to one
-     * sixteenth relative to other clocks, and keeps running while the process is paused.
+     * Returns this process's monotonic clock, whose readings are meaningless in other processes. Its rate differs from
+     * that of other clocks by up to one sixteenth, and it keeps running while the process is paused.
      */
     NanoClock clock();
 
@@ -45,16 +45,17 @@ public interface ProgramHost
     void tell(String what);
 
     /**
-     * Returns whether this process is running or paused. Use it in checks across programs, to ignore what a dead
-     * process believed.
+     * Returns whether this process is running or paused. A check that spans several programs can use this to ignore the
+     * state of a dead process.
      *
      * @return false if the process has crashed or its program has finished.
      */
     boolean isAlive();
 
     /**
-     * Returns a counter that increases when a backup is taken, and again when the cluster is restored from it
-     * ({@link Simulation#restores}). Work done while the counter is odd is lost when it next increases.
+     * Returns a counter that increases when a backup is taken, and again when the cluster is restored from it ({@link
+     * Simulation#restores}). So the counter is odd between a backup and its restore, and the restore loses the work
+     * done in that time.
      *
      * @return 0 before the first backup.
      */

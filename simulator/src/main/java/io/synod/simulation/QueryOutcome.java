@@ -4,8 +4,8 @@ package io.synod.simulation;
 import java.nio.ByteBuffer;
 
 /**
- * The outcome of a query: the state machine's answer and exception, each null if there is none, and whether it asked to
- * defer the answer.
+ * The outcome of a query: the state machine's answer (or null), the exception that it threw (or null), and whether it
+ * asked to defer the answer.
  */
 record QueryOutcome(ByteBuffer answer, RuntimeException thrown, WatchedQuery.Delay delay)
 {
@@ -14,7 +14,7 @@ record QueryOutcome(ByteBuffer answer, RuntimeException thrown, WatchedQuery.Del
         return answer == null && thrown == null;
     }
 
-    /** Any two exceptions count as equal, because a client learns only that the query failed. */
+    /** Compares two outcomes. Any two exceptions count as equal, because a client learns only that the query failed. */
     boolean isSame(final QueryOutcome other)
     {
         return answer == null ? other.answer == null && isLater() == other.isLater() : answer.equals(other.answer);

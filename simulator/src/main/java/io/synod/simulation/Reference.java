@@ -11,22 +11,25 @@ import java.util.function.Supplier;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The expected behaviour in a run: the log's events in order, with the outcome of each. The outcomes come from state
- * machines outside the cluster, and the members are compared with them. Two instances apply every event, and a third is
- * repeatedly restored from snapshots of the first.
+ * The expected behaviour in a run, with which each member's state machine is compared. It consists of the log's events
+ * in order, and the outcome of each. The outcomes come from three instances of the state machine outside the cluster.
+ * Two of them apply every event, and the third is repeatedly restored from snapshots of the first.
  */
 final class Reference<M extends ReplicatedStateMachine>
 {
-    /** Commands and timers between two snapshots. */
+    /** The minimum number of commands and timers between two restores of the third instance. */
     private static final int SNAPSHOT_INTERVAL = 8;
-    /** The budget of snapshot bytes per command, timer or query, so that large snapshots are compared less often. */
+    /**
+     * How many bytes of snapshots may be taken per command, timer or query, on average. Large snapshots are therefore
+     * compared less often.
+     */
     private static final int SNAPSHOT_BUDGET = 1 << 12;
     static final String NOT_DETERMINISTIC =
         "the state machine is not deterministic: instances applied the same commands";
     private static final String RESTORED_DIFFERS =
         "a state machine restored from a snapshot differs from the one that wrote it";
 
-    /** A query to the state after {@code index} commands and timers. */
+    /** Identifies a query that ran after {@code index} commands and timers had been applied. */
     private record QueryKey(int index, ByteBuffer text, WatchedQuery.Delay delay)
     {
     }
@@ -67,7 +70,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return outcomes.get(index);
     }
 
-    /** Returns a new reference with only the first {@code index} events, for a restore. */
+    /** Returns a new reference with only the first {@code index} events, after a restore from a backup. */
     Reference<M> through(final int index)
     {
         final Reference<M> begun = new Reference<>(machines);

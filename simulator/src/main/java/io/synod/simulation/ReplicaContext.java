@@ -8,7 +8,10 @@ import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.NamedLogs;
 
-/** The context of a replica in a {@link LogsSimulation}, from one start to the next crash. */
+/**
+ * The {@link MachineContext} of a replica in a {@link LogsSimulation}. It lasts from the replica's start until it
+ * crashes.
+ */
 abstract class ReplicaContext implements MachineContext
 {
     final VirtualProcess process;

@@ -32,7 +32,10 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     private final List<Invariant<M>> invariants;
     private final Workload workload;
     private final List<Integer> faults;
-    /** The numbers of the faults and commands that occurred in the last run. Faults are numbered first. */
+    /**
+     * The faults and commands that occurred in the last run, each identified by a number. The faults have the lowest
+     * numbers, and the commands follow.
+     */
     private final Set<Integer> happened = new TreeSet<>();
     /** The maximum command length. It is kept low, so that the log is small and gets truncated. */
     private int longest;
@@ -61,7 +64,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Runs the seed, and returns whether it fails. If it passes, {@code lines} receives the trace, unless it is null.
+     * Runs the seed, and returns whether it fails. If it passes and {@code lines} is not null, sends the trace to
+     * {@code lines}.
      */
     boolean fails(final Consumer<String> lines)
     {
@@ -121,7 +125,10 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
     }
 
-    /** Records a request for shrinking. Programs' requests are not drawn in advance, so they cannot be left out. */
+    /**
+     * Records that a request was sent, so that shrinking a failure can try to omit it. Requests of programs are not
+     * recorded: they are not generated in advance, so they cannot be omitted.
+     */
     private void onAsked(final Workload kept, final Name name)
     {
         if (kept.programOf(name.client()) <= 0)
@@ -147,8 +154,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Shrinks the failure, and returns an error with the full report. {@code lines} receives the steps that lead to the
-     * failure, unless it is null.
+     * Shrinks the failure to the faults and commands that cause it, and returns an error with the full report. If
+     * {@code lines} is not null, it receives the trace of the shrunk run.
      */
     AssertionError explain(final Consumer<String> lines)
     {

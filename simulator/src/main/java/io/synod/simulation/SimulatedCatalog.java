@@ -22,7 +22,10 @@ abstract class SimulatedCatalog
         this.kinds = kinds;
     }
 
-    /** Creates a process on a node, or {@link io.synod.simulator.WholeNodes#OUTSIDE}, with a client of this catalog. */
+    /**
+     * Creates a process that has a client of this catalog. {@code nodeId} is the node on which it runs, or {@link
+     * io.synod.simulator.WholeNodes#OUTSIDE}.
+     */
     abstract VirtualProcess newProcess(int nodeId, String name);
 
     /** Creates the logs that exist from the start. */
@@ -47,7 +50,7 @@ abstract class SimulatedCatalog
         return find(name).orElseThrow(() -> new SynodException(Reason.NO_SUCH_LOG, "there is no log " + name));
     }
 
-    /** Returns null if the log has no state machine. */
+    /** Returns the kind of a log's state machine; null if the log has none. */
     final MachineKind kindOf(final String name, final LogOptions options)
     {
         final MachineKind kind = options.machine().map(kinds::get).orElse(null);

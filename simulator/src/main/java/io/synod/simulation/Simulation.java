@@ -60,8 +60,8 @@ import io.synod.simulator.MachineSettings;
  *     timers, and have the same digests and snapshots. This catches clocks, random numbers and {@code HashMap}
  *     iteration order.
  * <li>An instance restored from a snapshot behaves like the one that wrote it.
- * <li>The state machine throws no exceptions, except from a query for which all instances throw. Queries have no side
- *     effects.
+ * <li>The state machine throws no exceptions. Only a query may throw, provided that it does so on all instances.
+ * Queries have no side effects.
  * <li>Each command is applied exactly once, in the same order on all members, and its client gets the result exactly
  *     once.
  * <li>A command or query observes everything that had completed before it was sent.
@@ -239,9 +239,9 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
-     * Disables clock jumps. By default, a member's clock occasionally jumps forward, and replicated time with it, so
-     * timers may fire early. Call this for programs that rely on time, such as those that hold a lease. Members' clocks
-     * then differ by at most 5 ms, and programs' clocks drift by at most one sixteenth.
+     * Disables clock jumps. By default, a member's clock occasionally jumps forward. The time that state machines see
+     * jumps with it, so timers may fire early. Call this for programs that rely on time, such as those that hold a
+     * lease. Members' clocks then differ by at most 5 ms, and programs' clocks drift by at most one sixteenth.
      *
      * @return this.
      */
@@ -370,7 +370,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
     /**
      * Runs one seed, without minimizing a failure. Use this to verify that your checks detect a deliberate bug.
      *
-     * @return the first line of the message that {@link #run} would report; empty if the run passed.
+     * @return the failure's message, without the minimal reproduction that {@link #run} adds; empty if the run passed.
      */
     public Optional<String> findFailure(final long seed)
     {

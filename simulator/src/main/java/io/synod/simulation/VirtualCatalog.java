@@ -16,7 +16,10 @@ import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** The catalog of a run without consensus, which is only a map from names to logs. */
+/**
+ * The catalog of named logs in a {@link LogsSimulation} that runs without consensus. It is just a map from names to
+ * logs.
+ */
 final class VirtualCatalog extends SimulatedCatalog
 {
     private final Map<String, VirtualLog> logs = new TreeMap<>();
@@ -70,13 +73,13 @@ final class VirtualCatalog extends SimulatedCatalog
     @Override
     void calm()
     {
-        // Each fault of these logs has a duration.
+        // Nothing to do: without consensus, every fault ends by itself.
     }
 
     @Override
     void finish()
     {
-        // The replicas are compared after each command.
+        // Nothing to do: the replicas have already been compared after each command.
     }
 
     @Override

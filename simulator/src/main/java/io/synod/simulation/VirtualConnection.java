@@ -15,7 +15,10 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.UnknownOutcomeException;
 
-/** A process's client of one log. Commands and responses keep their order, unless an outcome is unknown. */
+/**
+ * A simulated process's connection to one log. Commands and responses keep their order, except that a command whose
+ * outcome was reported as unknown may reach the log late.
+ */
 final class VirtualConnection implements OrderedLog
 {
     private static final int MAX_COMMAND_LENGTH = 1 << 20;
@@ -67,7 +70,7 @@ final class VirtualConnection implements OrderedLog
         else
         {
             arrivalNs = Math.max(arrivalNs, world.nowNs() + world.delayNs());
-            // A lost query is resent later, so later requests overtake it.
+            // Occasionally delay a query as if it had been lost and resent, so that later requests overtake it.
             final boolean isRepeated = consistency != null && world.isFaulty() && world.random.nextInt(30) == 0;
             inlet.receiveAfter(arrivalNs - world.nowNs() + (isRepeated ? world.between(0, 100 * VirtualWorld.MS) : 0),
                 request[0]);
@@ -165,6 +168,6 @@ final class VirtualConnection implements OrderedLog
     @Override
     public void close()
     {
-        // Like a real named log, it is closed with its process.
+        // Nothing to do: as with a real named log, the connection is closed with its process.
     }
 }

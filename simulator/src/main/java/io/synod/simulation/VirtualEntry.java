@@ -8,7 +8,7 @@ import java.util.Map;
 /** A decided entry of a {@link VirtualLog}, with the results of the first replica that applied it. */
 final class VirtualEntry
 {
-    /** Null if the entry only advances time, or marks a restore. */
+    /** The command; null if the entry only advances time, or marks a restore. */
     final VirtualRequest command;
     final long sessionId;
     /** The sequence of this command, or of the last command before this entry. */

@@ -19,13 +19,13 @@ import io.synod.OrderedLog;
 import io.synod.simulator.SimExecutor;
 
 /**
- * The simulated process of a program or a replica, from one start to the next crash. Its tasks and its connections to
- * the logs pause and die together. Subclasses implement its requests to the catalog.
+ * The simulated process of a program or a replica. It lasts until it crashes; a restart creates a new instance. Its
+ * tasks and its connections to the logs pause and die together. Subclasses implement its requests to the catalog.
  */
 abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {
     final SimExecutor executor = new SimExecutor(this);
-    /** The node on which the process runs, or {@link WholeNodes#OUTSIDE}. */
+    /** The node on which the process runs, or {@link io.synod.simulator.WholeNodes#OUTSIDE}. */
     final int nodeId;
     final SimulatedCatalog catalog;
     private final VirtualWorld world;
@@ -44,7 +44,7 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
         this.name = name;
     }
 
-    /** Asks the catalog to create a log. With {@code mayExist}, an existing log is no failure. */
+    /** Asks the catalog to create a log. If {@code mayExist} is true, the request also succeeds if the log exists. */
     abstract CompletableFuture<LogInfo> create(String logName, LogOptions options, boolean mayExist);
 
     /** Completes when the log can be used. */

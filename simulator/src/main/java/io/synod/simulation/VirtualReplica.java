@@ -17,8 +17,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * A replica of a {@link VirtualLog}, from one start to the next crash. It applies entries, fires timers, serves
- * queries, and takes snapshots.
+ * A replica of a {@link VirtualLog}, from its start until it crashes. It applies entries, fires timers, serves queries,
+ * and takes snapshots.
  */
 final class VirtualReplica extends ReplicaContext implements ReplicatedStateMachine.Timers
 {
@@ -132,7 +132,10 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         }
     }
 
-    /** Takes a snapshot. A frozen one is written only after some further commands, as on a real member. */
+    /**
+     * Takes a snapshot. If it is frozen (unaffected by later commands), it is written only after a delay, during which
+     * further commands are applied, as on a real member.
+     */
     private void takeSnapshot(final VirtualEntry entry)
     {
         writeSnapshot();

@@ -39,7 +39,10 @@ final class VirtualRun
         world.runUntil(running::isEmpty);
     }
 
-    /** Runs programs under a random subset of the faults, because some bugs show only while others are absent. */
+    /**
+     * Runs the programs concurrently. Only a random subset of the kinds of fault is injected, because some bugs show
+     * only when certain other faults are absent.
+     */
     void together(final List<Function<LogsHost, CompletableFuture<?>>> programs)
     {
         world.beginFaultPeriod();

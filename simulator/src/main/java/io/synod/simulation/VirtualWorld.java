@@ -29,7 +29,7 @@ final class VirtualWorld
     final Random random;
     private final Consumer<String> lines;
     private final Consumer<String> faults;
-    /** One in {@code slowOdds} delays is long. */
+    /** While faults are injected, one in this many delays is long. */
     private final int slowOdds;
     private long faultsUntilNs;
     private Throwable failure;
@@ -64,7 +64,7 @@ final class VirtualWorld
         events.after(Math.min(delayNs, Long.MAX_VALUE / 2), action);
     }
 
-    /** Draws the time that a message or a write takes. */
+    /** Returns a random duration for a message or a write. */
     long delayNs()
     {
         return between(MS / 50, isFaulty() && random.nextInt(slowOdds) == 0 ? 20 * MS : MS / 2);
@@ -82,7 +82,7 @@ final class VirtualWorld
 
     void beginFaultPeriod()
     {
-        // Requests take longer with consensus.
+        // The period is twice as long with consensus, because requests take longer.
         faultsUntilNs = nowNs() + between(1_000 * MS, 5_000 * MS) * (hasConsensus() ? 2 : 1);
     }
 

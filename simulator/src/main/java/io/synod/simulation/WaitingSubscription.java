@@ -8,19 +8,20 @@ import java.util.function.Supplier;
 import io.synod.Subscription;
 
 /**
- * Lets a subscription's handler block on a query of its own log, as a {@link io.synod.MachineKind#reader} may do. In a
- * simulation, blocking throws an exception, which ends the poll. Once the result has arrived, a later poll delivers the
- * command again, and the repeated query returns that result.
+ * Lets a subscription's handler block on a query of its own log, as a {@link io.synod.MachineKind#reader} may do. A
+ * simulation cannot block, so the attempt throws an exception, which ends the poll. Once the query's result has
+ * arrived, a later poll delivers the same command again. The handler then repeats its query, and gets the result at
+ * once.
  */
 final class WaitingSubscription implements Subscription
 {
     private final Subscription subscription;
     private final Query query;
-    /** The query that the handler waits for, and its result; null if there is none. */
+    /** The query that the handler waits for; null if there is none. {@code result} is its future. */
     private byte[] awaited;
     private CompletableFuture<byte[]> result;
 
-    /** Connects the queries of a connection with the subscription that is being polled. */
+    /** Intercepts a connection's queries. A query that is sent during a poll is recorded in the polled subscription. */
     static final class Query
     {
         private WaitingSubscription polled;

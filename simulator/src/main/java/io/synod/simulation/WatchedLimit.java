@@ -8,7 +8,10 @@ import org.agrona.DirectBuffer;
 
 import io.synod.StateLimit;
 
-/** Wraps a state machine's limit, and reports the markers with which it replaces refused commands. */
+/**
+ * Wraps a state machine's {@link StateLimit}. When the limit refuses a command, the leader appends a marker instead.
+ * This class passes each such marker to {@code refusals}.
+ */
 record WatchedLimit(StateLimit limit, Consumer<ByteBuffer> refusals) implements StateLimit
 {
     @Override

@@ -18,7 +18,10 @@ final class WatchedQuery implements ReplicatedStateMachine.Query
     private final CallBuffer callBuffer;
     private Delay delay = Delay.NOT_WANTED;
 
-    /** With {@code isMember}, different bytes precede the query in its buffer; see {@link CallBuffer}. */
+    /**
+     * Copies the query into a {@link CallBuffer}. {@code isMember} selects the prefix in that buffer, so that members
+     * and reference instances see different bytes before the query.
+     */
     WatchedQuery(final ReplicatedStateMachine.Query query, final boolean isMember)
     {
         this.query = query;

@@ -18,7 +18,7 @@ record Workload(
     List<Supplier<? extends Program>> programs,
     Function<byte[], String> text)
 {
-    /** Number of all commands and queries that were drawn. */
+    /** The total number of commands and queries, not counting those of programs. */
     int size()
     {
         return Stream.of(commands, queries).flatMap(List::stream).mapToInt(List::size).sum();
@@ -31,7 +31,10 @@ record Workload(
             .mapToInt(asked -> asked.length).max().orElse(0);
     }
 
-    /** Returns a copy in which omitted requests are null. Requests are numbered from 0, commands before queries. */
+    /**
+     * Returns a copy in which each request that {@code isKept} rejects is null. The predicate receives the request's
+     * number. Requests are numbered from 0, commands before queries.
+     */
     Workload keep(final IntPredicate isKept)
     {
         final int[] next = {0};

@@ -14,8 +14,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * An application that appends to one log of {@link WholeNodes} while two operators alter it. Each operator counts its
- * alterations in a log property, so a lost or reverted alteration is detected.
+ * A simulated application that appends to one log of {@link WholeNodes} while two operators alter the log's options.
+ * Each operator counts its alterations in a log property, so a lost or reverted alteration is detected.
  */
 final class AlteringUser
 {
@@ -118,7 +118,7 @@ final class AlteringUser
                 onSuccess.accept(result);
                 return;
             }
-            // A creation fails if a founder loses its directory in the middle of it.
+            // Creating the log fails if a node chosen for its first replicas loses its directory meanwhile.
             Violation.check(id == 0 && whole.operator.hasLostDisks, "C5", "a request fails: " + failure, id);
             create();
         }));

@@ -33,7 +33,9 @@ public interface Application extends ClientListener, MachineSource
      */
     CompletableFuture<?> startProgram(int client, SimProcess process) throws Exception;
 
-    /** Reports an event in a process. The text is a phrase that follows the client's name in the report. */
+    /**
+     * Reports an event in a process. {@code event} is a phrase that is printed after the client's name in the trace.
+     */
     void onProcess(int client, String event);
 
     /** Called when a program has failed. Must not throw, because the program could catch the exception. */

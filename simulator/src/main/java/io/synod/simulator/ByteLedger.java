@@ -22,9 +22,9 @@ import io.synod.simulator.check.ChosenLog;
 import io.synod.transport.PeerAdapter;
 
 /**
- * Counts the bytes that {@link SimPipes} carry to one member, for the traffic bound B4 of {@link WideAreaRun}. The
- * member needs one copy of each chosen entry. Each further copy counts against the bound, unless a rule of the protocol
- * accounts for that specific copy ({@code docs/internals/protocol-timers.md}).
+ * Counts the bytes that {@link SimPipes} carry to one member, so that {@link WideAreaRun} can check its limit on
+ * network traffic (rule B4). The member needs one copy of each chosen entry. Each further copy counts against the
+ * limit, unless it matches one of the legitimate cases in {@code docs/internals/protocol-timers.md}.
  */
 final class ByteLedger
 {
@@ -32,8 +32,9 @@ final class ByteLedger
     private static final int VERSION = FrameHeaderDecoder.SCHEMA_VERSION;
 
     /**
-     * How an entry reaches the member between two of its restarts: in a ballot's stream of accepts, or by a fetch if
-     * the ballot is {@link Ballot#NONE}. {@code generation} changes each time that the member starts or crashes.
+     * A route by which entries reach the member: one ballot's stream of accepts or, if the ballot is {@link
+     * Ballot#NONE}, the responses to fetches. {@code generation} changes each time the member starts or crashes, so no
+     * channel spans a restart.
      */
     private record Channel(int generation, long ballot)
     {
@@ -57,7 +58,7 @@ final class ByteLedger
     private final Map<Long, List<Copy>> copies = new HashMap<>();
     /** When the member first asked for each slot. */
     private final Map<Long, Long> askedNs = new HashMap<>();
-    /** For each peer, when it sent the oldest heartbeat that was still queued at the last repeated fetch. */
+    /** For each peer, the send time of its oldest undelivered heartbeat, as of the member's last repeated fetch. */
     private final Map<Integer, Long> uninformedSinceNs = new HashMap<>();
     private final Map<Integer, Queue<Long>> queuedHeartbeats = new HashMap<>();
     private int generation;
@@ -72,7 +73,8 @@ final class ByteLedger
     }
 
     /**
-     * Counts a frame that is sent to the member. Returns null unless it is the first copy of an entry in its channel.
+     * Counts a frame that is sent to the member. If the frame is the first copy of an entry in its channel, returns
+     * that copy; otherwise returns null.
      */
     Copy onFrame(final int from, final DirectBuffer frame, final long topBallot, final long nowNs, final long arrivesNs)
     {
@@ -113,7 +115,8 @@ final class ByteLedger
     }
 
     /**
-     * Whether the heartbeat that announces a fill was still queued in the stream when the member repeated its fetch.
+     * Whether the member could not yet know that a fill (a response to its fetch) was on its way when it repeated the
+     * fetch. That is the case if the heartbeat that announces the fill was still queued.
      */
     private boolean isUnannounced(final Copy fill)
     {
@@ -177,7 +180,10 @@ final class ByteLedger
         return repeatedBytes;
     }
 
-    /** The bytes of all frames except heartbeats, repeats, and the copies that the protocol accounts for. */
+    /**
+     * The bytes of all frames except heartbeats, {@linkplain #repeatedBytes repeats}, and the extra copies of entries
+     * that the protocol legitimately needs.
+     */
     long unexplainedBytes(final ChosenLog chosen, final long topBallot)
     {
         long explained = 0;

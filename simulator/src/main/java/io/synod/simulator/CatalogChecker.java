@@ -14,7 +14,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
-/** Tracks the true state of every log in a {@link WholeNodes} run, and checks the rules of {@code catalog.md}. */
+/**
+ * Tracks the true state of every log in a {@link WholeNodes} run, and checks the rules in {@code
+ * docs/internals/catalog.md}.
+ */
 final class CatalogChecker
 {
     /** What has been decided in one log. */
@@ -25,7 +28,10 @@ final class CatalogChecker
         long acknowledged;
         /** The smallest number of voters that the catalog has ever planned for the log. */
         int fewestWanted = Integer.MAX_VALUE;
-        /** The first membership epoch after the log's last recovery from a survivor; 0 if there was no recovery. */
+        /**
+         * The first membership epoch after the log's last recovery from one surviving replica; 0 if it was never
+         * recovered.
+         */
         int firstEpoch;
     }
 
@@ -43,7 +49,7 @@ final class CatalogChecker
         return logs.computeIfAbsent(id, key -> new DecidedState());
     }
 
-    /** Returns null until the log has been formed. */
+    /** Returns a log's latest membership; null until its initial members have formed the log. */
     Group membershipOf(final int id)
     {
         return stateOf(id).group;
@@ -68,7 +74,9 @@ final class CatalogChecker
         state.group = group;
     }
 
-    /** Records a log's recovery from one surviving replica. Returns false if a later one has superseded it. */
+    /**
+     * Records a log's recovery from one surviving replica. Returns false if a later recovery has superseded this one.
+     */
     boolean onContinued(final int id, final SimCluster formation, final Group group)
     {
         final DecidedState state = stateOf(id);
@@ -182,7 +190,7 @@ final class CatalogChecker
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
     }
 
-    /** Checks that an agent changes only a membership whose epoch the catalog has recorded. */
+    /** Checks that a node's catalog agent changes a log's membership only after the catalog has recorded its epoch. */
     void onOrder(final int id, final int epoch)
     {
         final CatalogEntry entry = entries.get(id);

@@ -20,8 +20,8 @@ import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One node in the {@link WholeNodes} simulation: its replicas' directories, and the production catalog agent that opens
- * and deletes them.
+ * One node in the {@link WholeNodes} simulation. It holds the directories of its replicas, and runs the production
+ * {@link CatalogAgent}, which opens and deletes replicas as the catalog requires.
  */
 final class CatalogNode implements Replicas
 {
@@ -65,8 +65,8 @@ final class CatalogNode implements Replicas
     }
 
     /**
-     * Starts this node with an empty disk, if it is among the main log's initial members, {@code founders}. If {@code
-     * founders} is empty, the node starts and asks to join the running cluster.
+     * Starts this node with an empty disk. {@code founders} is the set of the main log's initial members; a node that
+     * is not among them does not start. If the set is empty, the node starts and asks to join the running cluster.
      */
     void install(final long founders)
     {
@@ -75,7 +75,7 @@ final class CatalogNode implements Replicas
             isInUse = true;
             directories.put(WholeNodes.MAIN_LOG, new CatalogReplica(whole, id, WholeNodes.MAIN_LOG));
             directories.get(WholeNodes.MAIN_LOG).open(null, founders);
-            // Named logs are enabled on the nodes at different times.
+            // Delay the agent at random, as if named logs were enabled on each node at a different time.
             stall(true, founders == MemberSet.EMPTY ? 0 : whole.random.exponential(WholeNodes.SECOND_NS / 5));
             node.start();
         }
@@ -100,7 +100,7 @@ final class CatalogNode implements Replicas
         node.start();
     }
 
-    /** Restarts the node with damaged directories of some named logs. */
+    /** Damages the directories of some named logs, and restarts the node. */
     void damage(final Collection<Integer> logIds)
     {
         logIds.forEach(logId -> directories.get(logId).damage(whole.random.chance(0.5)));

@@ -15,14 +15,16 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Simulates an operator who adds, removes and replaces {@link WholeNodes}, one at a time. Also injects disk failures.
+ * Simulates an operator who adds, removes and replaces the nodes of {@link WholeNodes}, one at a time. Also injects
+ * disk failures.
  */
 final class CatalogOperator
 {
     private static final long STEP_NS = 50_000_000L;
     /**
-     * How long the operator takes to notice a lost disk. A removal during this time could leave two voters, one of them
-     * on the lost disk. That equals losing the disk right after the removal, which no log survives.
+     * How long the operator takes to notice a lost disk. No node is removed during this time, because that could leave
+     * two voters, one of which has lost its disk. The effect would be the same as losing the disk right after the
+     * removal, which no log survives.
      */
     private static final long NOTICE_NS = 1_000_000_000L;
 
@@ -88,7 +90,10 @@ final class CatalogOperator
         }
     }
 
-    /** Draws whether to inject a fault at a rare, critical moment. Only runs that may lose logs have such faults. */
+    /**
+     * Decides at random whether to inject a fault at a rare, critical moment. Such faults occur only in runs that are
+     * allowed to lose logs.
+     */
     private boolean drawTargetedFault(final double probability)
     {
         return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
@@ -169,7 +174,10 @@ final class CatalogOperator
             .forEach(entry -> doomed.add(entry.name()));
     }
 
-    /** A disk may be lost only if the main log and the catalog survive. Only some runs may lose other logs. */
+    /**
+     * Whether the node's disk may be lost now. The main log and the catalog must always survive. Other logs must
+     * survive too, unless this run is allowed to lose logs.
+     */
     private boolean mayLoseDisk(final CatalogNode node)
     {
         final CatalogEntry catalog = whole.checker.entries.get(Catalog.ID);
@@ -247,7 +255,10 @@ final class CatalogOperator
         whole.events.after(noticeNs + whole.random.exponential(4 * STEP_NS), () -> remove(node));
     }
 
-    /** Removes a node, and shuts it down once the remaining voters know. Often a new node takes its id at once. */
+    /**
+     * Removes a node, and shuts it down once all remaining voters have stored the new membership. Often a new node then
+     * joins at once under the same id.
+     */
     private void remove(final CatalogNode node)
     {
         isBusy = true;
@@ -267,7 +278,8 @@ final class CatalogOperator
             whole.checker.onRemoved(node.id);
             if (drawTargetedFault(0.4))
             {
-                // Stall the leader, or a former leader that an earlier request may have reached.
+                // Stall the leader's agent, or that of a former leader which an earlier removal request may have
+                // reached.
                 final CatalogNode asked = whole.random.pick(whole.machines);
                 final boolean isWaiting = asked.isRunning() && !asked.mayRemove(node.id);
                 stall(isWaiting ? asked : leader);

@@ -19,9 +19,10 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One node's directory of one log in {@link WholeNodes}. A replica either forms a new log with the other initial
- * members (the founders), or joins an existing log. Both are only modelled here: a directory inspects its peers'
- * directories directly, if the links work. Once it has formed or joined the log, the directory has a {@link SimMember}.
+ * Models one node's data directory for one log in {@link WholeNodes}. A replica either forms a new log with the other
+ * initial members (the founders), or joins an existing log. No messages are exchanged for either: a directory inspects
+ * its peers' directories directly, if the links work. Once it has formed or joined the log, the directory has a {@link
+ * SimMember}.
  */
 final class CatalogReplica
 {
@@ -48,7 +49,10 @@ final class CatalogReplica
     /** The contents of a failed replica's files; null if they cannot be read. */
     private Remains remains;
 
-    /** The decided commands of a replica. Unlike real files, this omits entries that are accepted but undecided. */
+    /**
+     * What a recovery can read from a replica: its decided commands. Unlike real files, this omits entries that are
+     * accepted but undecided.
+     */
     record Remains(Salvage.Contents contents, DirectBuffer backup, long lastSlot, SimCluster log)
     {
     }
@@ -145,7 +149,10 @@ final class CatalogReplica
         return isRunning() && log.equals(formation);
     }
 
-    /** Called when the node crashes. A founder that was refused tries again after the restart. */
+    /**
+     * Called when the node crashes. If this directory was refused as a founder, because the log had been formed with
+     * another directory, it tries again after the restart.
+     */
     void onCrash()
     {
         isRefused = false;
@@ -272,7 +279,10 @@ final class CatalogReplica
         return new LogMembership(group.epoch(), group.voters(), group.membership().learners());
     }
 
-    /** Applies a membership order if this replica leads in that epoch. A null order proposes the same members. */
+    /**
+     * Makes the membership change that {@code order} describes, if this replica leads in the given epoch. If {@code
+     * order} is null, proposes a new epoch with the same members.
+     */
     void change(final int epoch, final MemberOrder order)
     {
         if (leads())

@@ -36,11 +36,14 @@ public final class CatalogRun
         return whole.nodes.report(seed, SimRun.failureOf(() -> play(whole, random, seed)));
     }
 
-    /** A quiet run has one log and hardly any faults, so that changes of nodes follow each other closely. */
+    /**
+     * Runs the workload and the faults. Every third seed gives a quiet run, which has one log and hardly any faults, so
+     * that nodes are added and removed in quick succession.
+     */
     private static void play(final WholeNodes whole, final SimRandom random, final long seed)
     {
         final boolean isQuiet = seed % 3 == 0;
-        // A later change of nodes can hide the effect of a bug, so some quiet runs have only a few changes.
+        // Some quiet runs add or remove only a few nodes, because a later change can hide the effect of a bug.
         final boolean changesNodesOften = isQuiet && seed % 9 != 3;
         final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
             .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();

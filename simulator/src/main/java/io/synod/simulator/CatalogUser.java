@@ -44,7 +44,7 @@ final class CatalogUser
         next();
     }
 
-    /** Whether the log exists, and has acknowledged a command since the nodes were healed. */
+    /** Whether the log exists, and has acknowledged a command since the faults ended. */
     boolean isServed()
     {
         return isServed && !isWaiting && recoveries == 0 && id != 0 && !isDoomed();
@@ -106,7 +106,8 @@ final class CatalogUser
     }
 
     /**
-     * Starts a recovery without waiting for it: the survivor may be lost too, which needs another recovery or a drop.
+     * Starts a recovery, but does not wait for it. The surviving replica may be lost too, in which case the log must be
+     * recovered again or dropped.
      */
     private void tryRecovery()
     {
@@ -136,7 +137,9 @@ final class CatalogUser
         return catalog.recoveries().recover(name, best.member()).thenApply(entry -> found);
     }
 
-    /** After the faults, recovers the log if it has a survivor, and otherwise drops it. */
+    /**
+     * Recovers the log if one of its replicas has survived, and otherwise drops it. Called once the faults have ended.
+     */
     private void rescue()
     {
         isWaiting = true;
@@ -182,7 +185,7 @@ final class CatalogUser
         isWaiting = true;
         final CompletableFuture<T> unused = request.whenComplete((result, failure) -> whole.events.after(0, () ->
         {
-            // A creation fails if a founder loses its directory in the middle of it.
+            // Creating the log fails if a node chosen for its first replicas loses its directory meanwhile.
             final Reason reason = reasonOf(failure);
             Violation.check(failure == null || (id == 0 && reason == Reason.NO_SUCH_LOG && whole.operator.hasLostDisks),
                 "C5", "a request of the only user of a name fails: " + failure, id);

@@ -9,7 +9,10 @@ import io.synod.annotation.Internal;
 @Internal
 public interface ClientListener
 {
-    /** Called when a session begins. {@code numbers} maps a command's index in the session, from 1, to its number. */
+    /**
+     * Called when a session begins. {@code numbers} maps a command's index in the session, counted from 1, to the
+     * number that the client gave the command.
+     */
     default void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
     {
     }
@@ -20,7 +23,8 @@ public interface ClientListener
     }
 
     /**
-     * A client receives an answer. For a query, {@code sequence} is the last command that the queried state includes.
+     * A client receives an answer. For a query, {@code sequence} identifies the last command applied before the query
+     * ran.
      */
     void onAnswer(int client, int number, long sequence, byte[] answer);
 

@@ -5,7 +5,7 @@ import io.synod.annotation.Internal;
 import io.synod.role.Timing;
 
 /**
- * The client settings that are drawn from a seed.
+ * The client settings of a simulated run, chosen at random from its seed.
  *
  * @param pauseNs          mean time between two commands of a client.
  * @param window           maximum number of requests in flight per client.

@@ -7,7 +7,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;
 
 /**
- * The disk settings that are drawn from a seed.
+ * The disk settings of a simulated run, chosen at random from its seed.
  *
  * @param segmentLength    bytes per journal file.
  * @param durability the journals' durability. With {@code WRITTEN}, processes crash but machines never lose power.
@@ -15,7 +15,7 @@ import io.synod.quorum.Membership;
  * @param rots             number of such corruptions.
  * @param keptLength       bytes of the log that are retained; {@code Long.MAX_VALUE} if it is never truncated.
  * @param snapshotInterval bytes of the log between two snapshots.
- * @param heldLength       bytes of the log that named subscriptions can retain.
+ * @param heldLength bytes of the log that named subscriptions can keep from being truncated.
  * @param size             bytes of each disk; {@code Long.MAX_VALUE} if only injected faults make it full.
  */
 @Internal

@@ -14,8 +14,8 @@ import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
 
 /**
- * Checks rule V5: a leader expires a session only if, by its own clock, it has led for the whole session timeout and
- * has seen no activity of the session for that long.
+ * Checks rule V5 of {@code docs/internals/simulator.md}: a leader expires a session only if, by its own clock, it has
+ * led for the whole session timeout and has seen no activity of the session for that long.
  */
 final class ExpiryWatch
 {

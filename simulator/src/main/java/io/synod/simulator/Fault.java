@@ -4,8 +4,8 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * One planned fault. The plan is drawn before the run, so that faults can be left out one by one when a failure is
- * shrunk.
+ * One planned fault. All faults are chosen before the run starts, so that a failing run can be minimized by leaving
+ * them out one by one.
  *
  * @param member the affected member, or the first end of a link.
  * @param other  the other end of a link, or a further parameter that depends on the kind.
@@ -44,7 +44,7 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         /** All links work again. */
         HEAL_ALL,
         /**
-         * The link between {@code member} and {@code other} goes down and up four times, and changes every
+         * The link between {@code member} and {@code other} goes down and up four times. It stays in each state for
          * {@code amount}.
          */
         FLAP,
@@ -72,8 +72,8 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         /** The link between the member and client {@code other} is cut for {@code amount}. */
         CLIENT_CUT,
         /**
-         * Frames in flight between the member and a client are lost. The lower half of {@code other} selects the
-         * client, and the upper half the streams.
+         * Frames in flight between the member and a client are lost. The lower 16 bits of {@code other} select the
+         * client, and the upper bits select the affected streams.
          */
         CLIENT_LOSS,
         /** Client {@code other} is paused for {@code amount}. */

@@ -33,7 +33,7 @@ record FaultInjector(SimCluster cluster)
         }
     }
 
-    /** Runs an operator's command, unless the member is paused until after the fault phase. */
+    /** Runs an operator's command on a member. The command is skipped if a pause delays it beyond the fault phase. */
     private void order(final SimMember member, final Runnable order)
     {
         member.input(() ->

@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 
 import io.synod.annotation.Internal;
 
-/** The faults of a run, drawn from its seed before it begins. */
+/** The faults of a run, chosen at random from its seed before the run begins. */
 @Internal
 public final class FaultPlan
 {
     private static final int SHAPES = 9;
-    /** A multiple of the fault phase's length that makes a fault outlast the run. */
+    /** A fault that lasts this many times as long as the fault phase outlasts the run. */
     private static final int FOREVER = 1000;
 
     private final SimOptions options;
@@ -39,7 +39,7 @@ public final class FaultPlan
         addFullDisks(new SimRandom(options.seed(), "fullDisks"));
     }
 
-    /** Draws a plan, in order of time. {@code isKept} selects faults by their numbers. */
+    /** Returns the faults of a run in time order. Includes only those whose numbers {@code isKept} accepts. */
     public static List<Fault> draw(final SimOptions options, final IntPredicate isKept)
     {
         final List<Fault> plan = new FaultPlan(options).plan;
@@ -49,8 +49,9 @@ public final class FaultPlan
     }
 
     /**
-     * Adds needless campaigns, either by random members or repeatedly by one. Sometimes the candidate is isolated
-     * before it wins and then campaigns again, so that old promises are still in flight while new ones never arrive.
+     * Adds unnecessary elections, started either by random members or always by the same one. Sometimes the candidate
+     * is isolated before it wins, and then campaigns again. Promises for its old ballot are then still in flight, while
+     * those for the new ballot never arrive.
      */
     private void addCampaigns(final SimRandom random)
     {

@@ -8,10 +8,11 @@ import io.synod.UnknownOutcomeException;
 import io.synod.catalog.CatalogLink;
 
 /**
- * A connection to the catalog of {@link WholeNodes}. Until the nodes are healed, some requests are late, and some
+ * A connection to the catalog of {@link WholeNodes}. Until the run's faults end, some requests are late, and some
  * responses to commands are lost.
  *
- * @param repeats whether commands may also arrive a second time, as they do when an agent resends them after a timeout.
+ * @param repeats whether commands may also arrive a second time, as they do when a catalog agent resends them after a
+ *     timeout.
  */
 record FaultyCatalogLink(WholeNodes whole, LogClient client, boolean repeats) implements CatalogLink
 {

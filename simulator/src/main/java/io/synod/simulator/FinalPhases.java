@@ -9,7 +9,8 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * Optional phases at the end of a {@link SimRun}, which inject one kind of fault into the healed members (the core).
+ * Optional phases at the end of a {@link SimRun}. Each phase injects one kind of fault into the core, which is the set
+ * of members whose earlier faults have been healed.
  */
 final class FinalPhases
 {
@@ -17,7 +18,7 @@ final class FinalPhases
     private static final double CHANCE = 0.3;
     /** The maximum number of entries appended to fill a disk. If the log is truncated, the disk may never fill up. */
     private static final int MAX_ENTRIES = 1000;
-    /** The time for a handover, which includes waiting for a late segment file, and several attempts. */
+    /** The time allowed for a leadership transfer. It covers a wait for a late segment file, and several attempts. */
     private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
 
     private final SimCluster cluster;
@@ -67,7 +68,10 @@ final class FinalPhases
         return membership.countVoters(left & ~full) >= membership.quorum().both();
     }
 
-    /** Fills a leader's disk, and returns whether it stepped down. False if the disk is not full after many entries. */
+    /**
+     * Fills a leader's disk, and returns whether the leader stepped down. Returns false if it can still append after
+     * {@link #MAX_ENTRIES} entries.
+     */
     private boolean fillsUp(final SimMember leader)
     {
         leader.disk.fill(Long.MAX_VALUE / 4);
@@ -141,7 +145,7 @@ final class FinalPhases
         }
     }
 
-    /** Keeps a member paused until the limit, except for an occasional duty cycle. */
+    /** Keeps a member paused until the limit, except that it occasionally runs one iteration of its work loop. */
     private void keepPaused(final SimMember member, final long limitNs)
     {
         if (cluster.events.nowNs() >= limitNs)

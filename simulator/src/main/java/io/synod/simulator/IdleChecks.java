@@ -16,15 +16,19 @@ import io.synod.simulator.check.Violation;
  * <ul>
  * <li>V10: a log gets a leader while a quorum is connected, even if no client uses it.
  * <li>V11: every replica notices a dead node at most half a leader timeout later than a busy replica would.
- * <li>V12: neither a node's revocation of its logs' heartbeats nor a pause of all nodes causes an election.
- * <li>B5: a log without clients falls asleep, and then has no steps and no messages.
+ * <li>V12: no election results when all nodes pause, or when a node revokes its logs' heartbeats (makes its peers ask
+ * for new ones).
+ * <li>B5: a log without clients falls asleep, and then takes no steps and sends no messages.
  * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
  * </ul>
  */
 final class IdleChecks
 {
     private static final int TIMEOUTS_TO_LEAD = 10;
-    /** The time to fall asleep. A leader may wait for 640 checks before it hands over to a better priority. */
+    /**
+     * How many leader timeouts a log may take to fall asleep. A leader may wait for about 640 of them before it
+     * transfers leadership to a member with a better priority.
+     */
     private static final int TIMEOUTS_TO_SLEEP = 1500;
     private static final long LONGEST_ALARM_NS = 1_000_000_000L;
 
@@ -101,7 +105,10 @@ final class IdleChecks
         Violation.check(elections == 0, "V12", "elections though no leader has failed", elections);
     }
 
-    /** Waits until no replica on the running nodes has had a step for a while, and then checks what they know. */
+    /**
+     * Waits until no replica on the running nodes has taken a step for a while. Then checks that their work is done,
+     * and that each knows the state of its peers.
+     */
     void awaitSleep(final long running)
     {
         final long limitNs = nodes.events.nowNs() + TIMEOUTS_TO_SLEEP * timeoutNs / (hasPriorities() ? 1 : 25);

@@ -14,8 +14,8 @@ import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 
 /**
- * One process's client of one log of {@link WholeNodes}: the production client core on simulated links. Like a real
- * one, it connects for the first request, and disconnects when it has been idle for a while.
+ * A simulated process's client of one log of {@link WholeNodes}. It runs the production client code over simulated
+ * links. Like a real client, it connects on the first request, and disconnects when it has been idle for a while.
  */
 @Internal
 public final class LogClient
@@ -48,14 +48,17 @@ public final class LogClient
     private final Map<Integer, Request> waiting = new TreeMap<>();
     /** The numbers of the requests that wait for a connection, or for capacity in the session. */
     private final Queue<Integer> unsent = new ArrayDeque<>();
-    /** The links and the session are null while there is no connection. */
+    /** The links to the members. This and {@code session} are null while there is no connection. */
     private NodeLinks links;
     private SimSession session;
     private boolean isPollScheduled;
     private long usedNs;
     private int lastNumber;
 
-    /** {@code nodeId} is the node whose link failures the client shares, or {@link WholeNodes#OUTSIDE}. */
+    /**
+     * Creates a client. {@code nodeId} is the client's node, or {@link WholeNodes#OUTSIDE}. That node's link failures
+     * also affect the client.
+     */
     public LogClient(final WholeNodes whole, final int logId, final int nodeId, final Owner owner)
     {
         this.whole = whole;
@@ -65,8 +68,8 @@ public final class LogClient
     }
 
     /**
-     * Sends a query after a delay, or a command if {@code consistency} is null. Commands are sent in the order in which
-     * their delays end.
+     * Sends a request after a delay: a command if {@code consistency} is null, and otherwise a query. Commands are sent
+     * in the order in which their delays end.
      */
     public void sendAfter(
         final long delayNs, final byte[] bytes, final Consistency consistency, final Receiver receiver)
@@ -159,7 +162,10 @@ public final class LogClient
         lost.forEach(request -> request.receiver.onOutcome(0, null, failure));
     }
 
-    /** Ignores new sessions, in which requests continue, and acknowledgements, which a reply follows. */
+    /**
+     * Passes replies and failures to each request's receiver. A new session needs no handling, because requests
+     * continue in it. Neither does an acknowledgement, because a reply follows it.
+     */
     private final class Outcomes implements ClientListener
     {
         @Override

@@ -9,7 +9,9 @@ import io.synod.annotation.Internal;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
 
-/** A subscription to a log of {@link WholeNodes}: the production subscriber core on simulated links. */
+/**
+ * A subscription to a log of {@link WholeNodes}. It runs the production {@link SubscriberCore} over simulated links.
+ */
 @Internal
 public final class LogSubscription implements Subscription
 {
@@ -19,7 +21,10 @@ public final class LogSubscription implements Subscription
     private final SubscriberCore core;
     private boolean isClosed;
 
-    /** {@code nodeId} is the node whose link failures the subscriber shares, or {@link WholeNodes#OUTSIDE}. */
+    /**
+     * Creates a subscription. {@code nodeId} is the subscriber's node, or {@link WholeNodes#OUTSIDE}. That node's link
+     * failures also affect the subscriber.
+     */
     public LogSubscription(
         final WholeNodes whole,
         final int logId,

@@ -17,7 +17,8 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * The plan of a run whose members run state machines.
+ * The plan of a {@link MachineRun}: its settings, the requests of its clients, and its faults. When a failing run is
+ * minimized, some requests are omitted.
  *
  * @param seed     determines everything that the other fields leave open.
  * @param longest  length of the longest command or query, including omitted ones.
@@ -52,7 +53,7 @@ public record MachinePlan(
     {
         final SimRandom random = new SimRandom(seed, "machines");
         final boolean hasFaults = settings.hasFaults();
-        // Members keep the connections of crashed processes for a while.
+        // Allow extra connections, because members keep those of crashed processes for a while.
         final int connected = programs == 0 ? 0 : CONNECTIONS * (programs + MAX_PROGRAM_FAULTS);
         final int clients = commands.size() + queries.size() + connected;
         final int maxBatchLength = BitUtil.findNextPositivePowerOfTwo(
@@ -80,7 +81,7 @@ public record MachinePlan(
             new ClientOptions(0, heartbeatNs / 4, 0, 0, 4 * timing.leaderTimeoutNs(), 4 * clients + 4, 64, 64, 0,
                 hasFaults ? 1 : 0),
             0,
-            // Nonzero because the fault plan has link changes. Leader leases are enabled only in that case.
+            // The number of link changes. Leader leases are enabled only if it is nonzero.
             hasFaults ? 1 : 0,
             0,
             0,
@@ -92,8 +93,8 @@ public record MachinePlan(
     }
 
     /**
-     * Multiplies the length of the fault phase, so that slow programs meet faults throughout. If the programs finish
-     * early, so does the run.
+     * Returns the factor by which the fault phase is lengthened, so that slow programs meet faults until they finish.
+     * If the programs finish early, so does the run.
      */
     private int length()
     {
@@ -101,7 +102,10 @@ public record MachinePlan(
         return hasOnlyPrograms ? new SimRandom(seed, "length").pick(1, 2, 8) : 1;
     }
 
-    /** The faults of this run, in order of time. Those with the same number are parts of one fault. */
+    /**
+     * The faults of this run, in order of time. Elements with the same number are parts of one fault, such as cutting a
+     * link and healing it.
+     */
     public List<Fault> faults()
     {
         final SimOptions options = options();
@@ -149,7 +153,10 @@ public record MachinePlan(
         }
     }
 
-    /** Makes queries reach a leader that has just been deposed, and that learns this before its client fails over. */
+    /**
+     * Adds faults that make queries reach a leader that has just been deposed. That leader learns of its successor
+     * before the querying client fails over.
+     */
     private void addDeposedLeaders(final List<Fault> faults, final SimOptions options)
     {
         final SimRandom random = new SimRandom(seed, "deposedLeaders");
@@ -164,7 +171,8 @@ public record MachinePlan(
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
             faults.add(new Fault(number, timeNs + durationNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
-            // Cut querying clients off from the new leader, or they would find it as soon as writing clients do.
+            // Cut querying clients off from the new leader, or they would switch to it as quickly as the writing
+            // clients.
             for (int asker = 0; asker < queries.size(); asker++)
             {
                 faults.add(
@@ -217,7 +225,7 @@ public record MachinePlan(
             final Fault.Kind kind = dice < 73 ? Fault.Kind.PAUSE : dice < 77 ? Fault.Kind.HAND_OVER :
                 dice < 80 ? Fault.Kind.CLOCK_STEP : dice < 83 ? Fault.Kind.EXPIRE : dice < 89 ? Fault.Kind.CLIENT_CUT :
                 dice < 93 ? Fault.Kind.CLIENT_LOSS : dice < 97 ? Fault.Kind.CLIENT_PAUSE : Fault.Kind.CLIENT_VANISH;
-            // Programs hold leases for seconds, so a smaller clock jump would not affect them.
+            // Enlarge clock jumps in runs with programs. They hold leases for seconds, so a small jump has no effect.
             final long amountNs = kind == Fault.Kind.CLOCK_STEP && programs > 0 ? STEP_FACTOR * durationNs : durationNs;
             faults.add(new Fault(number, timeNs, kind, member, kind == Fault.Kind.HAND_OVER ? other : any, amountNs));
         }

@@ -26,7 +26,7 @@ public final class MachineRun
     private final List<SimUser> users = new ArrayList<>();
     private final List<SimProgram> programs = new ArrayList<>();
 
-    /** Prepares a run, and starts the members. {@code isKept} selects faults of the plan by their numbers. */
+    /** Prepares a run, and starts the members. Only the faults whose numbers {@code isKept} accepts are injected. */
     public MachineRun(final MachinePlan plan, final Application application, final IntPredicate isKept)
     {
         this.application = application;

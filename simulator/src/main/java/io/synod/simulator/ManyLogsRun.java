@@ -8,10 +8,12 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 
 /**
- * A run of {@link SimNodes} that tests idle logs, whose replicas sleep while their nodes exchange heartbeats (pulses)
- * for them. It places three logs itself, with any quorums and without the catalog: a busy log, one that is used now and
- * then, and one that no client uses. <p> The first phase has all faults of {@link SimRun}. Then the clients leave, and
- * single faults are injected into sleeping logs. {@link IdleChecks} has the additional checks.
+ * A run of {@link SimNodes} that tests idle logs. Their replicas sleep, while their nodes exchange shared heartbeats
+ * (pulses) on their behalf. The run creates three logs directly, without the catalog and with arbitrary quorums: a busy
+ * log, one that is used now and then, and one that no client uses.
+ * <p>
+ * The first phase has all the faults of {@link SimRun}. Then the clients leave, and faults are injected one at a time
+ * into the sleeping logs. {@link IdleChecks} has the additional checks.
  */
 @Internal
 public final class ManyLogsRun
@@ -34,14 +36,16 @@ public final class ManyLogsRun
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // No write-ahead file if records are corrupted: Rot uses the journal's durable position, which would lag.
+        // Runs that corrupt records use no write-ahead file. Rot relies on the durable position stored in the journal,
+        // which lags when that file is used.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
         allMembers = options.membership().members();
         final List<ClientOptions> clients =
             List.of(options.clients(), options.clients().oneAppender(), options.clients().none());
-        // With fewer faults, logs sleep between them, and a later fault is less likely to hide a bug.
+        // Keep only a share of the faults. Logs can then sleep between faults, and a later fault is less likely to hide
+        // a bug.
         final double share = random.pick(100, 30, 10) / 100.0;
         for (final ClientOptions ofLog : clients)
         {
@@ -54,7 +58,10 @@ public final class ManyLogsRun
         retention = isAltering ? new RetentionSteps(options, nodes) : null;
     }
 
-    /** Enables truncation, so that clients expect it. Disables {@link Rot}, which needs files of full length. */
+    /**
+     * Returns options with truncation enabled, so that the simulated clients expect it. Also disables corruption by
+     * {@link Rot}, which needs files of full length.
+     */
     private static SimOptions truncating(final SimOptions drawn)
     {
         final DiskOptions disks = drawn.disks();
@@ -91,7 +98,9 @@ public final class ManyLogsRun
         return run.nodes.report(seed, SimRun.failureOf(run::runPhases));
     }
 
-    /** Schedules a log's faults. Only those of the first log affect whole nodes and their links. */
+    /**
+     * Schedules a log's faults. Faults that affect whole nodes or their links are taken only from the first log's plan.
+     */
     private void planFaults(final SimCluster log, final boolean isFirst, final double share)
     {
         final FaultInjector injector = new FaultInjector(log);
@@ -161,7 +170,8 @@ public final class ManyLogsRun
             checks.awaitLeaders(allMembers);
             if (random.chance(0.3))
             {
-                // A new membership makes the leader restart replication, with no later entry for peers to acknowledge.
+                // Propose a new membership with the same members. The leader then restarts replication, and no later
+                // entry follows for its peers to acknowledge.
                 log.operator.renew();
             }
             checks.awaitSleep(allMembers);
@@ -213,8 +223,9 @@ public final class ManyLogsRun
     }
 
     /**
-     * Revokes the standing heartbeats of a node's logs. If there are more than one pulse can list, as when many logs
-     * are dropped at once, the peers must distrust the heartbeats of all logs.
+     * Revokes heartbeats {@code count} times on a node, as when many logs are dropped at once. A revocation tells the
+     * peers that the node's pulses no longer stand for a log's last heartbeat. If there are more revocations than one
+     * pulse can list, the peers must distrust the heartbeats of all logs.
      */
     private void revokeMany(final int memberId, final int count)
     {

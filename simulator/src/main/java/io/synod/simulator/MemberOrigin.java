@@ -11,7 +11,8 @@ import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
 
 /**
- * The identity and initial state of a member. After a disk loss, the same id gets a new identity.
+ * The identity and initial state of a member. A member that replaces one with a lost disk has the same id, but a new
+ * incarnation.
  *
  * @param incarnation 0 for the first member with this id.
  * @param description the encoded membership with which its log begins.

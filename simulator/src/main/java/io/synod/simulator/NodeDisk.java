@@ -12,8 +12,8 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.simulator.check.Violation;
 
 /**
- * The disk of a node, with the production write-ahead file, which makes the journals of all named logs durable with one
- * fsync. A power loss affects this file and all journals together.
+ * The simulated disk of a node. It holds the production write-ahead file, which makes the journals of all named logs
+ * durable with one fsync. A power loss affects this file and all journals together.
  */
 final class NodeDisk extends SimPart
 {
@@ -33,11 +33,15 @@ final class NodeDisk extends SimPart
     {
         super(options, events, new SimRandom(options.seed(), "node disk" + memberId));
         this.onFailed = onFailed;
-        // The file is small, so that checkpoints are frequent, and some records are too long for a frame.
+        // The file is small, so that checkpoints are frequent, and some journal records do not fit into one frame of
+        // the file.
         ringLength = random.pick(16, 32, 128) << 10;
     }
 
-    /** Replays the write-ahead file into the journals, by log id. Returns false if the node crashes meanwhile. */
+    /**
+     * Replays the write-ahead file into the journals, which are keyed by log id. Returns false if the node crashes
+     * meanwhile.
+     */
     boolean open(final Map<Integer, SimDisk> journals)
     {
         if (!isMended && random.chance(options.crashInside() / 8))
@@ -69,7 +73,7 @@ final class NodeDisk extends SimPart
         return file;
     }
 
-    /** Syncs a journal after a delay, or with the journals that are already waiting. */
+    /** Schedules an fsync for a journal after a delay. If other journals are already waiting for one, it joins them. */
     void sync(final SimDisk journal, final long delayNs)
     {
         if (waiting.isEmpty())
@@ -118,11 +122,11 @@ final class NodeDisk extends SimPart
         {
             storage.healForce();
         }
-        // Notifying one replica may stop another replica, or the node.
+        // Check each journal again, because notifying one replica may stop another replica, or the node.
         journals.stream().filter(SimDisk::isForcing).forEach(SimDisk::onSynced);
     }
 
-    /** Crashes the node's process. Sometimes the machine loses power too, which then applies to all its journals. */
+    /** Crashes the node's process. Sometimes the machine also loses power, which affects all its journals. */
     void crash()
     {
         syncs++;

@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import io.synod.protocol.MemberSet;
 
-/** A client's links to one log of {@link WholeNodes}. A client on a node shares that node's link failures. */
+/**
+ * A client's links to one log of {@link WholeNodes}. If the client runs on a node, that node's link failures affect the
+ * client too.
+ */
 final class NodeLinks
 {
     final SimLinks all;

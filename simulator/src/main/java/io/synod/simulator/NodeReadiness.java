@@ -11,15 +11,18 @@ import io.synod.catalog.ReplicaCheck;
 import io.synod.protocol.MemberSet;
 
 /**
- * The readiness probe of one process of a {@link CatalogNode}: the production {@link ReplicaCheck}, and a model of how
- * the main log and the catalog catch up after a start.
+ * The readiness probe of a {@link CatalogNode}, from the node's start until it crashes. It combines the production
+ * {@link ReplicaCheck} with a model of how the main log and the catalog catch up after a start.
  */
 final class NodeReadiness
 {
     private final WholeNodes whole;
     private final CatalogNode node;
     private final ReplicaCheck check;
-    /** By log id, the leader's last slot at the time when this process first saw a leader. */
+    /**
+     * For each log id, the slot that this node must reach to have caught up: the leader's last slot when this process
+     * first saw a leader.
+     */
     private final Map<Integer, Long> goals = new HashMap<>();
     private final Set<Integer> caughtUp = new HashSet<>();
 

@@ -15,7 +15,7 @@ import io.synod.role.Timing;
  * @param nodes       the number of nodes at the start.
  * @param clients     the maximum number of clients per log.
  * @param longest     the maximum command length, a power of two. A low value makes replicas truncate their logs.
- * @param isLossy     whether the network drops, duplicates and delays messages until the nodes are healed.
+ * @param isLossy whether the network drops, duplicates and delays messages until the run's faults end.
  * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may cost a log its
  *                    majority.
  */
@@ -26,7 +26,10 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     private static final int MIN_MACHINES = 6;
     private static final int SNAPSHOT_INTERVAL = 8 << 10;
 
-    /** Draws the options of the nodes. Their membership includes the machines that are not in use. */
+    /**
+     * Draws the options of the nodes. The membership in these options also includes spare nodes, which are not in use
+     * at the start.
+     */
     SimOptions draw(final SimRandom random)
     {
         final Timing timing = Timing.ofHeartbeat(random.between(60 * MS, 120 * MS));
@@ -58,9 +61,9 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     }
 
     /**
-     * The options of one log. Only the main log, whose entry is null, has built-in clients. Without a retention limit,
-     * a log with a state machine keeps as little as it can, so that replicas install snapshots; other logs keep
-     * everything.
+     * Returns the options of one log. {@code entry} is null for the main log, which is the only log with built-in
+     * clients. If no retention limit is set, a log with a state machine keeps as little as it can, so that replicas
+     * have to install snapshots. A log without a state machine then keeps everything.
      */
     static SimOptions ofLog(final SimOptions nodes, final int logId, final CatalogEntry entry)
     {

@@ -6,7 +6,10 @@ import java.util.function.Consumer;
 import io.synod.annotation.Internal;
 import io.synod.role.Limits;
 
-/** A {@link SimRun} with a single producer, two that compete for one name, and a client with atomic appends. */
+/**
+ * A {@link SimRun} with four extra clients: a producer with a unique name, two producers that compete for one name, and
+ * a nameless client that makes atomic appends.
+ */
 @Internal
 public final class ProducersRun
 {

@@ -13,8 +13,9 @@ import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
 /**
- * A run that tests the readiness probes, with an operator who trusts them as Kubernetes does. As soon as all {@link
- * WholeNodes} are ready, one is restarted, loses replicas, or gets an empty disk. No log may lose its majority.
+ * A run that tests the readiness probes, with an operator who trusts them as Kubernetes does. As soon as all nodes of
+ * {@link WholeNodes} are ready, one of them is restarted, loses replicas, or gets an empty disk. No log may lose its
+ * majority.
  */
 @Internal
 public final class RestartsRun
@@ -80,13 +81,13 @@ public final class RestartsRun
             case 2 -> node.damage(some);
             default -> whole.operator.replace(node);
         }
-        // A slow agent, on this node or on a leader, stretches the time in which replicas are missing.
+        // Stall a random node's catalog agent. If it is this node's or a leader's, replicas stay missing for longer.
         random.pick(nodes).stall(true, random.exponential(SECOND_NS / 2));
     }
 
     /**
-     * Waits until all nodes are ready (R2), then checks that each log would survive the loss of any node (R1). Calls
-     * every probe each time, because probes have state.
+     * Waits until all nodes are ready (rule R2), then checks that each log would survive the loss of any node (rule
+     * R1). Each round calls every node's probe, even after one has failed, because probes have state.
      */
     private void awaitReadiness()
     {

@@ -10,9 +10,11 @@ import io.synod.simulator.check.Violation;
 /**
  * Simulates an operator who alters the retention of running logs, and checks what the logs keep:
  * <ul>
- * <li>E1: no command is deleted while the age or the minimum size keeps it, unless the size cap requires it.
+ * <li>E1: no command is deleted while the retention by age or by minimum size still covers it, unless the size cap
+ * requires it.
  * <li>E2: an idle log is within its cap, and has no file that its minimum size does not need.
- * <li>E3: expired commands are deleted also from an idle log, and so are their files, except for undecided slots.
+ * <li>E3: expired commands are deleted even from an idle log. So are their files, unless undecided slots still need
+ * them.
  * <li>E4: a log sleeps until a command expires, and indefinitely if it has no commands.
  * </ul>
  */
@@ -24,7 +26,10 @@ final class RetentionSteps
     /** An age that is longer than the differences between the simulated wall clocks. */
     private static final long DAY_NS = 86_400 * SECOND_NS;
 
-    /** The time for a deletion. It allows for slow clocks, replicated time at half speed and a damaged snapshot. */
+    /**
+     * The time allowed for a deletion. It covers slow clocks, a damaged snapshot, and the log's time advancing at half
+     * speed, as it does while it is ahead of the leader's clock.
+     */
     private static final long DELETION_NS = 60 * SECOND_NS;
 
     /** The options {@code retention.bytes}, {@code retention.age} and {@code retention.maxBytes}. */
@@ -61,7 +66,7 @@ final class RetentionSteps
         nodes.events.after(SECOND_NS / 10, this::propagateLimits);
     }
 
-    /** Lowers the retention of logs without clients and faults step by step, until they are empty. */
+    /** Lowers the retention step by step until the logs are empty. Call this when clients and faults have stopped. */
     void emptyIdleLogs(final IdleChecks checks, final long allMembers)
     {
         rest(checks, allMembers);
@@ -118,7 +123,10 @@ final class RetentionSteps
         }
     }
 
-    /** Whether the size cap justifies the removal of all files before the first one, whatever slots they contained. */
+    /**
+     * Whether the size cap justifies the removal of every file before the journal's first remaining one, whatever slots
+     * those files contained.
+     */
     static boolean isCutToCap(final Limits limits, final MappedJournal journal)
     {
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
@@ -139,8 +147,8 @@ final class RetentionSteps
             {
                 continue;
             }
-            // Sizes are measured in files, and a slot that was filled in late is attributed to the file of the slots
-            // after it.
+            // Size limits apply to whole files. A slot that was written late, after higher slots, counts as part of the
+            // earliest file that holds a higher slot.
             filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
             final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= replica.timeNs() - limits.ageNs();
             final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);

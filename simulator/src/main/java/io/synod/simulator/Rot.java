@@ -9,7 +9,10 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 
-/** Corrupts records on a disk, but only those that the journal can prove to have been durable. */
+/**
+ * Simulates bit rot by corrupting journal records on a disk. It damages only records that the journal can prove to have
+ * been durable, because damage to others would look like a torn write.
+ */
 record Rot(BlockStorage storage, int segmentLength, SimRandom random)
 {
     private static final int RECENT_RECORDS = 8;
@@ -17,7 +20,10 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
     /** The first format in which the mark file records where the journal begins. */
     private static final int TRUNCATED_FORMAT = 2;
 
-    /** The durable position stored in the last durable record. Damage after that position looks like a torn write. */
+    /**
+     * Returns the durable position that is stored in the header of the last durable record. Recovery treats damage
+     * after that position as a torn write.
+     */
     long durableMark(final LongArrayList ends, final MemoryJournal memory, final int durableRecords)
     {
         if (durableRecords == 0)
@@ -128,7 +134,10 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         return hasBody ? record.body().capacity() : 0;
     }
 
-    /** Whether a position is untruncated, according to the mark file. A segment that still exists may await reuse. */
+    /**
+     * Whether a position has not been truncated, according to the mark file, which records where the journal begins.
+     * The existence of a segment file proves nothing, because a truncated file may be kept for reuse.
+     */
     private boolean isThere(final long position)
     {
         final UnsafeBuffer mark = storage.bytes("mark");

@@ -14,8 +14,9 @@ public enum Scenario
     /** All faults, with fixed timeouts: {@link SimRun}. */
     FAULTS(1, 0),
     /**
-     * All faults, with timeouts that follow the measured round trips. Its seeds have equal priorities, because these
-     * runs would count a handover to a better priority as a needless election.
+     * All faults, with timeouts that adapt to the measured round-trip times. Only seeds that give all members the same
+     * priority are allowed, because a transfer of leadership to a member with a better priority would count as a
+     * needless election.
      */
     MEASURED(8, 1),
     /** Slow, distant links under overload: {@link WideAreaRun}. */
@@ -40,7 +41,10 @@ public enum Scenario
         this.remainder = remainder;
     }
 
-    /** Whether this scenario runs the seed as part of a series. Expensive scenarios run fewer seeds. */
+    /**
+     * Whether this scenario runs the seed when several scenarios share a range of seeds. Expensive scenarios run fewer
+     * seeds.
+     */
     public boolean takes(final long seed)
     {
         return Math.floorMod(seed, seedsPerRun) == remainder;
@@ -81,7 +85,10 @@ public enum Scenario
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Two of three seeds get long entries, so that a few in flight make the leader probe instead of resending. */
+    /**
+     * Returns the options for {@link #MEASURED}. Two seeds in three get long entries. With a few of those
+     * unacknowledged, a timeout makes the leader probe the peer instead of resending them.
+     */
     private static SimOptions measuredOptions(final long seed)
     {
         final SimOptions drawn = SimOptions.draw(seed);

@@ -22,7 +22,7 @@ public final class SeedRunner
     private final long deadlineNs;
     private final int threads;
 
-    /** Runs up to {@code seeds} seeds, for up to {@code maxTimeNs}, but at least one. */
+    /** Creates a runner that stops after {@code seeds} seeds or {@code maxTimeNs}, but runs at least one seed. */
     public SeedRunner(final long fromSeed, final long seeds, final long maxTimeNs, final int threads)
     {
         this.nextSeed = new AtomicLong(fromSeed);

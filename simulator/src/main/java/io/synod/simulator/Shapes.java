@@ -4,8 +4,8 @@ package io.synod.simulator;
 import io.synod.annotation.Internal;
 
 /**
- * Shapes of network partitions. The member at the centre has number 0. Chain, star and constrained are the partial
- * partitions of Ng, Haridi, Carbone: "Omni-Paxos", EuroSys 2023, section 2.
+ * Shapes of network partitions. The member at the centre has number 0. {@link #CHAIN}, {@link #STAR} and {@link
+ * #CONSTRAINED} are the partial partitions described in Ng, Haridi, Carbone: "Omni-Paxos", EuroSys 2023, section 2.
  */
 @Internal
 public final class Shapes
@@ -22,7 +22,7 @@ public final class Shapes
     public static final int CHAIN = 4;
     /** All members are connected only to the centre, so any other leader loses its quorum. */
     public static final int STAR = 5;
-    /** A star whose last member is completely isolated: the constrained election. */
+    /** A star whose last member is completely isolated. The Omni-Paxos paper calls this "constrained election". */
     public static final int CONSTRAINED = 6;
     /** The centre receives from all members, but its own messages are lost. */
     public static final int MUTE = 7;

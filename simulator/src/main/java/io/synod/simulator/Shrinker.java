@@ -10,8 +10,9 @@ import java.util.function.Predicate;
 import io.synod.annotation.Internal;
 
 /**
- * Removes planned faults while the same invariant still breaks (Zeller, Hildebrandt: "Simplifying and Isolating
- * Failure-Inducing Input", 2002). The result is a minimal schedule for debugging.
+ * Minimizes a failing run by removing planned faults for as long as the same invariant still breaks (Zeller,
+ * Hildebrandt: "Simplifying and Isolating Failure-Inducing Input", 2002). The result is a minimal schedule for
+ * debugging.
  */
 @Internal
 public final class Shrinker
@@ -21,8 +22,8 @@ public final class Shrinker
     }
 
     /**
-     * Shrinks a run that has failed with all its faults, in up to {@code maxRuns} runs. Returns the numbers of the
-     * faults that are enough to break the same invariant; empty if it needs none.
+     * Minimizes a run that failed with its full fault plan, using up to {@code maxRuns} reruns. Returns the numbers of
+     * the faults that are enough to break the same invariant; empty if it breaks without faults.
      */
     public static List<Integer> shrink(final SimReport failed, final int maxRuns)
     {
@@ -36,8 +37,8 @@ public final class Shrinker
     }
 
     /**
-     * Shrinks a set of numbers that fails, in up to {@code maxRuns} attempts. Returns a failing subset in the original
-     * order. Unless the attempts ran out, removing any one of its numbers makes the failure disappear.
+     * Returns a subset of {@code all}, in the original order, for which {@code stillFails} is true. Makes up to {@code
+     * maxRuns} attempts. Unless they run out, removing any one number from the result makes the failure disappear.
      */
     public static List<Integer> shrink(
         final List<Integer> all, final int maxRuns, final Predicate<Set<Integer>> stillFails)

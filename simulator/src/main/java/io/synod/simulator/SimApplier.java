@@ -22,8 +22,8 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Runs a member's state machine from one start to the next crash. Does the work of a node's replica thread and applier
- * thread on one thread, and randomly skips steps, so that either may lag.
+ * Runs a member's state machine from the member's start until it crashes. Does the work of a node's replica thread and
+ * applier thread on one thread, and randomly skips steps, so that either may lag.
  */
 final class SimApplier implements MemberServices
 {
@@ -32,7 +32,7 @@ final class SimApplier implements MemberServices
     /** The length of the rings between the two threads, which is large enough for state digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
-    /** As on a node, the applier gets steps for this long after its last work, to send its digests. */
+    /** As on a node, the applier keeps being run for this long after its last work, so that it can send its digests. */
     private static final long LINGER_NS = 500_000_000L;
 
     private final Replica replica;
@@ -63,7 +63,7 @@ final class SimApplier implements MemberServices
         this.random = random;
         this.source = source;
         final ReplicatedStateMachine machine = source.newMachine(replica.memberId());
-        // The application observes the state machine's exceptions itself.
+        // Ignore reported problems: the application under test observes the state machine's exceptions itself.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
         mailbox.limit().use(machine.limit());
@@ -118,7 +118,8 @@ final class SimApplier implements MemberServices
     }
 
     /**
-     * Simulates the applier thread, which sees what is published at the end of a duty cycle. Returns the work count.
+     * Simulates one step of the applier thread, and returns the work count. The applier sees decided slots only when
+     * they are published, at the end of the replica's duty cycle.
      */
     int apply(final long nowNs)
     {

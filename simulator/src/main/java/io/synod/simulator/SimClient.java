@@ -17,9 +17,9 @@ import io.synod.client.Members;
 import io.synod.simulator.check.Violation;
 
 /**
- * An appending client: the production client core, polled at intervals, with a few requests in flight. It sometimes
- * closes its session, pauses for longer than the session timeout, or crashes and is replaced. Every command carries a
- * unique number.
+ * A simulated client that appends commands. It polls the production {@link ClientCore} at intervals, and keeps a few
+ * requests in flight. It sometimes closes its session, pauses for longer than the session timeout, or crashes and is
+ * replaced. Every command carries a unique number.
  */
 final class SimClient extends SimPolled implements AckHandler
 {
@@ -67,7 +67,7 @@ final class SimClient extends SimPolled implements AckHandler
         isClosing = false;
     }
 
-    /** Forgets the acknowledgements of commands appended after the backup, because a restore loses these commands. */
+    /** Handles a restore from a backup: forgets the acknowledgements of the commands that were lost, and crashes. */
     void restore()
     {
         acknowledged.removeIf(done -> done[1] > clients.order.commandCount());

@@ -31,8 +31,9 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * The client-facing side of a member: its ends of the client links, and the production {@link ClientService} and {@link
- * FeedTable} (subscriptions). Both are created at each start, and driven as in a node's duty cycle.
+ * The client-facing side of a simulated member. It holds the member's ends of the client links, the production {@link
+ * ClientService}, and the {@link FeedTable}, which serves subscriptions. The last two are created at each start, and
+ * driven as in a node's duty cycle.
  */
 final class SimClientService implements ResponseLinks, Feeds
 {
@@ -220,7 +221,10 @@ final class SimClientService implements ResponseLinks, Feeds
         return applier == null ? workCount : workCount + applier.apply(nowNs);
     }
 
-    /** How long the member may sleep. In a real node, a separate thread serves the subscriptions. */
+    /**
+     * How long the member may sleep. It stays awake while it has subscriptions, which a real node serves on a separate
+     * thread.
+     */
     long restNs()
     {
         return feeds.feedCount() > 0 ? 0 :

@@ -30,7 +30,7 @@ final class SimClients
     private long instances;
     /** The bytes of all commands that appenders have offered. */
     long offeredBytes;
-    /** Whether appenders mostly only keep their sessions alive. */
+    /** Whether appenders send commands only rarely, and otherwise just keep their sessions alive. */
     boolean areRare;
 
     SimClients(final SimCluster cluster)
@@ -55,7 +55,10 @@ final class SimClients
         all.addAll(subscribers);
     }
 
-    /** The clients' timeouts. Keep-alives suffice for the worst clock drift, and no member is abandoned too soon. */
+    /**
+     * The clients' timeouts. Keep-alives are frequent enough for the worst clock drift, and a client does not give up
+     * on a member too soon.
+     */
     ClientTimes times()
     {
         final long keepAliveNs = options.clients().sessionTimeoutNs() / 6;
@@ -69,7 +72,7 @@ final class SimClients
         return new SimLinks(this, random, ++connections);
     }
 
-    /** Returns a new id for a producer instance, which lasts from one start to the next crash. */
+    /** Returns a new id for a producer instance. A producer gets a new id each time it starts. */
     long newInstance()
     {
         return ++instances;
@@ -145,7 +148,7 @@ final class SimClients
         return appenders.stream().mapToLong(SimClient::sessionsLost).sum();
     }
 
-    /** Checks, after a long quiet period, that members keep no connections or feeds of dead clients. */
+    /** Checks, after a long quiet period, that members keep no connections or subscriptions of dead clients. */
     void checkForgotten(final List<SimClientService> sides)
     {
         int feeds = 0;

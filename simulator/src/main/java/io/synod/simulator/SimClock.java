@@ -36,7 +36,7 @@ final class SimClock
         return (hasTimeServer ? START_NS + events.nowNs() : localNs()) + wallOffsetNs;
     }
 
-    /** How long it takes this clock to advance by {@code localNs}. */
+    /** Returns how much virtual time passes while the monotonic clock advances by {@code localNs}. */
     long elapsedNs(final long localNs)
     {
         return localNs <= 0 ? 0 : 1 + (long)Math.ceil(Math.min(localNs, NEVER_NS) / rate);
