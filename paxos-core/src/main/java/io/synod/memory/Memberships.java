@@ -19,7 +19,7 @@ public final class Memberships
     {
     }
 
-    /** The digest of a member's first incarnation; not 0. */
+    /** Returns the made-up digest that identifies a member's first incarnation; never 0. */
     public static long digestOf(final int memberId)
     {
         return 1000L + memberId;
@@ -36,7 +36,7 @@ public final class Memberships
         return digests;
     }
 
-    /** Describes a membership as in {@link MembershipDescriptor}, without addresses. */
+    /** Encodes a membership in the format of {@link MembershipDescriptor}, without addresses. */
     public static DirectBuffer describe(final Membership membership, final long[] digests)
     {
         final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
@@ -51,8 +51,8 @@ public final class Memberships
     }
 
     /**
-     * Describes a membership with majority quorums and first incarnations. {@code voters} and {@code learners} are
-     * {@link MemberSet}s.
+     * Encodes a membership with majority quorums, in which each member has its first incarnation. {@code voters} and
+     * {@code learners} are {@link MemberSet}s.
      */
     public static DirectBuffer describe(final int epoch, final long voters, final long learners)
     {

@@ -21,8 +21,8 @@ import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.Slot;
 
 /**
- * An in-memory journal that keeps every record, so that a test can cut it off to simulate a crash, and restart from the
- * remaining records.
+ * An in-memory journal that keeps every record, so that a test can drop the last records to simulate a crash, and
+ * restart from the remaining records.
  */
 public final class MemoryJournal implements Journal
 {
@@ -289,8 +289,8 @@ public final class MemoryJournal implements Journal
     }
 
     /**
-     * Replays one record, for a caller that replays another journal in lockstep. Returns the record, to which
-     * {@link #place} and {@link #stage} now refer.
+     * Replays one record, for a caller that replays another journal in lockstep. Returns the record. The next {@link
+     * #place} or {@link #stage} applies to it.
      */
     public MemoryRecord replayOne(final int index)
     {

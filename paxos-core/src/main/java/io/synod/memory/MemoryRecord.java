@@ -10,8 +10,8 @@ import io.synod.protocol.Entry;
 /**
  * An immutable record of a {@link MemoryJournal}.
  *
- * @param slot      the entry's slot, or for a decided mark, the last decided slot.
- * @param chainFrom   the first slot that the leader sent to this member in sequence.
+ * @param slot the entry's slot, or the last decided slot if the type is {@code DECIDED_MARK}.
+ * @param chainFrom the first of the consecutive slots that the leader has sent to this member.
  * @param recoveryEnd the last slot that the leader recovered from earlier ballots.
  */
 public record MemoryRecord(
@@ -40,7 +40,7 @@ public record MemoryRecord(
         DECIDED_ENTRY,
         PROMISE,
         DECIDED_MARK,
-        /** A decided mark that includes the acceptor's state. */
+        /** A checkpoint of the acceptor's state. It also serves as a {@link #DECIDED_MARK}. */
         STATE,
         SNAPSHOT
     }

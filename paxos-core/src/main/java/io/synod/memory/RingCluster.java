@@ -14,8 +14,8 @@ import io.synod.replica.ReplicaConfig;
 import io.synod.role.Limits;
 
 /**
- * A single-threaded cluster on allocation-free in-memory ports. It measures the core, plus the copies that any
- * transport and journal would make. A message sent in one step is delivered in the next.
+ * A single-threaded cluster for benchmarks, with in-memory journals and messages that allocate nothing. It measures the
+ * core, plus the copying that any transport and journal would do. A message sent in one step is delivered in the next.
  */
 public final class RingCluster
 {
@@ -29,7 +29,7 @@ public final class RingCluster
     private final MessageRing messages;
     private long nowNs;
 
-    /** Creates a cluster of voters in which member 0 leads, and its first entry is decided on every member. */
+    /** Creates a cluster of voters and runs it until member 0 leads and its first entry is decided on every member. */
     public RingCluster(final int memberCount, final int maxCommandLength)
     {
         final int batchLength = maxCommandLength + 64;
@@ -65,8 +65,8 @@ public final class RingCluster
     }
 
     /**
-     * Offers the command at offset 0 and runs the leader, so that the command gets its own slot and is sent
-     * immediately. Returns the result of {@link Replica#offer}.
+     * Offers a command, which starts at offset 0 of its buffer, and runs the leader, so that the command gets its own
+     * slot and is sent immediately. Returns the result of {@link Replica#offer}.
      */
     public long offer(final long session, final long requestId, final DirectBuffer command, final int length)
     {
@@ -85,7 +85,7 @@ public final class RingCluster
         }
     }
 
-    /** Delivers the messages, makes the journals durable, and runs one duty cycle of each member. */
+    /** Delivers the messages, makes the journals durable, and calls each member's {@code doWork} once. */
     public void step()
     {
         nowNs += STEP_NS;

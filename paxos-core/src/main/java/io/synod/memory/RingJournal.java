@@ -19,7 +19,7 @@ public final class RingJournal implements Journal
 {
     private static final int HEADER_LENGTH = 64;
 
-    /** The number of longs per record, which is two cache lines. */
+    /** The number of longs per record. A record occupies two cache lines. */
     private static final int WORDS = 16;
     private static final int SLOT = 0;
     private static final int BALLOT = 1;
@@ -39,7 +39,7 @@ public final class RingJournal implements Journal
     /** The records, {@code WORDS} longs each, indexed by the low bits of the record number. */
     private final long[] words;
 
-    /** The numbers of each slot's current record and of its staged record. */
+    /** Each slot's record number: of its current record in {@code placed}, and of its staged one in {@code staged}. */
     private final long[] placed;
     private final long[] staged;
 
@@ -54,7 +54,7 @@ public final class RingJournal implements Journal
      */
     public RingJournal(final int capacity, final int bodyCapacity)
     {
-        // Promises and marks use record numbers too. Double the capacity, so that they evict no entry.
+        // Double the capacity, so that records without an entry, such as promises, evict no entry.
         final int records = 2 * capacity;
         this.mask = records - 1;
         this.bodyCapacity = bodyCapacity;
@@ -283,7 +283,10 @@ public final class RingJournal implements Journal
         return tailPosition;
     }
 
-    /** Returns the index of the record that a table has for a slot; negative if there is none or it was overwritten. */
+    /**
+     * Looks up a slot in {@code placed} or {@code staged}, and returns its record's index in {@code words}. The result
+     * is negative if there is no record, or it was overwritten.
+     */
     private int indexOf(final long[] table, final long slot)
     {
         final long number = slot < Slot.FIRST ? 0 : table[(int)slot & mask];

@@ -4,8 +4,9 @@ package io.synod.port;
 import io.synod.protocol.LogExtent;
 
 /**
- * A checkpoint of the acceptor's state, equivalent to replaying all earlier journal records. It is written only while
- * no recovered slots are staged. The journal can be truncated up to such a checkpoint. Reusable.
+ * A checkpoint of the acceptor's state, equivalent to replaying all earlier journal records. The journal can be
+ * truncated up to such a checkpoint. None is written while slots are staged, that is, stored for a new leader but not
+ * yet accepted. Instances are reusable.
  */
 public final class AcceptorState extends LogExtent
 {
@@ -14,8 +15,8 @@ public final class AcceptorState extends LogExtent
     private long timeNs;
 
     /**
-     * Sets the promised ballot, and the ballot, first slot (at least 1) and last slot of the chain: the consecutive
-     * slots that the acceptor has accepted at one ballot.
+     * Sets the promised ballot and the <i>chain</i>: the consecutive slots that the acceptor has accepted at one
+     * ballot. The chain is given by that ballot, its first slot (at least 1) and its last slot.
      */
     public AcceptorState chain(
         final long newPromisedBallot, final long newChainBallot, final long newChainFrom, final long newAcceptedThrough)

@@ -57,7 +57,10 @@ public interface Journal extends JournalRecords
      */
     long closeBody(long chainFrom, long recoveryEnd, Entry entry);
 
-    /** Appends an accepted entry with its body. For the two slots, see {@link Outbox#sendAccept}. */
+    /**
+     * Appends an accepted entry with its body. For {@code chainFrom} and {@code recoveryEnd}, see {@link
+     * Outbox#sendAccept}.
+     */
     long appendAccept(long chainFrom, long recoveryEnd, Entry entry);
 
     /**
@@ -74,15 +77,21 @@ public interface Journal extends JournalRecords
     long appendDecidedMark(long decidedThrough);
 
     /**
-     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It also serves as an
+     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It also serves as a
      * {@linkplain #appendDecidedMark decided mark}.
      */
     long appendState(AcceptorState state);
 
-    /** Whether the newest segment has no checkpoint of the acceptor yet. Stays true until {@link #appendState}. */
+    /**
+     * Whether the journal's newest segment file has no checkpoint of the acceptor yet. Stays true until {@link
+     * #appendState}.
+     */
     boolean isStateDue();
 
-    /** Whether only the space reserved for promises and snapshots is left. Optional decided marks are then skipped. */
+    /**
+     * Whether only the space reserved for promises and snapshots is left. The replica then skips optional calls of
+     * {@link #appendDecidedMark}.
+     */
     default boolean isNearlyFull()
     {
         return false;

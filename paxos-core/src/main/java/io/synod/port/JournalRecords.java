@@ -13,10 +13,16 @@ public interface JournalRecords
     /** Makes the record that was last appended or replayed the current one for its slot. */
     void place(long slot);
 
-    /** Stages the record that was last appended or replayed. The slot's current record does not change yet. */
+    /**
+     * Stages the record that was last appended or replayed, that is, sets it aside for {@link #adopt}. The slot's
+     * current record does not change yet.
+     */
     void stage(long slot);
 
-    /** Makes the staged records in {@code [fromSlot, throughSlot]} current, if any, and discards the rest. */
+    /**
+     * Makes the staged records in {@code [fromSlot, throughSlot]} current, if any, and discards all other staged
+     * records.
+     */
     void adopt(long fromSlot, long throughSlot);
 
     void dropStaged();
@@ -39,7 +45,9 @@ public interface JournalRecords
     /** Reads a slot's staged entry, whose body is valid until the next read or append. */
     boolean readStaged(long slot, Entry into);
 
-    /** Reads a slot's current entry without its body, which may be damaged. Returns false if the slot is empty. */
+    /**
+     * Reads only the header of a slot's current entry, even if the body is damaged. Returns false if the slot is empty.
+     */
     boolean readHeader(long slot, Entry into);
 
     /** Whether the body of a slot's current entry is damaged. */

@@ -7,8 +7,8 @@ import io.synod.protocol.PromisePart;
 
 /**
  * Sends messages to peers, which receive them through {@link Inbox}. A method returns false under back pressure:
- * nothing was sent, and the caller retries in a later duty cycle. Object arguments are copied before the call returns.
- * Messages may be lost, delayed, duplicated or reordered.
+ * nothing was sent, and the caller retries in a later iteration of its event loop. Object arguments are copied before
+ * the call returns. Messages may be lost, delayed, duplicated or reordered.
  */
 public interface Outbox
 {
@@ -36,9 +36,9 @@ public interface Outbox
 
     /**
      * Reports to a leader which slot this member needs next. Sent after an out-of-order accept, and while recovered
-     * slots are staged (stored, but not accepted until slot {@code recoveryEnd} arrives). {@code Slot.NONE} means that
-     * this member has nothing from the stream. {@code isReport} marks a response to staged entries only, which does not
-     * indicate a loss.
+     * slots are staged (stored, but not accepted until slot {@code recoveryEnd} arrives). An {@code expectedSlot} of
+     * {@code Slot.NONE} means that this member has nothing from the leader's stream. If {@code isReport} is true, the
+     * message only reports progress in staging, and does not indicate a loss.
      */
     boolean sendGap(int to, long ballot, long expectedSlot, boolean isReport);
 
@@ -47,7 +47,10 @@ public interface Outbox
 
     boolean sendHeartbeat(int to, Heartbeat heartbeat);
 
-    /** Asks for the entries in {@code [fromSlot, slotLimit)}: missing decided ones, or recovered ones. */
+    /**
+     * Asks for the entries in {@code [fromSlot, slotLimit)}. They are decided entries that this member lacks, or
+     * entries that it must recover as a candidate.
+     */
     boolean sendFetch(int to, long fromSlot, long slotLimit);
 
     /**
@@ -57,8 +60,8 @@ public interface Outbox
     boolean sendFill(int to, long decidedThrough, Entry entry);
 
     /**
-     * Transfers leadership: asks a peer that has accepted the whole log to campaign now. The transfer is automatic
-     * unless an operator chose the peer.
+     * Transfers leadership: asks a peer that has accepted the whole log to campaign now. {@code isAutomatic} is false
+     * if an operator chose the peer.
      */
     boolean sendHandOver(int to, long ballot, boolean isAutomatic);
 }

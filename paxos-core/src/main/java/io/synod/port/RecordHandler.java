@@ -17,6 +17,6 @@ public interface RecordHandler
     /** The first record of a truncated journal: the state that the deleted records had produced. */
     void onStateRecord(AcceptorState state);
 
-    /** A snapshot from a peer, with the highest ballot and the last slot of the entries that it covers. */
+    /** A snapshot from a peer. It replaces the entries through {@code slot}, whose highest ballot is {@code ballot}. */
     void onSnapshotRecord(long ballot, long slot);
 }

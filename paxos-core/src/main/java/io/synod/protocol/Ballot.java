@@ -13,7 +13,7 @@ public final class Ballot
     /** No ballot: lower than every real one. */
     public static final long NONE = 0;
 
-    /** Greatest round that fits with a member id into a positive {@code long}. */
+    /** The greatest round for which a ballot is still a positive {@code long}. */
     public static final long MAX_ROUND = Long.MAX_VALUE >> 8;
 
     /** Greatest member id, because a {@link MemberSet} has 64 bits. */
@@ -23,7 +23,7 @@ public final class Ballot
     {
     }
 
-    /** The ballot of a round, from 1 to {@link #MAX_ROUND}, and a member id, from 0 to {@link #MAX_MEMBER_ID}. */
+    /** Combines a round (1 to {@link #MAX_ROUND}) and a member id (0 to {@link #MAX_MEMBER_ID}) into a ballot. */
     public static long pack(final long round, final int memberId)
     {
         return round << 8 | memberId;

@@ -19,9 +19,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+---------------+-------+-------+- - - - - - - - - - - - -+
  * </pre>
  * <p>
- * All fields are little-endian. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A
- * {@link EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. Release 0.0.3 uses
- * only the lower 32 bits of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
+ * All fields are little-endian. This class also defines the bodies of session entries, shown with their lengths in
+ * bytes. A {@link EntryKind#SESSION_CLOSE} body is {@code sessionId(8) reason(4) zero(4)}. A {@link
+ * EntryKind#SESSION_OPEN} body is {@code owner(8)}, or empty if the session has no owner. Release 0.0.3 uses only the
+ * lower 32 bits of the owner. In a producer's session, a {@link ProducerDescriptor} follows the owner.
  */
 @Internal
 public final class BatchDescriptor
@@ -69,7 +70,7 @@ public final class BatchDescriptor
         return buffer.getInt(offset + LENGTH_OFFSET, LITTLE_ENDIAN);
     }
 
-    /** Writes the header of a command of this length, and the zeros after the command. */
+    /** Writes the header and the trailing padding for a command of {@code length} bytes. */
     public static void putHeader(
         final MutableDirectBuffer buffer,
         final int offset,

@@ -9,8 +9,9 @@ import org.agrona.DirectBuffer;
 import io.synod.annotation.Internal;
 
 /**
- * Computes a CRC32C over ranges of buffers. Not thread-safe. It allocates a view of an off-heap buffer when it first
- * reads a long range of that buffer, and caches the last {@link #VIEWS} views.
+ * Computes a CRC32C over ranges of buffers. Not thread-safe. Long ranges of an off-heap buffer are read through a view
+ * (a duplicate {@code ByteBuffer}). An instance allocates a view on first use, and caches the last {@link #VIEWS}
+ * views.
  */
 @Internal
 public final class BufferCrc
@@ -28,7 +29,7 @@ public final class BufferCrc
     private static final int VIEWS = 8;
 
     private final CRC32C crc = new CRC32C();
-    /** Allocated lazily, because a member has one instance per client. */
+    /** The copy buffer. It is allocated lazily, because a member has one {@code BufferCrc} per client. */
     private byte[] chunk;
     private final long[] addresses = new long[VIEWS];
     private final ByteBuffer[] views = new ByteBuffer[VIEWS];
@@ -81,7 +82,7 @@ public final class BufferCrc
         }
     }
 
-    /** Returns a cached duplicate, because other code may depend on the original's position and limit. */
+    /** Returns a cached duplicate of a buffer, because other code may depend on the original's position and limit. */
     private ByteBuffer viewOf(final ByteBuffer owner, final long address)
     {
         for (int i = 0; i < VIEWS; i++)

@@ -66,7 +66,10 @@ public final class Entry
         return this;
     }
 
-    /** The sequence of the entry's first command, or of the log's next command if the entry has none. At least 1. */
+    /**
+     * The sequence (number in the log, from 1) of the entry's first command. If the entry has no commands, this is the
+     * sequence of the log's next command.
+     */
     public long firstSequence()
     {
         return firstSequence;
@@ -93,7 +96,7 @@ public final class Entry
         return this;
     }
 
-    /** The epoch of the membership that applies to this slot, from 1. */
+    /** The number of the membership that applies to this slot. Epochs start at 1. */
     public int epoch()
     {
         return epoch;

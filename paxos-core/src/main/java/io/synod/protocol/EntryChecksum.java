@@ -8,9 +8,9 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Computes the CRC32C (Castagnoli) of a value. It covers all fields that stay the same when a later leader proposes the
- * value again. The leader that creates the value computes it, and it is verified after each read from disk or from a
- * message.
+ * Computes the CRC32C (Castagnoli) of an entry's value: all fields that stay the same when a later leader proposes the
+ * entry again. The leader that creates the value computes the checksum, which is verified after each read from disk or
+ * from a message.
  *
  * <pre>
  *    0               8               16              24              32      36      40      44
@@ -25,7 +25,7 @@ public final class EntryChecksum
 {
     private static final int HEADER_LENGTH = 44;
 
-    /** Bodies up to this length are copied after the header, because one CRC call is faster than two. */
+    /** Bodies up to this length are copied into the header's buffer, because one CRC call is faster than two. */
     private static final int SMALL_LENGTH = 1024;
 
     private final BufferCrc crc = new BufferCrc();

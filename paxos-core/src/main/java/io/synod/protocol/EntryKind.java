@@ -16,7 +16,7 @@ public final class EntryKind
     /** No commands. Each new leader proposes one, so that an entry of its own ballot is decided soon. */
     public static final byte NO_OP = 2;
 
-    /** Opens a session. Its id is the slot of the entry. */
+    /** Opens a session. The session's id is the slot of the entry. */
     public static final byte SESSION_OPEN = 3;
 
     /** Closes a session, at its owner's request or because it expired. */

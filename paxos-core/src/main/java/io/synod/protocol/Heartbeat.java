@@ -5,7 +5,7 @@ import io.synod.annotation.Internal;
 
 /**
  * The periodic message from each member to its peers: which members it can hear, which leader it follows, and where its
- * log ends. Reusable. See {@code docs/internals/protocol.md} 6.
+ * log ends. Instances are reusable. See section 6 of {@code docs/internals/protocol.md}.
  */
 @Internal
 public final class Heartbeat extends LogExtent
@@ -35,7 +35,7 @@ public final class Heartbeat extends LogExtent
      *
      * @param newPromisedBallot the highest ballot that the sender has promised.
      * @param newLeaderBallot    the ballot that it follows or leads at, or {@link Ballot#NONE}.
-     * @param newHeard           the {@link MemberSet} heard from within the leader timeout, including the sender.
+     * @param newHeard the {@link MemberSet} of those that it has heard from within the leader timeout, and itself.
      * @param newLeaderAlive     whether it considers its leader alive, or an election to be in progress.
      * @param newQuorumConnected whether it has two-way links to the quorums that it needs.
      */
@@ -94,7 +94,7 @@ public final class Heartbeat extends LogExtent
      * Sets the fields that describe the link to one receiver. Each is 0 if there is nothing to report.
      *
      * @param newSentNs        the sender's monotonic clock.
-     * @param newEchoNs        the last {@code sentNs} received from the receiver, plus the time since it arrived.
+     * @param newEchoNs the {@code sentNs} of the receiver's last heartbeat, plus the time since that arrived.
      * @param newSendingLength the length of the longest entry that may still be in flight to the receiver.
      */
     public Heartbeat link(final long newSentNs, final long newEchoNs, final int newSendingLength)
@@ -105,7 +105,7 @@ public final class Heartbeat extends LogExtent
         return this;
     }
 
-    /** Sets the sender's priority, or {@link #NOT_READY}. */
+    /** Sets the sender's priority for leadership (0 is the most preferred), or {@link #NOT_READY}. */
     public Heartbeat priority(final int newPriority)
     {
         priority = newPriority;
@@ -119,10 +119,11 @@ public final class Heartbeat extends LogExtent
     }
 
     /**
-     * Sets the fields of a standing heartbeat: one that stays valid as long as the sender's {@link Pulse}s arrive.
+     * Sets the fields of a <i>standing</i> heartbeat. Such a heartbeat is not repeated once the receiver has echoed its
+     * serial number, and stays valid as long as the sender's {@link Pulse}s arrive.
      *
      * @param newSerial       increases whenever the content for this receiver changes; 0 for an ordinary heartbeat.
-     * @param newEchoedSerial the serial of the last heartbeat received from the receiver.
+     * @param newEchoedSerial the serial of the last heartbeat that the sender got from the receiver.
      * @param newWantsEcho    whether the receiver has yet to echo {@code newSerial}.
      */
     public Heartbeat standing(final long newSerial, final long newEchoedSerial, final boolean newWantsEcho)

@@ -82,8 +82,8 @@ public final class MembershipDescriptor
     }
 
     /**
-     * Writes the header and returns its length. The epoch starts at 1, the phases are quorum sizes, and voters and
-     * learners are each a {@link MemberSet}.
+     * Writes the header and returns its length. Epochs start at 1. {@code phase1} and {@code phase2} are quorum sizes.
+     * {@code voters} and {@code learners} are {@link MemberSet}s.
      */
     public static int putHeader(
         final MutableDirectBuffer buffer,

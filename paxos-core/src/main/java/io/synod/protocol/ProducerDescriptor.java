@@ -9,17 +9,18 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The layout of a producer's state, little-endian. It is the same in the entry that opens the producer's session, in
- * snapshots, and in the response to the client.
+ * The layout of a producer's state, little-endian. A producer is a named client whose commands are numbered, and so
+ * deduplicated, across sessions. The layout is the same in the entry that opens the producer's session, in snapshots,
+ * and in the response to the client.
  * <pre>
  *    0       8          16           24           32         40     41      42     43      48
  *   +-------+----------+------------+------------+----------+------+-------+------+-------+- - - - - - - - - - - - -+
  *   | epoch | instance | epochStart | lastNumber | expiryNs | name | owner | runs | zeros | runs, name, owner, zeros
  *   +-------+----------+------------+------------+----------+------+-------+------+-------+- - - - - - - - - - - - -+
  * </pre>
- * The three bytes from offset 40 are the lengths of the two ASCII texts and the number of runs. A run maps consecutive
- * numbers of the producer's commands to consecutive sequences in the log. It is {@code firstNumber(8)
- * firstSequence(8)}, and ends before the next run or with {@code lastNumber}.
+ * The three bytes from offset 40 are the lengths of the name and the owner, both ASCII, and the number of runs. A run
+ * maps consecutive command numbers of the producer to consecutive sequences in the log. It is encoded as {@code
+ * firstNumber(8) firstSequence(8)}, and ends before the next run or with {@code lastNumber}.
  */
 @Internal
 public final class ProducerDescriptor
@@ -39,10 +40,13 @@ public final class ProducerDescriptor
     public static final int MAX_RUNS = 16;
     public static final long MAX_EXPIRY_NS = 366 * 24 * 3600 * 1_000_000_000L;
 
-    /** The highest epoch or first number that a client may choose. It is low enough that counting cannot overflow. */
+    /**
+     * The highest epoch or first command number that a client may choose. It is low enough that counting cannot
+     * overflow.
+     */
     public static final long MAX_START = 1L << 61;
 
-    /** The highest epoch and number. */
+    /** The highest valid epoch or command number. */
     public static final long MAX_NUMBER = 1L << 62;
 
     private ProducerDescriptor()

@@ -4,10 +4,10 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * One message of a promise, which may span several. It has a summary of the acceptor's state, and the headers of the
- * acceptor's entries in {@code [fromSlot, slotLimit)}, in slot order. Slots without a header are empty. A promise is
- * complete when its parts cover every slot from the requested one to the end of a part that {@link #isLast()}.
- * Reusable.
+ * One part of a promise (phase 1b), which may be split over several messages. A part has a summary of the acceptor's
+ * state, and the headers of the acceptor's entries in {@code [fromSlot, slotLimit)}, in slot order. Slots without a
+ * header are empty. A promise is complete when its parts cover every slot from the one that the prepare requested to
+ * the end of the {@linkplain #isLast() last} part. Instances are reusable.
  */
 @Internal
 public final class PromisePart extends LogExtent

@@ -28,7 +28,10 @@ public final class Proposal
     /** The request id is too high: an earlier request of the session has not arrived. */
     public static final long REQUEST_GAP = -6;
 
-    /** The request is in the log, but so many have followed in its session that its sequence is forgotten. */
+    /**
+     * The request is in the log, but its sequence is forgotten, because too many later requests of its session have
+     * followed.
+     */
     public static final long REQUEST_FORGOTTEN = -7;
 
     /** Leadership is being transferred. Ask the next leader. */
@@ -46,10 +49,10 @@ public final class Proposal
     /** A member runs a release that does not support this entry. Upgrade it first. */
     public static final long OLDER_MEMBER = -12;
 
-    /** The proposed membership does not follow the current one, because another change came first. */
+    /** The proposed membership is not the direct successor of the current one, because another change came first. */
     public static final long MEMBERSHIP_OLD = -13;
 
-    /** The leader would lose its vote. Transfer leadership first. */
+    /** The leader would no longer be a voter. Transfer leadership first. */
     public static final long LEADER_LEAVES = -14;
 
     /** The old and new quorums might not intersect. Change fewer voters at a time. */
@@ -70,7 +73,7 @@ public final class Proposal
     /** Another member already has the joining node's address. Remove that member first. */
     public static final long ADDRESS_TAKEN = -20;
 
-    /** A remaining voter has not learned of the last change. Restart, remove or replace that voter first. */
+    /** A remaining voter has not learned of the last membership change. Restart, remove or replace that voter first. */
     public static final long LEFT_BEHIND = -21;
 
     /** The named subscription or the producer belongs to another client. */

@@ -5,22 +5,25 @@ import io.synod.annotation.Internal;
 
 /**
  * A periodic node-to-node message that replaces the unchanged heartbeats of all the node's named logs. The receiver
- * treats it as a repeat of each log's last heartbeat. Reusable. See {@code docs/internals/idle-logs.md}.
+ * treats it as a repeat of each log's last heartbeat. Instances are reusable. See {@code docs/internals/idle-logs.md}.
  */
 @Internal
 public final class Pulse
 {
-    /** The link id if the sender is not receiving the receiver's pulses. Such a pulse repeats no heartbeats. */
+    /** The link id while the sender hears no pulses from the receiver. A pulse with this id repeats no heartbeats. */
     public static final long NO_LINK = 0;
 
-    /** The number of recent revocations whose log ids a pulse carries. */
+    /** A pulse carries the log ids of at most this many recent {@linkplain #revoke revocations}. */
     public static final int MAX_REVOKED = 64;
 
     private final int[] revoked = new int[MAX_REVOKED];
     private long linkId;
     private long revocations;
 
-    /** Sets the id of the current period in which the sender has received the receiver's pulses without a gap. */
+    /**
+     * Sets the link id. It stays the same while the sender hears the receiver's pulses, and changes after each
+     * interruption.
+     */
     public Pulse linkId(final long newLinkId)
     {
         linkId = newLinkId;
@@ -32,7 +35,7 @@ public final class Pulse
         return linkId;
     }
 
-    /** Sets the total number of revocations. Add the latest ones afterwards, with {@link #revoke}. */
+    /** Sets the total number of revocations. The caller then adds the latest revocations with {@link #revoke}. */
     public Pulse revocations(final long count)
     {
         revocations = count;

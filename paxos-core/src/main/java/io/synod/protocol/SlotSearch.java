@@ -4,8 +4,9 @@ package io.synod.protocol;
 import io.synod.annotation.Internal;
 
 /**
- * Finds the last slot that satisfies a condition that is true for a prefix of the log. The search gallops from the
- * previous result, which is usually close, so it reads only a few recently used slots.
+ * Finds the last slot that satisfies a condition. The condition must be true for a prefix of the log, and false for the
+ * rest. This is an exponential search from the previous result, which is usually close, so it reads only a few recently
+ * used slots.
  */
 @Internal
 public final class SlotSearch

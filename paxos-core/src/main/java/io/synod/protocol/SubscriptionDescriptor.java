@@ -10,7 +10,8 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The layout of a {@link EntryKind#SUBSCRIPTION} body, little-endian.
+ * The layout of a {@link EntryKind#SUBSCRIPTION} body, little-endian. Such an entry saves a named subscription's
+ * position: the sequence of the next command that it will read.
  * <pre>
  *    0               8       12      16
  *   +---------------+-------+-------+- - - - - - - - - - - - -+
@@ -25,7 +26,7 @@ public final class SubscriptionDescriptor
 
     public static final int MAX_NAME_LENGTH = 64;
 
-    /** The {@code nextSequence} that removes the name. */
+    /** The {@code nextSequence} that removes the subscription. */
     public static final long REMOVED = 0;
 
     private static final int LENGTH_OFFSET = 8;

@@ -11,9 +11,9 @@ import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.Slot;
 
 /**
- * This member's current membership, which applies to the slot after its last decided one. A decided {@code MEMBERSHIP}
- * entry replaces it ({@code docs/internals/protocol-membership.md} 11). All parts of a replica share one instance, so
- * none can use a stale membership.
+ * Holds the current membership as this member knows it: the one that applies to the slot after the last decided slot. A
+ * decided {@code MEMBERSHIP} entry replaces it (section 11, in {@code docs/internals/protocol-membership.md}). All
+ * parts of a replica share one instance, so none can use a stale membership.
  */
 @Internal
 public final class Group
@@ -33,9 +33,9 @@ public final class Group
     }
 
     /**
-     * Creates a group whose membership can change, from a {@link MembershipDescriptor} and the slot of the entry that
-     * established it, or {@link Slot#NONE} if there is no such entry. A newly admitted member starts with a membership
-     * that its log has not reached yet.
+     * Creates a group whose membership can change, from a {@link MembershipDescriptor}. {@code fromSlot} is the slot of
+     * the entry that established this membership, or {@link Slot#NONE} if there is no such entry. For a newly admitted
+     * member, that slot is beyond the end of its log.
      */
     public Group(final DirectBuffer description, final long fromSlot)
     {
@@ -44,8 +44,8 @@ public final class Group
     }
 
     /**
-     * Applies the next decided {@code MEMBERSHIP} entry, unless its epoch is not newer. That happens when a newly
-     * admitted member reads the log from before its admission.
+     * Applies the next decided {@code MEMBERSHIP} entry, if its epoch is newer than the current one. A newly admitted
+     * member sees older epochs while it reads the log from before its admission.
      */
     public void onEntry(final Entry entry)
     {
@@ -64,8 +64,8 @@ public final class Group
     }
 
     /**
-     * Loads a snapshot's {@link MembershipDescriptor}, which is empty if the initial membership still applied. The
-     * entry that established it is at or before the snapshot's slot.
+     * Loads a snapshot's {@link MembershipDescriptor}, which is empty if the initial membership still applied. {@code
+     * slot} is the snapshot's slot, at or after the entry that established the membership.
      */
     public void load(final DirectBuffer newDescription, final long slot)
     {

@@ -80,10 +80,10 @@ public record Membership(int epoch, long voters, long learners, Quorum quorum)
     /**
      * Returns whether the quorums of this membership and the next one intersect in both directions.
      * <p>
-     * Each phase-1 quorum of this membership must intersect each phase-2 quorum of the next, so that a candidate that
-     * knows only this one discovers the next before it can undo its decisions. Each phase-1 quorum of the next must
-     * intersect each phase-2 quorum of this one, so that a candidate learns of the last leader before the change, and
-     * recovers no entries that only an older leader proposed.
+     * Each old phase-1 quorum must intersect each new phase-2 quorum. A candidate that knows only the old membership
+     * then discovers the new one, and cannot undo what the new one has decided. Each new phase-1 quorum must also
+     * intersect each old phase-2 quorum. A candidate then learns of the last leader before the change, and recovers no
+     * entries that only an older leader proposed.
      *
      * @param next a proposed successor of this membership.
      * @return false if two such quorums could be disjoint.

@@ -35,7 +35,7 @@ public record Quorum(int memberCount, int phase1, int phase2)
         return new Quorum(memberCount, memberCount / 2 + 1, memberCount / 2 + 1);
     }
 
-    /** Returns the number of voters that a member must reach both to be elected and to decide: the greater size. */
+    /** Returns the greater of the two sizes. A member needs this many voters to be elected and then to decide. */
     public int both()
     {
         return Math.max(phase1, phase2);

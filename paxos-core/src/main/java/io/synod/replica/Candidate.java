@@ -19,9 +19,9 @@ final class Candidate extends ReplicaPart
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * How many lost fetches of one slot from a reachable peer a campaign tolerates, within at most {@code
-     * MAX_FETCH_TIMEOUTS} campaign timeouts. One fetch may take longer than a timeout, and a new campaign would have to
-     * fetch all bodies again.
+     * How often the fetch of one slot from a reachable peer may be lost. Up to this limit, the campaign's timeout is
+     * multiplied by {@code MAX_FETCH_TIMEOUTS}. One fetch may take longer than the normal timeout, and a new campaign
+     * would have to fetch all entry bodies again.
      */
     private static final int TOLERATED_LOSSES = 3;
     private static final int MAX_FETCH_TIMEOUTS = 8;
@@ -32,7 +32,9 @@ final class Candidate extends ReplicaPart
     /** The highest ballot seen so far. The next campaign uses a higher one. */
     private long seenBallot = Ballot.NONE;
 
-    /** The slot limit of the last fetch of bodies, and the peer that it was sent to. */
+    /**
+     * The end (exclusive) of the slots that the last fetch requested. {@code lastHolder} is the peer that was asked.
+     */
     private long fetchLimit;
     private int lastHolder;
     private long missedSlot;
@@ -103,7 +105,10 @@ final class Candidate extends ReplicaPart
         campaign.onPromise(from, part, step.nowNs());
     }
 
-    /** Extends the fetch timeout, because a former leader's response may be queued behind more of its accepts. */
+    /**
+     * Extends the fetch timeout, if the accept is from the peer that was asked. That peer is a former leader, whose
+     * response may be queued behind further accepts.
+     */
     void onAnyAccept(final int from)
     {
         fetchTimer.onAccept(from, step.nowNs());
@@ -172,7 +177,7 @@ final class Candidate extends ReplicaPart
     /** How long a campaign may run without progress. */
     private long timeoutNs()
     {
-        // A missed slot is about to be fetched again.
+        // A slot whose entry was lost counts as being fetched, because it is about to be requested again.
         final boolean isFetching = campaign.stage() == Campaign.Stage.RECOVERING &&
             (campaign.nextSlot() < fetchLimit || campaign.nextSlot() == missedSlot);
         final long timeoutNs =

@@ -8,10 +8,10 @@ import io.synod.role.Acceptor;
 import io.synod.role.Learner;
 
 /**
- * Writes <em>decided marks</em>, which record {@code decidedThrough} in the journal. Each segment also gets a
- * checkpoint of the acceptor, so that older segments can be deleted. A restarted member that reaches no majority knows
- * only the last mark. So a mark is written at least once a second while the log advances, every {@code intervalSlots}
- * slots, and after each membership change.
+ * Writes <em>decided marks</em>, which record {@code decidedThrough} in the journal. It also writes a checkpoint of the
+ * acceptor to each journal segment, so that older segments can be deleted. Until a restarted member reaches a majority,
+ * it knows only its last mark. So a mark is written at least once a second while the log advances, every {@code
+ * intervalSlots} slots, and after each membership change.
  */
 final class DecidedMarks
 {
@@ -48,7 +48,10 @@ final class DecidedMarks
         markedThrough = learner.decidedThrough();
     }
 
-    /** Records that the journal record that ends at {@code position} marks the log as decided through {@code slot}. */
+    /**
+     * Called when a journal record has marked the log as decided through {@code slot}. {@code position} is the end of
+     * that record.
+     */
     void onDecided(final long slot, final long position)
     {
         if (markedThrough < group.fromSlot() && slot >= group.fromSlot())

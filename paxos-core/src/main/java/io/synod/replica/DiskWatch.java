@@ -2,8 +2,9 @@
 package io.synod.replica;
 
 /**
- * Detects a stalled disk: records are waiting to become durable, and the durable position has not moved for too long.
- * Such a member can neither promise nor accept, and must not lead. Times are nanoseconds on one monotonic clock.
+ * Detects a stalled disk: records are waiting to become durable, and the durable position has not moved for too long. A
+ * member with a stalled disk can neither promise nor accept, and must not lead. Times are nanoseconds on one monotonic
+ * clock.
  */
 final class DiskWatch
 {
@@ -28,8 +29,8 @@ final class DiskWatch
     }
 
     /**
-     * Discounts a process pause, during which an fsync may not have been able to complete either. Only one pause is
-     * discounted until the disk makes progress, or repeated pauses would hide a stalled disk.
+     * Excludes a pause of the process from the stall time, because the pause may have held up the fsync too. Only one
+     * pause is excluded until the disk makes progress. Otherwise repeated pauses would hide a stalled disk.
      */
     void onPause(final long pauseNs)
     {

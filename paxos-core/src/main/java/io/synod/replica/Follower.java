@@ -22,9 +22,15 @@ final class Follower extends ReplicaPart
     private final CatchUp catchUp;
     private final EarlyEntries early = new EarlyEntries();
 
-    /** The ballot whose leader must be sent a {@code gap} message; {@code NONE} if none is due. */
+    /**
+     * The ballot whose leader is due a {@code gap} message, which names the slot that this member expects next; {@code
+     * NONE} if no such message is due.
+     */
     private long gapBallot = Ballot.NONE;
-    /** Whether an entry was out of order since the last gap was sent. If not, the next gap only reports progress. */
+    /**
+     * Whether an entry was out of order since the last {@code gap} message. If not, the next such message only reports
+     * progress.
+     */
     private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
@@ -62,15 +68,16 @@ final class Follower extends ReplicaPart
             log.repeatPromise(ballot, fromSlot);
             if (MemberSet.contains(links.good(step.nowNs()), Ballot.memberId(ballot)))
             {
-                // Defer only over a good link. A candidate that cannot hear this member would keep asking forever.
+                // Delay this member's own campaign only if the link works both ways. A candidate that cannot hear this
+                // member would repeat its prepare forever.
                 deferTo(Ballot.memberId(ballot));
             }
         }
     }
 
     /**
-     * Extends the fetch timeout, because a peer's response may be queued behind more of its accepts, even if their
-     * ballot is outdated.
+     * Extends the fetch timeout if the accept is from the peer that was asked, even at an outdated ballot. That peer's
+     * response may be queued behind further accepts.
      */
     void onAnyAccept(final int from)
     {
@@ -96,8 +103,8 @@ final class Follower extends ReplicaPart
             case GAP -> onGap(ballot);
             default ->
             {
-                // Learn first: the entry may restart the chain at a later slot, and the new chain proves fewer slots
-                // decided.
+                // Apply the leader's decisions before storing the entry. The entry may restart the chain at a later
+                // slot, and the slots of the old chain could then no longer be marked as decided.
                 log.learnFrom(ballot, leaderDecided);
                 onStored(ballot, log.accept(streamFrom, recoveryEnd, entry));
             }
@@ -106,8 +113,8 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Returns the {@code decidedThrough} in the leader's last heartbeat, which may overtake its accepts on a busy link.
-     * It is not used if the leader's release is too old to measure round trips.
+     * Returns the {@code decidedThrough} in the leader's last heartbeat. On a busy link, heartbeats may overtake
+     * accepts. Returns {@code Slot.NONE} if the leader's release is too old to measure round trips.
      */
     private long decidedByHeartbeat(final long ballot)
     {
@@ -149,9 +156,9 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Called before {@link #links} processes a heartbeat. If the leader has just stepped down but does not report that
-     * the cluster lacks a leader, it is waiting for a candidate to win. This member then delays its own campaign too,
-     * because a distant candidate's prepare arrives later than this heartbeat.
+     * Delays this member's campaign if its leader has just stepped down in favor of a candidate. Such a leader's
+     * heartbeat still reports a live leader, and arrives sooner than a distant candidate's prepare. Called before
+     * {@link #links} processes the heartbeat.
      */
     void deferToSuccessor(final int from, final Heartbeat heartbeat)
     {
@@ -203,8 +210,8 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Handles a fetch. If it comes from the candidate that has this member's promise, that campaign is still in
-     * progress, so this member delays its own.
+     * Handles a fetch. If it comes from the candidate that has this member's promise, that candidate is still
+     * campaigning, so this member delays its own campaign.
      */
     void onFetch(final int from)
     {
@@ -212,7 +219,8 @@ final class Follower extends ReplicaPart
             acceptor.chainBallot() < acceptor.promisedBallot();
         if (isPromised && links.reportsLeaderAlive(from))
         {
-            // A candidate sets this flag while it campaigns. One that has given up, and is only catching up, does not.
+            // A candidate reports "leader alive" while it campaigns. One that has given up, and is only catching up,
+            // does not.
             deferTo(from);
         }
     }
@@ -248,7 +256,10 @@ final class Follower extends ReplicaPart
         return log.hasHole() && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
     }
 
-    /** Fetches missing decided slots, unless the journal is full: it would then fetch the same slots forever. */
+    /**
+     * Fetches missing decided slots, unless the journal is full. A member that cannot store the slots would fetch them
+     * forever.
+     */
     int fetchMissing()
     {
         if (space.isLacking())
@@ -299,8 +310,8 @@ final class Follower extends ReplicaPart
     {
         if (isStored && acceptor.chainBallot() != ballot)
         {
-            // The entry is only staged until the recovery end arrives. It cannot be acknowledged yet, but the leader
-            // needs a report before it sends more slots.
+            // The entry is stored, but cannot be acknowledged until slot recoveryEnd arrives. Report the progress,
+            // which the leader needs before it sends more slots.
             gapBallot = ballot;
         }
     }

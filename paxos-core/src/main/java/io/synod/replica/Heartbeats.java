@@ -10,9 +10,10 @@ import io.synod.role.ReadRounds;
 import io.synod.role.StandingLinks;
 
 /**
- * Sends heartbeats to each peer: at intervals, immediately when this member's role changes, and from a leader also when
- * it has decided slots that no accept has announced. With {@link StandingLinks}, it omits heartbeats that the peer
- * already has, and node-wide <em>pulses</em> repeat them instead.
+ * Sends heartbeats to each peer at intervals, and immediately when this member's role changes. A leader also sends one
+ * to announce decisions that no accept has carried. With {@link StandingLinks}, a heartbeat that the peer already has
+ * is omitted. The node's <em>pulse</em>, one periodic message for all its logs, then counts as a repeat of that
+ * heartbeat.
  */
 final class Heartbeats extends ReplicaPart
 {
@@ -25,7 +26,7 @@ final class Heartbeats extends ReplicaPart
     private long answeredRound;
     private long nextNs = Long.MIN_VALUE;
     private long due;
-    /** The log's {@code decidedThrough} in the previous duty cycle. */
+    /** The log's {@code decidedThrough} in the previous call of {@link #work}. */
     private long decidedThrough;
     private boolean wasDeferring;
     private boolean hadLostLeader;
@@ -80,7 +81,7 @@ final class Heartbeats extends ReplicaPart
         return standing == null ? MemberSet.EMPTY : standing.trusted();
     }
 
-    /** Processes the pulses since the last duty cycle, and returns the peers whose heartbeats they repeated. */
+    /** Processes the pulses received since the last call, and returns the peers whose heartbeats they repeated. */
     long takePulses()
     {
         return standing == null ? MemberSet.EMPTY : standing.repeat(links) & group.peersOf(memberId);
@@ -133,7 +134,7 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Returns 0 if nothing was sent and nothing is left for the next duty cycle. */
+    /** Sends the heartbeats that are due. Returns 0 if nothing was sent and nothing is left for the next call. */
     int work()
     {
         final long nowNs = step.nowNs();
@@ -169,7 +170,10 @@ final class Heartbeats extends ReplicaPart
         return left + (due == MemberSet.EMPTY ? 0 : send());
     }
 
-    /** Answers a new read round immediately, because reads are waiting for it. */
+    /**
+     * Answers at once when the leader starts a new round to confirm its leadership, because reads are waiting for the
+     * answer.
+     */
     private void answerRound()
     {
         final long followed = elector.followedBallot();
@@ -186,8 +190,8 @@ final class Heartbeats extends ReplicaPart
     }
 
     /**
-     * Schedules heartbeats for the peers that have not been sent the latest decisions. A decision waits for one duty
-     * cycle first, so that the accept of a new command can carry it instead.
+     * Schedules heartbeats for the peers that have not been sent the latest decisions. A decision waits for one call of
+     * {@link #work} first, so that the accept of a new command can carry it instead.
      */
     private void addUnsent()
     {

@@ -6,9 +6,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 
 /**
- * Computes how long a replica can sleep if node-wide pulses replace its unchanged heartbeats. The decision is local, so
- * peers need not agree. Any input, or a change in a node's pulses, wakes the replica ({@code
- * docs/internals/idle-logs.md}).
+ * Computes how long an idle replica can sleep. While it sleeps, its node's <em>pulses</em> (periodic messages on behalf
+ * of all logs) replace its heartbeats. The decision is local, so peers need not agree. Any input, or a change in a
+ * node's pulses, wakes the replica ({@code docs/internals/idle-logs.md}).
  */
 final class IdleDeadline extends ReplicaPart
 {
@@ -55,8 +55,8 @@ final class IdleDeadline extends ReplicaPart
     }
 
     /**
-     * Returns how long a follower can sleep. Followers that are waiting for their turn to campaign must not use CPU
-     * time that the running campaigns need.
+     * Returns how long a follower can sleep. A node limits how many of its logs campaign at once. A follower that waits
+     * because of this limit sleeps, to leave the CPU to the running campaigns.
      */
     private long followerRestNs()
     {

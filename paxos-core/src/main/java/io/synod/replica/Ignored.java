@@ -9,7 +9,7 @@ public enum Ignored
 {
     /** The sender is not a peer of this member. */
     STRANGER,
-    /** The sender does not own the ballot, or is not a voter. */
+    /** The ballot belongs to a member other than the sender, or the sender is not a voter. */
     FOREIGN_BALLOT,
     /** The ballot is below the promise: the sender got a nack. */
     BELOW_PROMISE,

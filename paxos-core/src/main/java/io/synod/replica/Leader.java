@@ -37,7 +37,7 @@ final class Leader extends ReplicaPart
     private final Successor successor;
     final Preference preference;
     boolean isDemotionFinal;
-    /** The first slot after the backup that the cluster was restored from. */
+    /** If the cluster was restored from a backup, the first slot after that backup. */
     private final long restoredSlot;
     /** Whether this ballot's first new entry has yet to be proposed. */
     private boolean isFirstDue;
@@ -87,7 +87,7 @@ final class Leader extends ReplicaPart
     {
         if (handOver.isActive() && times.isMeasured(handOver.to()))
         {
-            // A nack from a near peer may arrive long before the prepare of a distant successor.
+            // Give the successor time to win. If it is distant, its prepare may arrive long after a near peer's nack.
             elector.deferToCandidate(step.nowNs(), MemberSet.of(handOver.to()));
         }
         proposer.stop();
@@ -135,7 +135,7 @@ final class Leader extends ReplicaPart
         final int bytes = proposer.openLength() + BatchDescriptor.alignedLength(length);
         if (!pipeline.hasCapacity(bytes) || log.gate.isFull() || isMembershipUndecided() || isRestoredDue())
         {
-            // A duplicate of a request in the chain needs no capacity, so it still gets its sequence.
+            // A retry of a request that is already in the chain needs no capacity, so it still gets its sequence.
             final long known = proposer.lookUp(sessionId, requestId);
             return known != 0 ? known : Proposal.WINDOW_FULL;
         }
@@ -153,7 +153,8 @@ final class Leader extends ReplicaPart
         final long first = proposer.lookUp(sessionId, firstRequestId);
         if (first != 0)
         {
-            // The chain has all of these requests or none, but the session table may retain only the last ones.
+            // This is a retry. Look up the last request: the chain has all of the requests or none, but the session
+            // table may remember only the last few.
             final long last = proposer.lookUp(sessionId, firstRequestId + CommandList.count(list, offset, length) - 1);
             return last == 0 ? Proposal.REQUEST_GAP : last;
         }
@@ -172,7 +173,10 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
-    /** The code for a lack of journal space: back pressure while it may be temporary, and then a full disk. */
+    /**
+     * Returns the code for a lack of journal space: {@code WINDOW_FULL} while the lack may be temporary, and {@code
+     * JOURNAL_FULL} after that.
+     */
     private long refusalForNoSpace()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;
@@ -291,8 +295,8 @@ final class Leader extends ReplicaPart
     }
 
     /**
-     * Begins any input other than an offer. The open batch is closed first, because nothing else can be appended to the
-     * journal while a batch is being written at its tail.
+     * Called at the start of any input other than an offered command. The open batch is closed first, because nothing
+     * else can be appended to the journal while a batch is being written at its tail.
      */
     void beginInput()
     {

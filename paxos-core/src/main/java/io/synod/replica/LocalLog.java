@@ -40,7 +40,7 @@ final class LocalLog
     private final Journal journal;
     private final Group group;
     private final Entry scratch = new Entry();
-    /** The copy of the log's state for a snapshot; null if none is in progress. */
+    /** The copy that is being made of the log's state, for a snapshot; null if there is none. */
     private LogStateCopy copy;
 
     LocalLog(
@@ -76,7 +76,7 @@ final class LocalLog
     }
 
     /**
-     * Whether there is a <em>hole</em>: the next slot to decide can only be fetched from a peer. Either the slot is
+     * Whether there is a <em>hole</em>: the first undecided slot can only be fetched from a peer. Either the slot is
      * before the {@link Acceptor}'s chain (the consecutive slots accepted from the current leader), or its entry is
      * damaged, or it was truncated and the snapshot that covered it is lost.
      */
@@ -107,7 +107,10 @@ final class LocalLog
         return true;
     }
 
-    /** Handles a repeated prepare. After a restart the gate may not know the promise, but the journal has it. */
+    /**
+     * Handles a repeated prepare. After a restart, the promise may be only in the journal, and unknown to the {@link
+     * DurabilityGate}.
+     */
     void repeatPromise(final long ballot, final long fromSlot)
     {
         gate.repeatPromise(ballot, fromSlot, journal.tailPosition());
@@ -174,8 +177,8 @@ final class LocalLog
     }
 
     /**
-     * Continues after a peer's snapshot, which must already be on this member's disk. Returns false, with nothing
-     * changed, if the journal is full.
+     * Installs a peer's snapshot, so that the log continues after it. The snapshot must already be on this member's
+     * disk. Returns false, with nothing changed, if the journal is full.
      */
     boolean install(final LogState snapshot)
     {
@@ -192,7 +195,10 @@ final class LocalLog
         return true;
     }
 
-    /** Applies a leader's {@code decidedThrough} to the entries accepted here at that leader's ballot. */
+    /**
+     * Marks slots as decided up to a leader's {@code decidedThrough}, as far as this member has accepted them at that
+     * leader's ballot.
+     */
     void learnFrom(final long ballot, final long leaderDecided)
     {
         final long slot = learner.provedBy(acceptor, ballot, leaderDecided);
@@ -221,8 +227,8 @@ final class LocalLog
     }
 
     /**
-     * Starts copying the log's current state, replacing any earlier copy. Returns the copy's slot, or {@code Slot.NONE}
-     * if there is nothing to copy yet or the journal is full.
+     * Starts copying the log's current state for a snapshot, replacing any earlier copy. Returns the copy's slot, or
+     * {@code Slot.NONE} if there is nothing to copy yet or the journal is full.
      */
     long startCopy()
     {
@@ -236,7 +242,10 @@ final class LocalLog
         return learner.decidedThrough();
     }
 
-    /** Completes a pending copy before its source is replaced, because a caller is waiting for the copy. */
+    /**
+     * Completes a pending copy of the log's state before a snapshot replaces that state, because a caller is waiting
+     * for the copy.
+     */
     private void finishCopy()
     {
         while (workCopy() > 0)
@@ -250,7 +259,7 @@ final class LocalLog
         return copy == null ? 0 : copy.work();
     }
 
-    /** Returns the finished copy once; null if it is not ready. */
+    /** Removes and returns the copy that {@link #startCopy} began; null if it is not ready. */
     LogState takeCopy()
     {
         if (copy == null || !copy.isReady(gate.durablePosition()))
@@ -263,8 +272,8 @@ final class LocalLog
     }
 
     /**
-     * Starts after the newest snapshot on this member's disk. The snapshot may be ahead of the journal if it came from
-     * a peer and the member crashed before recording it. In that case it is recorded now.
+     * Loads the newest snapshot on this member's disk at startup. The snapshot may be ahead of the journal if it came
+     * from a peer and the member crashed before recording it in the journal. In that case this method records it.
      */
     private void loadAtStart(final LogState snapshot)
     {

@@ -9,8 +9,9 @@ import io.synod.session.SessionTable;
 import io.synod.session.SessionsCopy;
 
 /**
- * Copies the log's state at one slot for a snapshot, incrementally, while the log advances. The copy is ready only once
- * the journal durably records the slot as decided, so after a crash the snapshot is never ahead of the journal.
+ * Copies the log's state (sessions, subscription positions and membership) as of one slot, for a snapshot. It works
+ * incrementally, while the log advances. The copy is ready only once the journal durably records the slot as decided,
+ * so after a crash the snapshot is never ahead of the journal.
  */
 final class LogStateCopy
 {
@@ -21,8 +22,8 @@ final class LogStateCopy
     private boolean isComplete;
 
     /**
-     * Starts a copy. Saved positions are few, so they are copied immediately. {@code markPosition} is the end of the
-     * record that marks the slot as decided.
+     * Starts a copy. The subscriptions' positions are few, so they are copied immediately. {@code markPosition} is the
+     * end of the record that marks the slot as decided.
      */
     LogStateCopy(
         final Learner learner,

@@ -61,8 +61,8 @@ final class MemberRole extends ReplicaPart
 
     /**
      * Starts a campaign. Returns false if this member is not a follower, if its journal is full, or if its log has not
-     * reached the entry that established its membership. In the last case, that membership's quorums might not know
-     * what earlier memberships decided.
+     * reached the entry that established its membership. In the last case a campaign would be unsafe: that membership's
+     * quorums might not know what earlier memberships decided.
      */
     boolean campaign(final RoleCause newCause)
     {
@@ -91,7 +91,9 @@ final class MemberRole extends ReplicaPart
         }
     }
 
-    /** Called before this member promises or accepts a ballot. It then cannot lead or campaign at a lower one. */
+    /**
+     * Ends any leadership or campaign at a lower ballot. Called before this member promises or accepts {@code ballot}.
+     */
     void onHigherBallot(final long ballot)
     {
         candidate.noteBallot(ballot);
@@ -152,7 +154,10 @@ final class MemberRole extends ReplicaPart
         diskWatch.onPause(pauseNs);
     }
 
-    /** If {@code mayCampaign} is false, a follower whose election delay has passed starts another delay instead. */
+    /**
+     * Does the current role's work. If {@code mayCampaign} is false, a follower whose election delay has passed starts
+     * another delay instead of a campaign.
+     */
     int work(final boolean mayCampaign)
     {
         diskWatch.watch(log.gate.durablePosition(), log.gate.isWaiting(), step.nowNs());

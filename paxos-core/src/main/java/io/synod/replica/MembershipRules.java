@@ -12,7 +12,7 @@ import io.synod.role.Pipeline;
 
 /**
  * Checks whether a leader may propose a new membership. A change that cannot succeed is rejected before it enters the
- * log, where it would block all later entries ({@code docs/internals/protocol-membership.md} 11).
+ * log, where it would block all later entries (section 11, in {@code docs/internals/protocol-membership.md}).
  */
 record MembershipRules(ReplicaConfig config, Group group, Step step, Links links)
 {
@@ -48,8 +48,9 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
     }
 
     /**
-     * Whether the change removes a member that could still inform a lagging voter of the previous change. That voter
-     * knows only the earlier members. If all of them leave, it has no member to ask, and its vote is lost.
+     * Whether the change could strand a voter that has not learned of the previous change, by removing a member that
+     * could still inform it. Such a voter knows only the earlier members. If all of them leave, it has no member to
+     * ask, and its vote is lost.
      */
     private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {
@@ -67,9 +68,9 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
     }
 
     /**
-     * Whether each of the voters already votes, or is a learner that lags by at most a window. A member that was
-     * replaced by a new incarnation (data directory) therefore never inherits a vote: it would not know what its
-     * predecessor promised.
+     * Whether each proposed voter already votes, or is a learner that lags by at most {@code windowSlots}. A member
+     * with a new incarnation (data directory) is neither. It must not inherit its predecessor's vote, because it does
+     * not know what the predecessor promised.
      */
     private boolean areReady(final long voters, final long[] digests, final long decidedThrough)
     {

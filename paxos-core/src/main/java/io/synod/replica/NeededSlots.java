@@ -37,7 +37,7 @@ final class NeededSlots
             return firstKept - 1;
         }
         neededSequence = positions.leastFrom(probe.firstSequence());
-        // Subscriptions are usually past the slot, and checking that takes only one read.
+        // Test the slot itself before searching. Subscriptions are usually past it, and the test takes one read.
         return isUnneeded(slot) ? slot : unneeded.last(firstKept, slot - 1);
     }
 

@@ -11,8 +11,8 @@ import io.synod.protocol.Role;
 import io.synod.role.FillSource;
 
 /**
- * Dispatches messages from peers. Each method closes the leader's open batch, rejects and counts messages that the
- * sender is not entitled to send, and passes the rest to the appropriate role.
+ * Dispatches messages from peers. Each method first proposes the batch of commands that the leader is filling, if any.
+ * It then passes the message to the appropriate role, or counts and drops it if the sender is not entitled to send it.
  */
 final class PeerInputs extends ReplicaPart implements Inbox
 {
@@ -153,7 +153,10 @@ final class PeerInputs extends ReplicaPart implements Inbox
         step.end();
     }
 
-    /** Treats a node-wide pulse as a duplicate of the peer's last heartbeat, which the network may duplicate too. */
+    /**
+     * Treats each pulse (a node's periodic message on behalf of all its logs) as a duplicate of that peer's last
+     * heartbeat. This is safe, because the network may duplicate heartbeats too.
+     */
     void takePulses()
     {
         final long peers = heartbeats.takePulses();
@@ -240,7 +243,10 @@ final class PeerInputs extends ReplicaPart implements Inbox
         return true;
     }
 
-    /** Only the voter whose id is part of a ballot may prepare or propose at that ballot. */
+    /**
+     * Returns true if the sender may not prepare or propose at a ballot. Only the voter whose id is part of the ballot
+     * may do so.
+     */
     private boolean ignoresProposer(final int from, final long ballot)
     {
         if (ignoresStranger(from))

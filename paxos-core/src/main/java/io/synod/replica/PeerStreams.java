@@ -96,8 +96,9 @@ final class PeerStreams extends ReplicaPart
     }
 
     /**
-     * The last slot that a peer has. Acknowledgements alone do not show this: there may be none for fetched slots, and
-     * there are none if nothing was proposed since the election or the last membership change.
+     * The last slot that a peer has stored, according to its acknowledgements or heartbeats. Acknowledgements alone are
+     * not enough. A peer may send none for fetched slots, and sends none if nothing was proposed since the election or
+     * the last membership change.
      */
     long storedThrough(final int peer)
     {

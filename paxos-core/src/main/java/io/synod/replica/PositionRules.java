@@ -12,8 +12,9 @@ import io.synod.session.SavedPositions;
 
 /**
  * Decides which entries a leader proposes for named subscriptions, and which clients may request them. Only the leader
- * checks ownership. Members apply every entry, so members of earlier releases, which ignore owners, keep the same
- * positions. The check reads the decided table, and therefore waits while an undecided entry may change an owner.
+ * checks who owns a subscription. All members apply every decided entry, so they keep the same positions even if some
+ * run an earlier release that ignores owners. The check reads only decided state, and therefore waits while an
+ * undecided entry may change an owner.
  */
 final class PositionRules
 {
@@ -29,7 +30,7 @@ final class PositionRules
     private final SavedPositions positions;
     private final Pipeline pipeline;
     private final Entries entries;
-    /** The last slot of this ballot that creates or removes a name, or changes its owner. */
+    /** The last slot of this ballot that creates or removes a subscription, or changes its owner. */
     private long changeSlot;
 
     PositionRules(final SavedPositions positions, final Pipeline pipeline, final Entries entries)
@@ -67,9 +68,9 @@ final class PositionRules
         }
         if (i == SavedPositions.NOT_FOUND || positions.owner(i).isEmpty())
         {
-            // Creating the name, setting its owner and saving its position are three entries, and the request may be
-            // abandoned after any of them. The position of a name without an owner never advances, so the client that
-            // claims it misses no command.
+            // A new subscription takes three entries: one creates it, one sets its owner, and one saves its position.
+            // The request may be abandoned after any of them. The position never advances while there is no owner, so
+            // the client that later becomes the owner misses no command.
             final long slot = change(i == SavedPositions.NOT_FOUND ?
                 entries.propose(FIRST_SEQUENCE, name, offset, length) : proposeOwner(i, claimant.name()));
             return slot > 0 ? Proposal.WINDOW_FULL : slot;
@@ -82,7 +83,8 @@ final class PositionRules
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
         if (slot > 0)
         {
-            // Repeat the owner if there is capacity, for members that started from an earlier release's snapshot.
+            // Propose the owner again, if there is capacity. A member that started from an earlier release's snapshot
+            // does not know the owner.
             proposeOwner(i, positions.owner(i));
         }
         return slot;

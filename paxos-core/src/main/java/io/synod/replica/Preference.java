@@ -7,9 +7,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.role.Pipeline;
 
 /**
- * Decides when a leader returns leadership to a voter with a better priority
- * ({@code docs/internals/protocol-timers.md}). The leader reviews its peers about once per leader timeout, and the
- * preferred one must be ready and keep up with the log in several reviews in a row.
+ * Decides when a leader returns leadership to a voter with a better priority ({@code
+ * docs/internals/protocol-timers.md}). The leader reviews its peers about once per leader timeout, and the preferred
+ * peer must be ready and up to date in several consecutive reviews.
  * <p>
  * A leader that an operator chose does not undo that choice. It ignores each peer that was ready at the time of the
  * transfer, until that peer becomes unavailable or a priority changes.
@@ -20,7 +20,7 @@ final class Preference extends ReplicaPart
 
     /** The number of required reviews doubles with each attempt, at most this many times. */
     private static final int MAX_BACKOFF = 6;
-    /** Attempts are forgotten after this many leader timeouts without one: ten minutes by default. */
+    /** The count of attempts is reset after this many leader timeouts without an attempt: ten minutes by default. */
     private static final int TIMEOUTS_TO_FORGET = 2000;
 
     private final int[] prioritiesAtTransfer = new int[Ballot.MAX_MEMBER_ID + 1];
@@ -31,8 +31,8 @@ final class Preference extends ReplicaPart
     private int favorite = MemberSet.NOBODY;
     private int goodReviews;
     /**
-     * The number of recent transfer attempts. It survives a loss of leadership, because each transfer to a member that
-     * fails whenever it leads costs an election.
+     * The number of recent transfer attempts. It is kept when this member loses leadership. The preferred member may
+     * fail whenever it leads, and each transfer to it then costs an election.
      */
     private int attempts;
     private long attemptedNs;
@@ -70,7 +70,8 @@ final class Preference extends ReplicaPart
         }
         reviewIgnored();
         final int best = best();
-        // If the log does not drain within one review, a transfer would time out.
+        // The slots proposed before the last review must be decided, and stored by the peer. Otherwise a transfer would
+        // time out.
         final boolean keepsUp = best != MemberSet.NOBODY && best == favorite &&
             Math.min(streams.storedThrough(best), pipeline.decidedThrough()) >= reviewedSlot;
         goodReviews = keepsUp ? goodReviews + 1 : 0;
@@ -120,7 +121,10 @@ final class Preference extends ReplicaPart
         }
     }
 
-    /** Returns the preferred successor, if any. An ignored peer also rules out all peers with no better priority. */
+    /**
+     * Returns the preferred successor, if any. If a peer is ignored because an operator chose this leader, so are all
+     * peers with the same or a worse priority.
+     */
     private int best()
     {
         int best = MemberSet.NOBODY;

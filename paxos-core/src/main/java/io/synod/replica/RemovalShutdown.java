@@ -22,8 +22,8 @@ final class RemovalShutdown
     private long knownSinceNs = NOT_YET;
 
     /**
-     * Create this before the journal is replayed: the group must still have the membership that the member started
-     * with, which identifies this member's incarnation (data directory).
+     * Must be called before the journal is replayed, while {@code group} still has the membership that this member
+     * started with. That membership identifies this member's incarnation (data directory).
      */
     RemovalShutdown(final ReplicaConfig config, final Group group, final Step step, final Links links)
     {
@@ -42,7 +42,7 @@ final class RemovalShutdown
 
     /**
      * Whether this member may shut down: enough of the other voters have known of its removal for a leader timeout. The
-     * delay is for releases before 0.1.0, which report the removal before their fsync.
+     * delay is for releases before 0.1.0, which report the removal before it is durable on their disk.
      */
     boolean checkMayShutDown()
     {

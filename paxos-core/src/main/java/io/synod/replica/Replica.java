@@ -26,12 +26,13 @@ import io.synod.session.SessionTable;
 /**
  * One member of one Multi-Paxos group, as specified in {@code docs/internals/protocol.md}. It is deterministic: its
  * behavior depends only on its configuration, its journal and the order of its inputs. All calls must come from one
- * thread. No call blocks, and none allocates, except in a campaign that recovers more than two windows of slots.
+ * thread. No call blocks, and none allocates, except in a campaign that recovers more than {@code 2 * windowSlots}
+ * slots.
  * <p>
  * The inputs are messages from peers ({@link #inbox}), local events ({@link #onDurable}, {@link #doWork}) and client
- * requests ({@link #offer}, {@link #openSession} and others). An input calls the journal and the outbox before it
- * returns, and they must not call back. Every input except an offer closes the leader's open batch. After an
- * {@link io.synod.protocol.InvariantViolation} or any other exception, every further input throws.
+ * requests ({@link #offer}, {@link #openSession} and others). The journal and the outbox are called synchronously, and
+ * must not call back. A leader collects consecutive offers in an <em>open batch</em>, which any other input closes and
+ * proposes. After an {@link io.synod.protocol.InvariantViolation} or any other exception, every further input throws.
  */
 @Internal
 public final class Replica extends ReplicaPart
@@ -50,7 +51,7 @@ public final class Replica extends ReplicaPart
     private final ReplicaSnapshots snapshots;
     private final IdleDeadline rest;
 
-    /** Starts a member from its journal, which is replayed here; everything in it counts as durable. */
+    /** Starts a member by replaying its journal. Everything in the journal counts as durable. */
     public Replica(final ReplicaConfig config, final Journal journal, final Outbox outbox)
     {
         this(config, new Group(config.membership()), journal, outbox, LogState.EMPTY);
@@ -70,8 +71,8 @@ public final class Replica extends ReplicaPart
     /**
      * Starts a member that knows its peers' incarnations (data directories), so that the membership can change.
      *
-     * @param group        has the log's initial membership. The replica takes ownership of it.
-     * @param journal      is replayed here; everything in it counts as durable.
+     * @param group the log's initial membership. The replica takes ownership of this object.
+     * @param journal the journal to replay. Everything in it counts as durable.
      * @param snapshot     the newest snapshot on this member's disk.
      * @param restoredSlot the first slot after the backup that the cluster was restored from, or {@link Slot#NONE}. The
      *                     leader proposes a {@link io.synod.protocol.EntryKind#RESTORED} entry there.
@@ -105,8 +106,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Called when data arrives from a peer, even part of a message. It shows that the peer is alive, so that the peer
-     * is not considered down while its heartbeats are queued behind its entries. Does not close the open batch.
+     * Called when data arrives from a peer, even part of a message. The peer then counts as alive, even while its
+     * heartbeats are queued behind its entries. Does not close the open batch.
      */
     public void onTraffic(final int from)
     {
@@ -117,8 +118,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Sets whether the application could serve clients if this member led; true at first. While it is false, leadership
-     * does not return to this member because of its priority. Elections and transfers are not affected.
+     * Sets whether the application could serve clients if this member led; initially true. While it is false, a leader
+     * does not hand over to this member just because it has a better priority. Elections and other transfers are not
+     * affected.
      */
     public void applicationReady(final boolean isReady)
     {
@@ -126,8 +128,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Applies the checks for a removal to each demotion, because the node may shut a learner down without asking this
-     * log.
+     * Makes the leader check a voter's demotion to learner as strictly as its removal. This is for logs whose learners
+     * the node may shut down without asking the log.
      */
     public void treatDemotionsAsRemovals()
     {
@@ -207,8 +209,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Like {@link #openSession(long)}, for a producer. A rejection of the claim may depend on undecided entries, so it
-     * is final only once a later entry of the same ballot is decided.
+     * Like {@link #openSession(long)}, for a producer. A rejection of the producer's claim to its name may depend on
+     * undecided entries, so it is final only once a later entry of the same ballot is decided.
      */
     public long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
     {
@@ -217,8 +219,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Closes a session as {@code BatchDescriptor.CLOSED} or {@code EXPIRED}. Returns the slot of the entry, or a code
-     * of {@link Proposal}.
+     * Closes a session. The reason is {@code BatchDescriptor.CLOSED} or {@code EXPIRED}. Returns the slot of the entry,
+     * or a code of {@link Proposal}.
      */
     public long closeSession(final long sessionId, final int reason)
     {
@@ -227,9 +229,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Saves the next sequence that a named subscription needs; 0 removes the name. A name has 1 to
-     * {@code SubscriptionDescriptor.MAX_NAME_LENGTH} bytes. Returns the slot of the entry, or a code of
-     * {@link Proposal}.
+     * Saves the next sequence that a named subscription needs; 0 removes the subscription. A name has 1 to {@code
+     * SubscriptionDescriptor.MAX_NAME_LENGTH} bytes. Returns the slot of the entry, or a code of {@link Proposal}.
      */
     public long savePosition(final DirectBuffer name, final int offset, final int length, final long nextSequence)
     {
@@ -237,8 +238,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Saves a position for a client that must own the name, and becomes its owner if it has none. Claiming a name needs
-     * additional entries, so call this again after {@link Proposal#WINDOW_FULL}.
+     * Saves a subscription's position on behalf of a client, which must own the subscription. If there is no owner, the
+     * client becomes the owner. That takes additional entries, so call this again after {@link Proposal#WINDOW_FULL}.
      */
     public long savePosition(
         final DirectBuffer name, final int offset, final int length, final long nextSequence, final Claimant claimant)
@@ -249,8 +250,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Gives a named subscription to another owner, of 1 to {@code OwnerRecord.MAX_OWNER_LENGTH} characters. Returns the
-     * slot of the entry, or a code of {@link Proposal}: {@code NO_CHANGE} if there is no such name.
+     * Gives a named subscription to another owner, whose name has 1 to {@code OwnerRecord.MAX_OWNER_LENGTH} characters.
+     * Returns the slot of the entry, or a code of {@link Proposal}: {@code NO_CHANGE} if there is no such name.
      */
     public long assignSubscription(final DirectBuffer name, final int offset, final int length, final String owner)
     {
@@ -260,9 +261,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Replaces the membership by a {@link io.synod.protocol.MembershipDescriptor} of the next epoch. Commands wait
-     * until that is decided; then the new members participate. Returns the slot of the entry, or a code of {@link
-     * Proposal}.
+     * Replaces the membership with the given {@link io.synod.protocol.MembershipDescriptor}, which must have the next
+     * epoch. Commands wait until the change is decided; then the new members participate. Returns the slot of the
+     * entry, or a code of {@link Proposal}.
      */
     public long changeMembership(final DirectBuffer description)
     {
@@ -291,7 +292,10 @@ public final class Replica extends ReplicaPart
         return step.end(memberRole.isLeader() ? leader.handOver(to, false) : Proposal.NOT_LEADER);
     }
 
-    /** As {@link #transferLeadership}, to a voter that no operator chose: priorities still apply afterwards. */
+    /**
+     * As {@link #transferLeadership}, for a transfer that no operator requested. The new leader may then still hand
+     * over to a voter with a better priority.
+     */
     public long handOver(final int to)
     {
         leader.beginInput();
@@ -311,9 +315,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Runs one duty cycle: sends the responses, entries and heartbeats that are due, and starts or ends campaigns. The
-     * work per call is bounded. {@code wallNs} is in nanoseconds since 1970, and may jump. Returns 0 if there was
-     * nothing to do.
+     * Runs one iteration of the event loop: sends the responses, entries and heartbeats that are due, and starts or
+     * ends campaigns. The work per call is bounded. {@code wallNs} is in nanoseconds since 1970, and may jump. Returns
+     * 0 if there was nothing to do.
      */
     public int doWork(final long nowNs, final long wallNs)
     {
@@ -412,8 +416,8 @@ public final class Replica extends ReplicaPart
 
     /**
      * Whether this member leads but cannot take commands, because its disk is full and no other member can take over.
-     * False while the next segment is merely late, or leadership is being transferred. Stays true until space is freed
-     * on this or another member.
+     * False while the journal's next segment file is merely late, or leadership is being transferred. Stays true until
+     * space is freed on this or another member.
      */
     public boolean isJournalFull()
     {

@@ -24,9 +24,9 @@ public final class ReplicaReads
     }
 
     /**
-     * Enables read leases, so that leaders need not ask a quorum for each read. Call this before the first input. Once
-     * elected, this member decides nothing for the duration, because the previous leader may still serve reads. A
-     * leader's lease uses the shortest duration of all voters. The default, 0, disables leases.
+     * Enables read leases, so that leaders need not ask a quorum for each read. Call this before the first input. After
+     * its election, this member decides nothing for {@code durationNs}, because the previous leader may still serve
+     * reads. A leader's lease uses the shortest duration of all voters. The default, 0, disables leases.
      */
     public void leases(final long durationNs)
     {
@@ -34,10 +34,11 @@ public final class ReplicaReads
     }
 
     /**
-     * Starts a read and returns its round. Everything acknowledged to any client so far is in the slots up to the
-     * current {@link Replica#decidedThrough()}. The read may be served from that state once {@link #confirmed()}
-     * reaches the round while this member still leads at the same ballot. On failure, returns a {@link Proposal} code:
-     * {@code WINDOW_FULL} if this leader does not know yet what earlier leaders decided.
+     * Starts a read, and returns the number of the heartbeat round that must confirm this member's leadership.
+     * Everything acknowledged to any client so far is in the slots up to the current {@link Replica#decidedThrough()}.
+     * The read may be served from that state once {@link #confirmed()} reaches the round while this member still leads
+     * at the same ballot. On failure, returns a {@link Proposal} code: {@code WINDOW_FULL} if this leader does not know
+     * yet what earlier leaders decided.
      */
     public long start()
     {

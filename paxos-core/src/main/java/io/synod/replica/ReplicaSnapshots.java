@@ -32,8 +32,8 @@ public final class ReplicaSnapshots extends ReplicaPart
     }
 
     /**
-     * Returns the state that {@link #start} began to copy, once. By then, the journal durably records its slot as
-     * decided. Returns null before the copy is complete, and on later calls.
+     * Returns the copy that {@link #start} began, or null if it is not ready or was already returned. A copy is ready
+     * when it is complete and the journal durably records its slot as decided.
      */
     public LogState take()
     {
@@ -58,7 +58,10 @@ public final class ReplicaSnapshots extends ReplicaPart
         return isInstalled;
     }
 
-    /** The last slot, at most the given one, that may be truncated here without cutting off a named subscription. */
+    /**
+     * The last slot, at most the given one, that may be truncated here without losing a command that a named
+     * subscription needs.
+     */
     public long unneededThrough(final long slot)
     {
         return log.neededSlots.unneededThrough(slot);

@@ -106,7 +106,10 @@ public final class ReplicaView extends ReplicaPart
         return log.marks.markedThrough();
     }
 
-    /** The end position of the last decided mark, which takes effect once it is durable. */
+    /**
+     * The end position of the journal record that set {@link #markedThrough}. A restart resumes at that slot only once
+     * the record is durable.
+     */
     public long markPosition()
     {
         return log.marks.markPosition();
@@ -164,7 +167,7 @@ public final class ReplicaView extends ReplicaPart
         return leader.preference.priorityOf(peer);
     }
 
-    /** The {@link io.synod.protocol.MemberSet} that a peer hears, according to its last heartbeat. */
+    /** The {@link io.synod.protocol.MemberSet} of members that a peer hears, according to its last heartbeat. */
     public long heardBy(final int peer)
     {
         return links.heardBy(peer);

@@ -7,7 +7,10 @@ import io.synod.protocol.Verify;
 final class Step
 {
     private final long[] ignored = new long[Ignored.values().length];
-    /** Detects reentrant calls from a port. It stays true after an exception, so that every further input throws. */
+    /**
+     * Detects reentrant calls from the journal or the outbox. It stays true after an exception, so that every further
+     * input throws.
+     */
     private boolean isRunning;
     private long nowNs;
     private long timeNs;

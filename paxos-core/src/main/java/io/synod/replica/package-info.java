@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * One member of a group. {@link io.synod.replica.Replica} is the only entry point, and delegates to one class per role.
+ * The logic of one member of a Multi-Paxos group. {@link io.synod.replica.Replica} is the only entry point, and
+ * delegates to one class per role.
  *
  * <pre>
  *   node  --- offer, doWork, ... ---&gt; Replica    --+--&gt; Follower    promises, accepts, learns, catches up

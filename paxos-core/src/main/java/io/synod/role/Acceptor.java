@@ -12,8 +12,8 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * The Paxos acceptor: the promised ballot, and the <em>chain</em> of consecutive slots accepted at one ballot
- * ({@code docs/internals/protocol.md} 2 and 4; phases 1b and 2b of "Paxos Made Simple" 2.2).
+ * The Paxos acceptor: the promised ballot, and the <em>chain</em> of consecutive slots accepted at one ballot (sections
+ * 2 and 4 of {@code docs/internals/protocol.md}; phases 1b and 2b in section 2.2 of "Paxos Made Simple").
  *
  * <pre>
  *    slots    1 ............ decided by others ............ | chainFrom .... acceptedThrough |
@@ -23,9 +23,10 @@ import io.synod.protocol.Verify;
  *                                      | stagedFrom .... stagedThrough | ... recovery end
  * </pre>
  * The leader sends this member a <em>stream</em> of consecutive slots, which may start after slots that this member
- * lacks. Those are a <em>hole</em>, and are fetched from peers. A new leader first proposes again the slots that it
- * recovered from earlier ballots, up to the <em>recovery end</em>. They are <em>staged</em> until the last one arrives,
- * and then replace the chain atomically. Older entries after the recovery end are then <em>void</em>, and are dropped.
+ * lacks. The missing slots are a <em>hole</em>, and are fetched from peers. A new leader first proposes again the slots
+ * that it recovered from earlier ballots, up to the <em>recovery end</em>. They are <em>staged</em> until the last one
+ * arrives, and then replace the chain atomically. Older entries after the recovery end are then <em>void</em>, and are
+ * dropped.
  * <p>
  * Every state change is one journal record, and only the {@code onXRecord} methods apply it. They are called after the
  * record is appended, and again during replay, so the state after a crash is the state as of the last durable record. A
@@ -180,8 +181,8 @@ public final class Acceptor implements RecordHandler
     /**
      * Stores a decided entry from a peer, for the slot after this member's last decided one. The entry replaces any
      * value accepted at an older ballot, and raises the promise to its ballot, so that no older leader can undo the
-     * decision. A value that is already stored is stored again if its ballot is now higher, because a member that
-     * fetches it from here must raise its promise too.
+     * decision. If this member already has the value at a lower ballot, it stores the entry again. A peer that later
+     * fetches the entry from here then also promises the higher ballot.
      */
     public long takeDecided(final Entry entry)
     {
@@ -202,8 +203,8 @@ public final class Acceptor implements RecordHandler
      * Accepted entries above the slot and the chain's ballot are kept. Staged slots are dropped, because they may start
      * below the slot.
      * <p>
-     * The slot must be at least {@link #decidedHint()}. The ballot is the highest of the snapshot's entries; promising
-     * it keeps older leaders from undoing those decisions.
+     * {@code slot} must be at least {@link #decidedHint()}. {@code ballot} is the highest ballot among the snapshot's
+     * entries. Promising it keeps older leaders from undoing those decisions.
      */
     public long install(final long ballot, final long slot)
     {
@@ -215,7 +216,10 @@ public final class Acceptor implements RecordHandler
         return position;
     }
 
-    /** Fills in a checkpoint. Returns false while recovered slots are staged, because their records must be kept. */
+    /**
+     * Copies the promise and the chain into a checkpoint. Returns false if no checkpoint may be written: while
+     * recovered slots are staged, their records must be kept.
+     */
     public boolean describe(final AcceptorState into)
     {
         into.chain(promisedBallot, chainBallot, chainFrom, acceptedThrough);
@@ -287,7 +291,8 @@ public final class Acceptor implements RecordHandler
     /**
      * Returns the last slot that this member may acknowledge at its chain's ballot, or {@link Slot#NONE}. It is always
      * before the first damaged entry. Fetched slots are included only while no higher ballot is promised, because the
-     * chain's leader then has the same values. That leader may not know an entry that was decided at a higher ballot.
+     * chain's leader then has the same values. Otherwise a fetched entry might have been decided at a higher ballot,
+     * and be unknown to that leader.
      */
     public long acknowledgedThrough()
     {

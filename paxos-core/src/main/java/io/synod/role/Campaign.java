@@ -13,9 +13,9 @@ import io.synod.protocol.Verify;
 import io.synod.quorum.Group;
 
 /**
- * Phase 1 of one ballot, for all slots at once ({@code docs/internals/protocol.md} 3; "Paxos Made Simple" 2.2).
- * Complete promises from a phase-1 quorum determine the <em>recovery end</em>, which is the last slot to recover, and
- * the value of each slot up to it.
+ * Phase 1 of one ballot, for all slots at once (section 3 of {@code docs/internals/protocol.md}; section 2.2 of "Paxos
+ * Made Simple"). Complete promises from a phase-1 quorum determine the <em>recovery end</em>, which is the last slot to
+ * recover, and the value of each slot up to it.
  * <p>
  * Each promise reports the voter's <em>chain</em>: the consecutive slots that it accepted at its latest ballot. The
  * chain with the highest ballot, and among those the longest, sets the recovery end. Later entries cannot have been
@@ -38,7 +38,10 @@ public final class Campaign
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /** Promise parts that extend over more slots are ignored, because 16 million headers need a gigabyte of memory. */
+    /**
+     * The most slots that a promise may cover; further parts are ignored. This many entry headers need a gigabyte of
+     * memory.
+     */
     private static final int MAX_RECOVERED_SLOTS = 1 << 24;
 
     private final Group group;
@@ -56,7 +59,7 @@ public final class Campaign
     private long recoveryEnd;
     private long certainThrough;
     private long nextSlot;
-    /** The members whose promise is complete, and those of whose promise at least one part has arrived. */
+    /** The members whose whole promise has arrived. {@code started} has those that have sent at least one part. */
     private long complete;
     private long started;
     private long progressNs;
@@ -132,9 +135,9 @@ public final class Campaign
 
     /**
      * Whether the values of all recovered slots are known, so that {@link #recover} may be called. This requires
-     * complete promises from a phase-1 quorum. If no member can supply a slot's value, the quorum must exclude the
-     * members whose copy is damaged. A partial promise with a higher chain ballot must be completed first, because
-     * using only its first slots would mix two chains.
+     * complete promises from a phase-1 quorum. If no member can supply a slot's value, the members whose copy is
+     * damaged do not count toward the quorum. A partial promise with a higher chain ballot must be completed first,
+     * because using only its first slots would mix two chains.
      */
     public boolean hasQuorum()
     {
@@ -181,7 +184,8 @@ public final class Campaign
     {
         recoveryEnd = recoveryEndOf(fromSlot - 1);
         certainThrough = recovered.firstMembership(recoveryEnd - 1);
-        // The new membership decides the later slots, so this campaign's promises may not report them all.
+        // Stop at a decided membership entry. The new membership decides the slots after it, so this campaign's
+        // promises may not report them all.
         if (certainThrough != Slot.NONE)
         {
             recoveryEnd = certainThrough;
@@ -203,7 +207,7 @@ public final class Campaign
         stage = Stage.RECOVERING;
     }
 
-    /** Fills in the slot, origin ballot and checksum of the next recovered value, and the campaign's ballot. */
+    /** Sets {@code into} to the next recovered value's slot, origin ballot and checksum, at this campaign's ballot. */
     public void nextValue(final Entry into)
     {
         into.slot(nextSlot)
@@ -213,11 +217,11 @@ public final class Campaign
     }
 
     /**
-     * Whether the next recovered slot is known to be decided, and must be stored as decided. This is true up to a
-     * membership entry that is followed by other entries, because no leader proposes those until the membership entry
-     * is decided. The new membership decides the later entries, so this campaign's promises are not conclusive for
-     * them. The campaign therefore ends once the membership entry is stored, and the next one runs in the new
-     * membership.
+     * Whether the next recovered slot is known to be decided, and must be stored as decided. This is true for the slots
+     * through a membership entry that other entries follow. A leader proposes nothing after a membership entry until
+     * that entry is decided. The new membership decides the later entries, so this campaign's promises are not
+     * conclusive for them. The campaign therefore ends once the membership entry is stored, and the next one runs in
+     * the new membership.
      */
     public boolean isNextCertain()
     {

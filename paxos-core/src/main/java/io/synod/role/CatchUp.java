@@ -21,7 +21,10 @@ public final class CatchUp
     private final LinkTimes times;
     private final FetchTimer timer;
     private long requestLimit = Slot.NONE;
-    /** The slot limit of the last fetch. Unlike {@link #requestLimit}, it is not reset by a missed slot. */
+    /**
+     * The end (exclusive) of the slots that the last fetch requested. Unlike {@link #requestLimit}, it is not reset
+     * when an entry of the response is lost.
+     */
     private long responseLimit = Slot.NONE;
     private long missedSlot = -1;
     private long behindSinceNs = NEVER;
@@ -38,9 +41,8 @@ public final class CatchUp
     }
 
     /**
-     * Sends a fetch if one is due. Without a hole, it waits first, because the leader's stream usually delivers the
-     * slots. That wait excludes time in which the stream was blocked by a hole, or by the leader's own response to a
-     * fetch.
+     * Sends a fetch if one is due. If there is no hole, it first waits for the leader's stream, which usually delivers
+     * the slots. The wait restarts if the stream was held up by a hole, or by the leader's response to a fetch.
      *
      * @param hasHole   whether the leader's stream will not deliver the next slot.
      * @param chainFrom the first of the consecutive slots that this member has accepted from the stream.
@@ -134,7 +136,10 @@ public final class CatchUp
         }
     }
 
-    /** Cancels the fetch when this member starts a campaign, because it would drop the rest of the response. */
+    /**
+     * Cancels the outstanding fetch. Called when this member starts a campaign, because a candidate would drop the rest
+     * of the response.
+     */
     public void abandon(final long decidedThrough, final long nowNs)
     {
         if (timer.cancelRest(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))
@@ -161,8 +166,8 @@ public final class CatchUp
     }
 
     /**
-     * Returns the slot limit of a fetch. A distant peer is asked for more slots at once, but only for slots that it has
-     * decided and that are before {@code chainFrom}.
+     * Returns the end (exclusive) of the slots to fetch. A distant peer is asked for more slots at once, but only for
+     * slots that it has decided and that are before {@code chainFrom}.
      */
     private long slotLimit(final int peer, final long fromSlot, final long chainFrom)
     {

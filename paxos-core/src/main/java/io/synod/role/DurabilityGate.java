@@ -43,8 +43,8 @@ public final class DurabilityGate
     private long promiseBallot = Ballot.NONE;
 
     /**
-     * Creates a gate whose number of deferred acknowledgements can grow from {@code capacity} to {@code maxCapacity},
-     * both powers of two.
+     * Creates a gate. Its ring of deferred acknowledgements starts at {@code capacity} and can grow to {@code
+     * maxCapacity}. Both must be powers of two.
      */
     public DurabilityGate(
         final int memberId,
@@ -114,8 +114,8 @@ public final class DurabilityGate
     }
 
     /**
-     * Defers a promise until the record that ends at {@code position} is durable. It reports headers from {@code
-     * fromSlot} on. It replaces any earlier promise, whose ballot is obsolete.
+     * Defers a promise until the record that ends at {@code position} is durable. The promise will report the headers
+     * of the entries from {@code fromSlot} on. It replaces any earlier promise, whose ballot is obsolete.
      */
     public void deferPromise(final long position, final long ballot, final long fromSlot)
     {
@@ -125,7 +125,10 @@ public final class DurabilityGate
         promises.start(ballot, fromSlot);
     }
 
-    /** Called when a fetched entry was stored. A promise may report the entry, so it must be durable first. */
+    /**
+     * Called when a fetched entry was stored. A promise may report the entry, so promises must wait until the entry is
+     * durable.
+     */
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);
@@ -186,7 +189,7 @@ public final class DurabilityGate
         return durablePosition;
     }
 
-    /** Sends what has become durable: one cumulative accepted, and the next parts of a promise. */
+    /** Sends what has become durable: one cumulative {@code accepted} message, and the next parts of a promise. */
     public int flush(final Acceptor acceptor, final long decidedThrough)
     {
         int sent = 0;

@@ -21,7 +21,7 @@ public final class EarlyEntries
 
     /** The entries by slot; null while there are none. */
     private Long2ObjectHashMap<Entry> entries;
-    /** No entry has a lower slot. */
+    /** A lower bound on the slots in {@code entries}. */
     private long lowestSlot;
     private int bytes;
 

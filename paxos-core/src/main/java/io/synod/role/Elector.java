@@ -7,9 +7,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Decides whether the leader is alive, and if not, when to campaign ({@code docs/internals/protocol.md} 6). A member
- * campaigns only when a phase-1 quorum of voters with good (two-way) links has lost the leader too. Heartbeats carry
- * that information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns rare.
+ * Decides whether the leader is alive, and if not, when to campaign (section 6 of {@code docs/internals/protocol.md}).
+ * A member campaigns only when a phase-1 quorum of voters with good (two-way) links has lost the leader too. Heartbeats
+ * carry that information, so no pre-vote round is needed. A random delay before each campaign makes competing campaigns
+ * rare.
  */
 @Internal
 public final class Elector
@@ -43,7 +44,10 @@ public final class Elector
     private long dueNs = NOT_DUE;
     private long lostSinceNs = NOT_DUE;
     private long deferredUntilNs = Long.MIN_VALUE / 2;
-    /** The candidates that this member defers to, and the round trip to them in {@link #deferredUntilNs}. */
+    /**
+     * The candidates for whose sake this member delays its own campaign. {@code deferredRoundTripNs} is the round trip
+     * to them, which is included in {@link #deferredUntilNs}.
+     */
     private long deferredTo;
     private long deferredRoundTripNs;
     /** How far this member's log is behind: 1 if it has a hole, plus 1 if a peer's log is more up to date. */
@@ -105,9 +109,9 @@ public final class Elector
     }
 
     /**
-     * Lets a candidate finish its campaign; {@code candidates} is the {@link MemberSet} of members that it may be. This
-     * member does not campaign for a leader timeout plus a round trip, because the candidate's next message cannot
-     * arrive sooner than that round trip.
+     * Delays this member's campaign, so that another candidate can finish. {@code candidates} is the {@link MemberSet}
+     * of members that may be that candidate. This member does not campaign for a leader timeout plus a round trip,
+     * because the candidate's next message cannot arrive sooner than that round trip.
      */
     public void deferToCandidate(final long nowNs, final long candidates)
     {
@@ -132,7 +136,10 @@ public final class Elector
         }
     }
 
-    /** Skips the next campaign's delay, as after stepping down only because a peer promised a higher ballot. */
+    /**
+     * Skips the next campaign's delay. Used, for example, when a leader has stepped down only because a peer promised a
+     * higher ballot.
+     */
     public void campaignAtOnce()
     {
         isAtOnce = true;
@@ -150,7 +157,8 @@ public final class Elector
         {
             return isQuorumConnectedLeader(nowNs);
         }
-        // A leader that is no longer a voter may not know it yet. Its entries are ignored, so it would lead forever.
+        // A leader that is no longer a voter may not know it yet. Treat it as dead, or it would keep leading forever
+        // while its entries are ignored.
         return group.isVoter(leader) &&
             links.isHeard(leader, nowNs) &&
             links.leaderBallot(leader) == followedBallot &&
@@ -186,7 +194,8 @@ public final class Elector
 
     /**
      * Returns the voters that count toward this member's quorum connectivity: those with good links to it. Voters with
-     * full journals are excluded if one of these peers hears a phase-2 quorum of voters that have space.
+     * full journals do not count if a peer is better placed to lead, because it hears a phase-2 quorum of voters that
+     * have space.
      */
     private long useful(final long nowNs)
     {
@@ -285,8 +294,8 @@ public final class Elector
     }
 
     /**
-     * Returns the {@link MemberSet} of other voters that have journal space and could lead. It is empty if those with
-     * space are fewer than a phase-2 quorum.
+     * Returns the {@link MemberSet} of other voters that have journal space and could lead. It is empty if fewer than a
+     * phase-2 quorum of the other voters have space.
      */
     public long successors(final long nowNs)
     {
@@ -320,7 +329,8 @@ public final class Elector
 
     private long waitNs()
     {
-        // Start with a short range: if two candidates collide, the higher ballot wins at once and little time is lost.
+        // The random delay starts with a short range. If two candidates collide, the higher ballot wins at once and
+        // little time is lost.
         final long rangeNs = (leaderTimeoutNs / 4) << failedCampaigns;
         return jitter.below(rangeNs) + lag * (leaderTimeoutNs / 2) +
             group.priority(memberId, priority) * (leaderTimeoutNs / 4);

@@ -5,11 +5,17 @@ import io.synod.annotation.Internal;
 import io.synod.port.Outbox;
 import io.synod.protocol.MemberSet;
 
-/** Decides when a fetch of entries is considered lost. */
+/**
+ * Decides when a fetch (a request to a peer for a range of entries) is considered lost. The entries should arrive in
+ * order, and the <em>next entry</em> is the first one that is still missing.
+ */
 @Internal
 public final class FetchTimer
 {
-    /** The longest wait, in timeouts, for a response queued behind accepts, which may keep arriving forever. */
+    /**
+     * The longest wait, in timeouts, for a response that is queued behind the peer's accepts. A limit is needed because
+     * accepts may keep arriving forever.
+     */
     private static final int MAX_TIMEOUTS_WHILE_QUEUED = 8;
 
     /** The round trips to allow: one for the request and its response, and two for the transport to repair a loss. */
@@ -19,7 +25,10 @@ public final class FetchTimer
     private int peer = MemberSet.NOBODY;
     private long progressNs = Long.MIN_VALUE / 2;
     private long acceptNs = Long.MIN_VALUE / 2;
-    /** The number of fetches lost since the last entry arrived, and how many times the timeout has doubled. */
+    /**
+     * The number of fetches lost since the last entry arrived. {@code expiries} counts how often the timeout has
+     * doubled.
+     */
     private int losses;
     private int expiries;
     private boolean isDropped;
@@ -52,9 +61,9 @@ public final class FetchTimer
     }
 
     /**
-     * Called when an entry arrives that is {@code slotsAhead} after the next one. Returns whether this shows that the
-     * next entry was lost. An entry that may belong to an earlier fetch does not show that, because the current
-     * response is then still queued behind it.
+     * Called when an entry arrives that is {@code slotsAhead} slots after the next entry. Returns whether this shows
+     * that the next entry was lost. An entry that may belong to an earlier fetch does not show that, because the
+     * current response is then still queued behind it.
      */
     public boolean onOther(final int from, final long slotsAhead, final long nowNs)
     {
@@ -96,17 +105,17 @@ public final class FetchTimer
         final long allowedNs = Math.max(timeoutNs + deliveryNs, ROUND_TRIPS_TO_RESPOND * times.roundTripNs(peer));
         final boolean isQueued = deliveryNs > 0 && nowNs - acceptNs < allowedNs &&
             nowNs - progressNs < MAX_TIMEOUTS_WHILE_QUEUED * allowedNs;
-        // Backoff is meant for slow links. It must not multiply the time to repair a loss, because an election may be
-        // waiting.
+        // Exclude the transport's time to repair a loss from the backoff. Backoff is meant for slow links, and an
+        // election may be waiting for this fetch.
         final long repairNs = deliveryNs > 0 ? times.repairNs() : 0;
         return !isQueued &&
             nowNs - progressNs >= repairNs + times.backedOffNs(peer, allowedNs - repairNs, expiries, nowNs);
     }
 
     /**
-     * Cancels the rest of the last fetch, unless the {@code next} fetch goes to the same peer. The response may only be
-     * late, and its entries would then arrive twice. To cancel, this sends a one-slot fetch, which replaces the earlier
-     * one at the peer. Returns whether that fetch was sent.
+     * Cancels the rest of the last fetch, unless the following fetch goes to the same peer ({@code next}). The old
+     * response may merely be late, and without the cancellation its entries would arrive twice. To cancel, this sends a
+     * one-slot fetch, which replaces the earlier one at the peer. Returns whether that fetch was sent.
      */
     public boolean cancelRest(
         final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)

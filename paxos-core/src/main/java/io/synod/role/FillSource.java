@@ -10,8 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 
 /**
- * Serves peers' fetches, with one <em>fill</em> message per entry. It keeps one range per peer, and sends a few entries
- * per duty cycle so as not to delay this member's own work. A peer's new fetch replaces its previous one.
+ * Serves peers' fetches (requests for a range of entries), with one <em>fill</em> message per entry. It keeps one range
+ * per peer, and sends only a few entries per call of {@link #work}, so as not to delay this member's own work. A peer's
+ * new fetch replaces its previous one.
  */
 @Internal
 public final class FillSource
@@ -38,7 +39,8 @@ public final class FillSource
 
     /**
      * Starts serving {@code [fromSlot, slotLimit)}, up to a maximum number of slots. If the first slot is truncated
-     * here, nothing is sent, because the rest is useless to the peer. It will try other members, or fetch a snapshot.
+     * here, nothing is sent, because the rest is useless to the peer. The peer will try other members, or fetch a
+     * snapshot.
      */
     public void onFetch(final int from, final long fromSlot, final long slotLimit)
     {
@@ -77,13 +79,19 @@ public final class FillSource
         return sent;
     }
 
-    /** The {@link io.synod.protocol.Heartbeat#sendingLength} to report to a peer. */
+    /**
+     * The length of the longest fetched entry that may still be in flight to a peer, which is reported as {@link
+     * io.synod.protocol.Heartbeat#sendingLength}.
+     */
     public int sendingLength(final int peer, final long peerDecidedThrough)
     {
         return peerDecidedThrough + 1 < slotLimits[peer] ? sentLengths[peer] : 0;
     }
 
-    /** Returns the peers that need a heartbeat now, to announce a long entry so that their fetch does not time out. */
+    /**
+     * Returns the peers that need a heartbeat now. It announces that a long entry is on its way, so that their fetch
+     * does not time out.
+     */
     public long takeUninformed()
     {
         final long peers = uninformed;
@@ -111,7 +119,8 @@ public final class FillSource
             }
             if (journal.read(nextSlots[peer], scratch))
             {
-                // Announce the entry first: the peer must also wait for one that is delayed by back pressure.
+                // Record the length for the heartbeat before sending. The peer must keep waiting even if back pressure
+                // delays the entry.
                 onSending(peer, scratch.length());
                 if (!outbox.sendFill(peer, decidedThrough, scratch))
                 {

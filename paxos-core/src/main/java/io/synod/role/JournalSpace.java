@@ -5,16 +5,16 @@ import io.synod.annotation.Internal;
 import io.synod.port.Journal;
 
 /**
- * Tracks whether this member's journal has space for commands. The next segment may only be late, so the journal counts
- * as full only after space has been lacking for a while. Space returns a whole segment at a time, so the state does not
- * flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
+ * Tracks whether this member's journal has space for commands. The journal's next segment file may merely be late, so
+ * the journal counts as full only after space has been lacking for a while. Space returns a whole segment at a time, so
+ * the state does not flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
  */
 @Internal
 public final class JournalSpace
 {
     /**
      * How long space must be lacking before the journal counts as full. It is shorter than a client's leader timeout,
-     * because a waiting command blocks the messages queued behind it.
+     * because a command that waits for space blocks the messages queued behind it.
      */
     static final long LATE_NS = 400_000_000L;
 
@@ -27,8 +27,8 @@ public final class JournalSpace
     private boolean isFull;
 
     /**
-     * Creates a tracker for which the journal has space only if the longest batch fits, because a leader must be able
-     * to take any command.
+     * Creates a tracker. The journal counts as having space only if the longest batch fits, because a leader must be
+     * able to take any command.
      */
     public JournalSpace(final Journal journal, final int maxBatchLength)
     {
@@ -51,8 +51,9 @@ public final class JournalSpace
     }
 
     /**
-     * Discounts a process pause, during which the next segment could not be created either. Only one pause is
-     * discounted until there is space again, or repeated pauses would hide a full disk.
+     * Excludes a pause of the process from the time without space, because the next segment could not be created during
+     * the pause. Only one pause is excluded until there is space again. Otherwise repeated pauses would hide a full
+     * disk.
      */
     public void onPause(final long pauseNs)
     {

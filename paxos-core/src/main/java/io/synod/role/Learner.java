@@ -15,7 +15,8 @@ import io.synod.session.SessionTable;
 
 /**
  * Tracks the decided prefix of this member's log, which ends at {@code decidedThrough}. For each newly decided slot, it
- * checks the sequence and time against the previous slot, and updates the sessions, saved positions and membership.
+ * checks the sequence and time against the previous slot, and updates the sessions, the subscriptions' positions and
+ * the membership.
  */
 @Internal
 public final class Learner
@@ -49,7 +50,7 @@ public final class Learner
         this.group = group;
     }
 
-    /** Continues after a snapshot, whose slot must be at least {@link #decidedThrough()}. */
+    /** Replaces the state with that of a snapshot, whose slot must be at least {@link #decidedThrough()}. */
     public void load(final LogState state)
     {
         Verify.that(

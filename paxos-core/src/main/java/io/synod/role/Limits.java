@@ -14,7 +14,7 @@ import io.synod.protocol.ConfigException;
  * @param maxSessions        the maximum number of open sessions.
  * @param rememberedRequests how many recent requests per session are remembered to deduplicate retries; a power of two.
  * @param fetchSlots         the number of slots that a lagging member requests at a time.
- * @param decidedMarkSlots   how many slots are decided between two journal records of the decided position.
+ * @param decidedMarkSlots the journal records the last decided slot at least once per this many slots.
  */
 public record Limits(
     int windowSlots,

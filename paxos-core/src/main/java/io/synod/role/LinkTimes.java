@@ -18,10 +18,13 @@ import io.synod.protocol.MemberSet;
 @Internal
 public final class LinkTimes
 {
-    /** An entry up to this length takes less than a heartbeat interval on the slowest link that the design assumes. */
+    /** The greatest length of a "short" entry. Sending it takes less than a heartbeat interval, even at 1 Mbit/s. */
     public static final int SHORT_LENGTH = 4096;
 
-    /** The transmission time per byte on that slowest link, at 1 Mbit/s. Slower links rely on backoff. */
+    /**
+     * The transmission time per byte at 1 Mbit/s, the slowest link that the design assumes. Slower links rely on
+     * backoff.
+     */
     public static final long NS_PER_BYTE = 8_000;
 
     /** The maximum number of times that a timeout doubles. */
@@ -31,7 +34,10 @@ public final class LinkTimes
     public static final int MAX_FETCH_FACTOR = 64;
 
     private static final long ROUND_TRIP_PER_FETCH_NS = 4_000_000L;
-    /** Samples of more than this many leader timeouts are ignored: they must echo a timestamp from before a reboot. */
+    /**
+     * Samples of more than this many leader timeouts are ignored: they can only result from the echo of a timestamp
+     * from before a reboot.
+     */
     private static final int MAX_SAMPLE_TIMEOUTS = 16;
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
 
@@ -101,12 +107,12 @@ public final class LinkTimes
         roundTripsNs[peer] = Math.min(roundTripsNs[peer], sampleNs);
     }
 
-    /** The {@link Heartbeat#echoNs} for a peer. */
+    /** The {@link Heartbeat#echoNs} to send to a peer: its last timestamp, plus the time since that arrived. */
     public long echoNs(final int peer, final long nowNs)
     {
         final long ageNs = nowNs - arrivedNs[peer];
-        // Omit an old echo. Pulses can keep a peer alive for hours, during which the two clocks drift apart by more
-        // than a round trip.
+        // Omit an old echo. An idle log may get no heartbeat for hours (see Pulses), during which the two clocks drift
+        // apart by more than a round trip.
         final boolean isRecent = ageNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs();
         return sentNs[peer] != 0 && isRecent && links.isHeard(peer, nowNs) ? sentNs[peer] + ageNs : 0;
     }
@@ -149,8 +155,9 @@ public final class LinkTimes
     }
 
     /**
-     * How much longer to wait for the next entry from a peer that reports entries in flight: the time to repair a loss,
-     * and the time that the longest entry takes on a slow link. 0 if it reports none, or if the link is down.
+     * The extra time to wait for the next entry from a peer that reports entries in flight. It is the time for the
+     * transport to repair a loss, plus the time to send the longest entry on a slow link. Returns 0 if the peer reports
+     * no entries, or if the link is down.
      */
     public long deliveryNs(final int peer, final long nowNs)
     {

@@ -10,9 +10,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * The failure detector: tracks which peers this member <em>hears</em> (has received from within the leader timeout),
- * and the contents of their last heartbeats. A link is <em>good</em> if both members hear each other. Only good links
- * count toward quorum connectivity.
+ * The failure detector: tracks which peers this member <em>hears</em> (those from which a message arrived within the
+ * leader timeout), and the contents of their last heartbeats. A link is <em>good</em> if both members hear each other.
+ * Only good links count toward quorum connectivity.
  */
 @Internal
 public final class Links
@@ -73,8 +73,8 @@ public final class Links
     }
 
     /**
-     * Called for other data from a peer, whose heartbeats may be queued behind more of it. This keeps a live peer
-     * alive, but does not revive a silent one, whose last heartbeat may be out of date.
+     * Called when data other than a heartbeat arrives from a peer. Its heartbeats may be queued behind such data. This
+     * keeps a live peer alive, but does not revive a silent one, whose last heartbeat may be out of date.
      */
     public void onTraffic(final int from, final long nowNs)
     {
@@ -86,8 +86,8 @@ public final class Links
     }
 
     /**
-     * Called when a node-wide pulse repeats a peer's last heartbeat. It shows that the peer is alive, but answers no
-     * read round.
+     * Called when a node-wide pulse (see {@link Pulses}) repeats a peer's last heartbeat. It shows that the peer is
+     * alive, but does not confirm a leader for reads.
      */
     void onRepeat(final int from, final long pulseNs)
     {
@@ -95,9 +95,9 @@ public final class Links
     }
 
     /**
-     * Discounts a pause of this member, during which it could not hear its peers. Only one pause is discounted per peer
-     * until that peer is heard again, or a member that pauses often would never detect a failure. {@link Pulses}
-     * monitors the peers in {@code pulsing} instead.
+     * Keeps a pause of this member from counting as silence of its peers. Only one pause is excused per peer until that
+     * peer is heard again. Otherwise a member that pauses often would never detect a failure. The peers in {@code
+     * pulsing} are skipped, because {@link Pulses} monitors them.
      */
     public void onPause(final long sinceNs, final long nowNs, final long pulsing)
     {
@@ -109,7 +109,7 @@ public final class Links
         pauseDiscounted |= peers;
     }
 
-    /** The {@link MemberSet} heard within the leader timeout, this member included. */
+    /** The {@link MemberSet} of members heard within the leader timeout, this member included. */
     public long heard(final long nowNs)
     {
         final long peers = group.peersOf(memberId);
@@ -124,7 +124,7 @@ public final class Links
         return heard;
     }
 
-    /** The {@link MemberSet} that this member has good links to, itself included. */
+    /** The {@link MemberSet} of members that this member has good links to, itself included. */
     public long good(final long nowNs)
     {
         final long heard = heard(nowNs);
@@ -206,7 +206,7 @@ public final class Links
         return acceptedThroughs[peer];
     }
 
-    /** The {@link MemberSet} that a peer hears, according to its last heartbeat. */
+    /** The {@link MemberSet} of members that a peer hears, according to its last heartbeat. */
     public long heardBy(final int peer)
     {
         return heardBy[peer];
@@ -217,7 +217,9 @@ public final class Links
         return decidedThroughs[peer];
     }
 
-    /** The last read round of the leader of a ballot; 0 if it was not heard at that ballot. */
+    /**
+     * The {@linkplain ReadRounds read round} in a leader's last heartbeat; 0 if that heartbeat was not for this ballot.
+     */
     public long readRound(final int leader, final long ballot)
     {
         return leaderBallots[leader] == ballot ? readRounds[leader] : 0;
@@ -241,7 +243,10 @@ public final class Links
         return confirming;
     }
 
-    /** How long a peer would delay decisions once elected; 0 if it has not reported this. */
+    /**
+     * How long a peer would delay decisions once elected, to let a {@link ReadLease} expire; 0 if it has not reported
+     * this.
+     */
     public long decisionDelayNs(final int peer)
     {
         return digests[peer] == group.digest(peer) ? decisionDelayNs[peer] : 0;

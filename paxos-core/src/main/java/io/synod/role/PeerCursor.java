@@ -15,9 +15,10 @@ import io.synod.protocol.Verify;
  * more than a window, or returns from an outage, gets the newest slots immediately so that its votes count again. The
  * skipped slots are a <em>hole</em>, which the peer fetches itself ({@link CatchUp}).
  * <p>
- * Silence may only mean that the link is slow. So unless little is in flight, the leader resends nothing until the peer
- * reports a gap in response to a <em>probe</em>: a {@code reAccept}, which has no body and arrives after everything in
- * flight.
+ * Silence may only mean that the link is slow. So unless little is in flight, the leader resends nothing until a
+ * <em>probe</em> has shown a loss. A probe is a {@code reAccept} message, which has no body and arrives after
+ * everything in flight. If the peer lacks that entry, it responds with a {@code gap} message, which names the slot that
+ * it needs.
  */
 @Internal
 public final class PeerCursor
@@ -57,7 +58,10 @@ public final class PeerCursor
      * dead link costs little.
      */
     private boolean isProbing;
-    /** The number of probes since the last progress, and whether a gap may still arrive in response to the last one. */
+    /**
+     * The number of probes since the last progress. {@code isProbeOpen} is true while the last probe may still be
+     * answered with a gap message.
+     */
     private int probes;
     private boolean isProbeOpen;
     /**
@@ -76,11 +80,11 @@ public final class PeerCursor
      */
     private boolean isReporting;
     /**
-     * Whether the peer reported a gap at its expected slot. It may have truncated the values that its promise reported,
-     * so their bodies must be sent.
+     * Whether the peer reported a gap at its expected slot. It may no longer have the values that its promise reported,
+     * so it must be sent full accepts instead of re-accepts.
      */
     private boolean needsBodies;
-    /** The longest entry sent since the peer was last up to date; 0 if all were short. */
+    /** The length of the longest entry sent since the peer was last up to date; 0 if all were short. */
     private int sendingLength;
 
     public PeerCursor(
@@ -131,7 +135,8 @@ public final class PeerCursor
 
     /**
      * Handles the peer's request for {@code slot}, sent because later slots arrived first. Older releases also send
-     * their reports this way. {@link Slot#NONE} means that the peer has nothing from this stream.
+     * this request in place of a {@linkplain #onReport report}. {@link Slot#NONE} means that the peer has nothing from
+     * this stream.
      */
     public void onGap(final long slot, final Pipeline pipeline, final long nowNs)
     {
@@ -165,8 +170,8 @@ public final class PeerCursor
     }
 
     /**
-     * Sends as many entries as the window allows. The winning campaign knows which peers already have each recovered
-     * value.
+     * Sends as many entries as the window allows. {@code campaign} is the one that this leader won. It shows which
+     * recovered values the peer already has, and needs no body for.
      */
     public int send(final Pipeline pipeline, final Campaign campaign, final long nowNs)
     {
@@ -231,7 +236,10 @@ public final class PeerCursor
         return ackedThrough;
     }
 
-    /** The {@link io.synod.protocol.Heartbeat#sendingLength} for the peer. */
+    /**
+     * The length of the longest entry that may still be in flight to the peer, which is reported as {@link
+     * io.synod.protocol.Heartbeat#sendingLength}.
+     */
     public int sendingLength()
     {
         return sendingLength;
@@ -280,7 +288,10 @@ public final class PeerCursor
         }
     }
 
-    /** The first unacknowledged slot. Retransmission starts here, because a crash of the peer can lose such slots. */
+    /**
+     * The first unacknowledged slot. Retransmission starts here, because the peer can lose unacknowledged slots in a
+     * crash.
+     */
     private long firstUnacked()
     {
         return Math.max(ackedThrough + 1, chainFrom);

@@ -8,8 +8,8 @@ import io.synod.quorum.AckTable;
 import io.synod.quorum.Group;
 
 /**
- * Phase 2 of one ballot ({@code docs/internals/protocol.md} 4). Assigns slots while the window has capacity, and counts
- * the votes for exactly this ballot.
+ * Phase 2 of one ballot (section 4 of {@code docs/internals/protocol.md}). Assigns slots while the window of undecided
+ * slots has capacity, and counts the votes for exactly this ballot.
  */
 @Internal
 public final class Pipeline
@@ -17,7 +17,7 @@ public final class Pipeline
     private final Limits limits;
     private final AckTable acks;
     private long ballot = Ballot.NONE;
-    /** The first slot proposed at this ballot, and the last of the slots that were recovered from earlier ballots. */
+    /** The first slot proposed at this ballot. {@code recoveryEnd} is the last slot recovered from earlier ballots. */
     private long chainFrom;
     private long recoveryEnd;
     private long proposedThrough;

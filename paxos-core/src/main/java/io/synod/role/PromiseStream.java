@@ -9,15 +9,16 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
 /**
- * Produces the parts of a promise from the journal, one at a time. Between two parts, the log can change only by
- * fetched decided entries, so each part is correct when it is produced.
+ * Produces the parts of a promise (phase 1b) from the journal, one at a time. The parts need no snapshot of the log,
+ * because between two parts it can change only by storing fetched entries, which are decided.
  */
 @Internal
 public final class PromiseStream
 {
     /**
-     * The maximum number of slots that one part covers. It bounds the time to produce a part, because empty slots add
-     * no headers, and a lagging member may have a long run of them before its newest entries.
+     * The maximum number of slots that one part covers. It bounds the time to produce a part. The limit on headers does
+     * not, because empty slots add no headers, and a lagging member may have a long run of empty slots before its
+     * newest entries.
      */
     private static final int MAX_PART_SLOTS = 1 << 16;
 

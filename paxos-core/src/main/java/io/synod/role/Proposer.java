@@ -24,9 +24,9 @@ import io.synod.session.SessionTable;
 
 /**
  * Creates a leader's entries: numbers the commands, and writes each batch in place at the journal's tail. A session
- * table deduplicates requests. It covers the leader's whole <em>chain</em>, all slots that it has proposed, decided or
- * not, because a client may retry before its first attempt is decided. Each {@code make} method returns an entry
- * without its checksum, which the journal adds, or null if the journal is full.
+ * table deduplicates requests. The table covers the leader's whole <em>chain</em> (all slots that it has proposed,
+ * decided or not), because a client may retry before its first attempt is decided. Each {@code make} method returns an
+ * entry, or null if the journal is full. The journal adds the entry's checksum later.
  */
 @Internal
 public final class Proposer
@@ -116,8 +116,8 @@ public final class Proposer
     }
 
     /**
-     * Adds the new commands of a {@link CommandList} to the open batch, which they must fit, or opens one. Returns the
-     * last one's sequence, or {@link Proposal#JOURNAL_FULL}.
+     * Adds the commands of a {@link CommandList} to the open batch, opening one if necessary. The commands must fit the
+     * batch, and must not be retries. Returns the last command's sequence, or {@link Proposal#JOURNAL_FULL}.
      */
     public long offerAll(
         final long sessionId,
@@ -232,7 +232,9 @@ public final class Proposer
         return entry;
     }
 
-    /** Creates an entry that opens a session for an owner, as in {@link SessionTable#ownerOf}. */
+    /**
+     * Creates an entry that opens a session for an owner. For the owner's meaning, see {@link SessionTable#ownerOf}.
+     */
     public Entry makeOpen(final long slot, final long owner, final long timeNs)
     {
         if (owner == 0)
@@ -242,7 +244,10 @@ public final class Proposer
         return makeOpen(slot, owner, NO_PRODUCER, timeNs);
     }
 
-    /** Creates an entry that opens a session for a producer: a {@link io.synod.protocol.ProducerDescriptor}. */
+    /**
+     * Creates an entry that opens a session for a producer, whose state is given as a {@link
+     * io.synod.protocol.ProducerDescriptor}.
+     */
     public Entry makeOpen(final long slot, final long owner, final DirectBuffer producer, final long timeNs)
     {
         final int length = BatchDescriptor.OPEN_LENGTH + producer.capacity();
@@ -257,7 +262,10 @@ public final class Proposer
         return entry;
     }
 
-    /** Creates an entry that closes a session as {@link BatchDescriptor#CLOSED} or {@link BatchDescriptor#EXPIRED}. */
+    /**
+     * Creates an entry that closes a session. The reason is {@link BatchDescriptor#CLOSED} or {@link
+     * BatchDescriptor#EXPIRED}.
+     */
     public Entry makeClose(final long slot, final long sessionId, final int reason, final long timeNs)
     {
         final int offset = journal.openBody(BatchDescriptor.CLOSE_LENGTH);
@@ -271,7 +279,7 @@ public final class Proposer
         return entry;
     }
 
-    /** Creates an entry that saves the next sequence that a named subscription needs; 0 removes the name. */
+    /** Creates an entry that saves the next sequence that a named subscription needs; 0 removes the subscription. */
     public Entry makeSubscription(
         final long slot,
         final long neededSequence,

@@ -8,8 +8,8 @@ import io.synod.protocol.Pulse;
 
 /**
  * The failure detector that a node's named logs share. It exchanges one {@link Pulse} with each other node per
- * heartbeat interval, however many logs there are ({@code docs/internals/idle-logs.md}). Used only by the thread that
- * runs the replicas.
+ * heartbeat interval, however many logs there are. The receiver treats a pulse as a repeat of each log's last heartbeat
+ * ({@code docs/internals/idle-logs.md}). Used only by the thread that runs the replicas.
  */
 @Internal
 public final class Pulses
@@ -44,7 +44,7 @@ public final class Pulses
     private final long[] heardNs = new long[LIMIT];
     private final long[] linkedNs = new long[LIMIT];
     private final int[] renewals = new int[LIMIT];
-    /** The nodes whose pulses arrive, and the subset that also receives this node's pulses. */
+    /** The nodes whose pulses arrive. {@code linked} has those of them that also receive this node's pulses. */
     private long heard;
     private long linked;
     private long pauseDiscounted;
@@ -91,7 +91,10 @@ public final class Pulses
         }
     }
 
-    /** Passes new revocations to the owner. Returns true if any of the peer's heartbeats may be stale. */
+    /**
+     * Passes the peer's new revocations (see {@link #revoke}) to the owner. Returns true instead if the heartbeats of
+     * all the peer's logs may be stale.
+     */
     private boolean checkRenewal(final int from, final Pulse pulse)
     {
         if (pulse.linkId() != peersLinkIds[from] || revocations[from] < pulse.firstRevocation())
@@ -114,7 +117,7 @@ public final class Pulses
         own.revoke(logId);
     }
 
-    /** Sends the pulses that are due to a {@link MemberSet} of nodes, and detects silent nodes. */
+    /** Sends any due pulses to {@code nodes}, a {@link MemberSet}, and detects silent nodes. */
     public int work(final long nodes, final long now)
     {
         if (!isStarted)
@@ -180,7 +183,7 @@ public final class Pulses
         return sent;
     }
 
-    /** Whether a node's pulses arrive. Only then do this node's pulses repeat its heartbeats to that node. */
+    /** Whether a node's pulses arrive. Only then does that node treat our pulses as repeats of our heartbeats. */
     public boolean isHeard(final int peer)
     {
         return MemberSet.contains(heard, peer);
@@ -204,7 +207,10 @@ public final class Pulses
         return renewals[peer];
     }
 
-    /** Returns a random positive id, far from all others that this node has used in this or an earlier process. */
+    /**
+     * Returns a random positive id, which in practice is far from all ids that this node has used in this or an earlier
+     * process.
+     */
     long newId()
     {
         return 1 + ids.below(ID_LIMIT);

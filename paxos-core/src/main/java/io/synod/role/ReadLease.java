@@ -7,9 +7,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Lets a leader that a quorum has confirmed serve reads for a while without asking again. A newly elected leader waits
- * out that lease: it proposes and replicates, but decides nothing yet ({@code docs/internals/protocol-reads.md} 12). So
- * no member has to withhold its vote, and no lease state has to survive a restart.
+ * A lease with which a leader serves reads for a while after a quorum has confirmed it, without asking again. A newly
+ * elected leader waits until its predecessor's lease has expired: it proposes and replicates, but decides nothing yet
+ * (section 12, in {@code docs/internals/protocol-reads.md}). So no member has to withhold its vote, and no lease state
+ * has to survive a restart.
  */
 @Internal
 public final class ReadLease
@@ -55,8 +56,9 @@ public final class ReadLease
      */
     public void onElected(final long nowNs)
     {
-        // An earlier leader's lease may be based on a duration that this member no longer has configured. A voter that
-        // confirmed that lease has also voted in this election, and has reported its own duration since.
+        // Wait for the longest duration of any voter, because this member's own duration may have been lowered since an
+        // earlier leader got its lease. At least one voter that confirmed that lease has also voted in this election,
+        // and has reported its own duration since.
         delayNs = durationNs;
         final long others = MemberSet.without(group.voters(), memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
@@ -90,7 +92,7 @@ public final class ReadLease
 
     /**
      * Starts a lease after a quorum has confirmed this leader. The lease runs from {@code askedNs}, a time before the
-     * round was sent, because the responses prove nothing about any later time.
+     * leader asked for that confirmation, because the responses prove nothing about any later time.
      */
     void grant(final long ballot, final long askedNs)
     {

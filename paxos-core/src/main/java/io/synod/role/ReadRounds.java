@@ -7,9 +7,9 @@ import io.synod.quorum.Group;
 
 /**
  * Lets a leader confirm, without writing to the log, that no other leader was elected before a read began, like Raft's
- * ReadIndex. A phase-2 quorum must answer a heartbeat sent after the read began, without having promised a higher
- * ballot. One round serves all reads that are waiting when it starts, and no round is needed during a {@link ReadLease}
- * ({@code docs/internals/protocol-reads.md} 12).
+ * ReadIndex. In a <em>round</em>, a phase-2 quorum must answer a heartbeat sent after the read began, without having
+ * promised a higher ballot. One round serves all reads that are waiting when it starts, and no round is needed during a
+ * {@link ReadLease} (section 12, in {@code docs/internals/protocol-reads.md}).
  */
 @Internal
 public final class ReadRounds
@@ -23,7 +23,7 @@ public final class ReadRounds
     private long current;
     private long wanted;
     private long confirmed;
-    /** The last round that was sent to the peers, and when it was first and last sent. */
+    /** The last round that was sent to the peers. It was first sent at {@code askedNs}, and last at {@code sentNs}. */
     private long asked;
     private long askedNs;
     private long sentNs;
@@ -63,8 +63,8 @@ public final class ReadRounds
     }
 
     /**
-     * Counts answers to the ballot that this member leads, and begins the next round if a read waits for it. Returns
-     * true if a heartbeat is due to each voter.
+     * Counts the answers at this leader's ballot, and begins the next round if a read is waiting for it. Returns true
+     * if a heartbeat is due to each voter.
      */
     public boolean work(final long ballot, final long nowNs)
     {
@@ -82,7 +82,8 @@ public final class ReadRounds
             {
                 current = wanted;
             }
-            // Resend the same round. With a new one, responses slower than the interval would never confirm a round.
+            // Resend the same round. If each retry started a new round, responses slower than the retry interval would
+            // never confirm any.
             final boolean isLate = nowNs - sentNs >= retryNs;
             if (isLate)
             {

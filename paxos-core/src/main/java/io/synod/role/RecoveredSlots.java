@@ -11,9 +11,9 @@ import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 
 /**
- * For each slot of a campaign, the value that was accepted at the highest ballot, and the members that have it: "the
- * highest-numbered proposal among the responses" of Lamport, "Paxos Made Simple" 2.2, phase 2a. The arrays grow only
- * when a candidate lacks more slots than they have capacity for.
+ * Merges the promises of a campaign. For each slot, it keeps the value that was accepted at the highest ballot, and the
+ * members that have that value. This is "the highest-numbered proposal among the responses" in phase 2a of Lamport's
+ * "Paxos Made Simple", section 2.2. The arrays grow only when a candidate lacks more slots than they have capacity for.
  */
 final class RecoveredSlots
 {
@@ -128,8 +128,8 @@ final class RecoveredSlots
     }
 
     /**
-     * Whether some copy of the entry is damaged, and either no member has an intact copy or a member has also lost the
-     * entry's header, and with it the ballot.
+     * Whether damage makes a slot's value uncertain. That is the case if some member's copy is damaged and no member
+     * has an intact one, or if a member has lost even the entry's header, and so its ballot.
      */
     boolean isInDoubt(final long slot)
     {

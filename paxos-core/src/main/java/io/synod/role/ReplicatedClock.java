@@ -5,20 +5,21 @@ import io.synod.annotation.Internal;
 
 /**
  * The time that a leader writes into its entries: its wall clock, but never earlier than the last entry. If the log is
- * ahead of the clock, time advances at half speed until the clock catches up. If it stopped instead, no state machine
- * timer would fire until then, which could take a year.
+ * ahead of the clock, time advances at half speed until the clock catches up. If time stood still instead, no state
+ * machine timer would fire until then. After a leader with a wrong clock, that could take a year.
  */
 @Internal
 public final class ReplicatedClock
 {
     private boolean isAhead;
-    /** The monotonic and the replicated time at which half speed began. */
+    /** When half speed began, on the monotonic clock. {@code fromTimeNs} is the replicated time at that moment. */
     private long fromNowNs;
     private long fromTimeNs;
 
     /**
      * Returns the replicated time in nanoseconds since 1970, given a wall clock that may jump. The result is at least
-     * {@code lastTimeNs}, the time of the last decided entry. It may be below an earlier result that no entry has used.
+     * {@code lastTimeNs}, the time of the last decided entry. It may be below an earlier result, if no entry has used
+     * that result.
      */
     public long timeNs(final long nowNs, final long wallNs, final long lastTimeNs)
     {

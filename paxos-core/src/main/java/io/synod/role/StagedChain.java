@@ -24,7 +24,10 @@ final class StagedChain
         this.journal = journal;
     }
 
-    /** Stages the last record. Starts over if its slot does not continue the staged ones. */
+    /**
+     * Stages the journal record that was last appended or replayed. Starts over if its slot does not continue the
+     * staged ones.
+     */
     void add(final long newBallot, final long slot)
     {
         if (newBallot != ballot || slot != through + 1)
@@ -46,8 +49,9 @@ final class StagedChain
     }
 
     /**
-     * Drops all staged slots if one is damaged; the leader will resend them. Once adopted, the damaged entry would
-     * replace a value that may be decided. Dropping is safe, because staged slots are never acknowledged.
+     * Drops all staged slots if one is damaged; the leader will resend them. If the staged slots became the chain, the
+     * damaged entry would replace a value that may be decided. Dropping is safe, because staged slots are never
+     * acknowledged.
      */
     void dropIfDamaged()
     {

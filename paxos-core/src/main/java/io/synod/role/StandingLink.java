@@ -4,9 +4,10 @@ package io.synod.role;
 import io.synod.protocol.Heartbeat;
 
 /**
- * The heartbeat state between one replica and one peer. Each change of content gets a new serial, and each heartbeat
- * echoes the last serial that its sender received. A heartbeat is resent until its serial is echoed; from then on it is
- * <em>standing</em>: node-wide {@link Pulses} repeat it.
+ * The heartbeat state between one replica and one peer. The replica's heartbeat gets a new serial number whenever its
+ * content changes, and each heartbeat echoes the last serial that its sender received. A heartbeat is resent until its
+ * serial is echoed; from then on it is <em>standing</em>: it is no longer sent, and the node's {@link Pulses} count as
+ * repeats of it.
  */
 final class StandingLink
 {
@@ -34,7 +35,8 @@ final class StandingLink
     {
         if (heartbeat.serial() < peersSerial)
         {
-            // This heartbeat was reordered, and has overwritten a newer one that the peer may never resend.
+            // This heartbeat arrived out of order, and has overwritten a newer one. Ask for a new heartbeat, because
+            // the peer may otherwise never resend it.
             doubt();
         }
         peersSerial = heartbeat.serial();

@@ -66,7 +66,10 @@ public final class StandingLinks
         to(from).onHeartbeat(heartbeat);
     }
 
-    /** Called when a peer has revoked its heartbeats. The replica must then run soon. */
+    /**
+     * Called when a peer has announced that its pulses no longer repeat its last heartbeat. The replica must then run
+     * soon.
+     */
     public void onRevoked(final int peer)
     {
         if (knows(peer))
@@ -75,7 +78,10 @@ public final class StandingLinks
         }
     }
 
-    /** Makes all peers request a new heartbeat, because this replica has stopped or may no longer send them any. */
+    /**
+     * Makes all peers request a new heartbeat, instead of trusting the last one. Called when this replica stops, or
+     * when some of its peers may get no more heartbeats.
+     */
     public void revoke()
     {
         if (known != MemberSet.EMPTY)
@@ -85,8 +91,8 @@ public final class StandingLinks
     }
 
     /**
-     * Passes the pulses since the last call to the replica's links, and returns the peers whose heartbeats they
-     * repeated. A peer whose heartbeat is invalidated has one leader timeout to send another, so that invalidation
+     * Passes the pulses received since the last call to the replica's links, and returns the peers whose heartbeats
+     * they repeated. A peer whose heartbeat is invalidated has one leader timeout to send another, so that invalidation
      * alone causes no election.
      */
     public long repeat(final Links replicaLinks)
@@ -128,7 +134,10 @@ public final class StandingLinks
         return to(peer).isTrusted() && pulses.isLinked(peer);
     }
 
-    /** The peers that are waiting for an echo, and have not been sent a heartbeat for an interval. */
+    /**
+     * The peers that are waiting for an echo of their serial number (see {@link StandingLink}), and have not been sent
+     * a heartbeat for an interval.
+     */
     public long overdue(final long nowNs)
     {
         long overdue = MemberSet.EMPTY;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The parts of the protocol, each a small state machine. None modifies another or knows the replica. Some read another
- * part that is passed as an argument, and the package {@code replica} passes results from one to the next. The
- * exceptions are two pairs: {@code DurabilityGate} has a {@code PromiseStream}, and {@code Elector} has {@code Links}.
+ * The parts of the protocol, each a small state machine that does not know the replica. The package {@code replica}
+ * passes results from one part to the next. A few parts use others directly: for example, {@code DurabilityGate} has a
+ * {@code PromiseStream}, and {@code Elector} has {@code Links}.
  *
  * <pre>
  *   Acceptor        what was promised and accepted                 DurabilityGate  defers responses until durable

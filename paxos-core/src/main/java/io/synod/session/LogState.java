@@ -8,8 +8,8 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Slot;
 
 /**
- * The state that the log up to a slot has produced. With it, a member can continue after that slot without the earlier
- * entries. It is the same on every member, except for the ballot.
+ * The consensus core's part of a snapshot: the state that the log has produced up to a slot. With it, a member can
+ * continue after that slot without the earlier entries. It is the same on every member, except for the ballot.
  *
  * @param slot         the last slot that it covers; {@link Slot#NONE} for the empty log.
  * @param ballot       the highest ballot at which the entries up to the slot were accepted.

@@ -41,7 +41,10 @@ public final class LogStateCheck
         return areProducers(copy, at, sessionIds);
     }
 
-    /** Each producer's session must be open, and belong to no other producer. */
+    /**
+     * Checks the producers that follow the sessions. A producer's session must be open, and belong to no other
+     * producer.
+     */
     private static boolean areProducers(final DirectBuffer copy, final long offset, final LongHashSet sessionIds)
     {
         long at = offset;

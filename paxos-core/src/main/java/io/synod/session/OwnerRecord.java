@@ -12,9 +12,9 @@ import io.synod.protocol.SubscriptionDescriptor;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * Records who owns a named subscription, in the log and in snapshots. It is stored as the name in a
- * {@link SubscriptionDescriptor} that removes that name. No subscription has a name that begins with a blank, so
- * members of earlier releases accept the record and remove nothing.
+ * Records who owns a named subscription, in the log and in snapshots. For compatibility, the record is disguised as a
+ * {@link SubscriptionDescriptor} that removes a subscription, and is stored in its name field. The record begins with a
+ * blank, which no real name does, so members of earlier releases accept it and remove nothing.
  * <pre>
  *    0       1                                           17
  *   +-------+-------------------------------------------+- - - - - - - - - - - - - - - -+
@@ -36,7 +36,7 @@ public final class OwnerRecord
     {
     }
 
-    /** Whether the name in a {@link SubscriptionDescriptor} is such a record. */
+    /** Whether the name in a {@link SubscriptionDescriptor} is an owner record. */
     public static boolean is(final DirectBuffer buffer, final int offset, final int length)
     {
         return length > OWNER_OFFSET && buffer.getByte(offset) == MARK;

@@ -25,9 +25,10 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
  *
  * @param owner      the client that the name belongs to; empty if there is none.
  * @param instance   a random number that identifies the client object which holds the epoch.
- * @param epochStart the last number before this epoch.
+ * @param epochStart the last command number before this epoch.
  * @param expiryNs   how long the name is kept without a session.
- * @param recent the last number and the latest sequences. Must not be changed, because copies of a table share it.
+ * @param recent the last command number, and the log sequences of the latest commands. Must not be changed, because
+ *     copies of a {@link ProducerTable} share it.
  */
 public record ProducerState(
     String name, String owner, long epoch, long instance, long epochStart, long expiryNs, RecentSequences recent)
@@ -42,7 +43,7 @@ public record ProducerState(
         return new ProducerState(name, owner, epoch, instance, epochStart, expiryNs, newRecent);
     }
 
-    /** Returns the bytes, as in {@link ProducerDescriptor}. */
+    /** Encodes this state in the format of {@link ProducerDescriptor}. */
     public DirectBuffer encode()
     {
         final UnsafeBuffer bytes =

@@ -26,7 +26,7 @@ public final class ProducerTable
 
     /**
      * The length of the header before each producer in a snapshot. The header has three longs: 0 (which is never a
-     * session id), the producer's session id, and its time.
+     * session id), and the {@link Row}'s {@code sessionId} and {@code timeNs}.
      */
     static final int HEAD_LENGTH = 3 * Long.BYTES;
 
@@ -36,7 +36,7 @@ public final class ProducerTable
      * The table's entry for one producer name.
      *
      * @param sessionId the open session; 0 if there is none.
-     * @param timeNs    when its last session opened or closed.
+     * @param timeNs when the producer's last session opened or closed.
      */
     public record Row(ProducerState state, long sessionId, long timeNs)
     {
@@ -167,7 +167,10 @@ public final class ProducerTable
         put(new Row(state, sessionId, timeNs));
     }
 
-    /** Called when the session in bucket {@code bucket} closes. Adds its requests to its producer's numbers. */
+    /**
+     * Called when the session in bucket {@code bucket} closes. Advances its producer's last command number by the
+     * session's requests, and records their sequences.
+     */
     void onClosing(final SessionTable sessions, final int bucket, final long timeNs)
     {
         final Row row = bySession.remove(sessions.sessionIdAt(bucket));
@@ -255,7 +258,7 @@ public final class ProducerTable
         return new UnsafeBuffer(copy.byteArray(), 0, at);
     }
 
-    /** Adds the producers of a copy, which starts at an offset and fills the rest of the buffer. */
+    /** Adds the producers that {@link #copy} serialized. They extend from {@code offset} to the end of the buffer. */
     void load(final DirectBuffer copy, final int offset)
     {
         int at = offset;

@@ -9,8 +9,9 @@ import static io.synod.protocol.ProducerDescriptor.RUN_LENGTH;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * A producer's last number, and the sequences of its latest commands. They are stored as runs in which both the number
- * and the sequence increase by one, so an atomic append takes at most one run.
+ * Maps the numbers of a producer's latest commands to their sequences in the log, and keeps the last number. The
+ * mapping is stored as runs in which both the number and the sequence increase by one, so an atomic append takes at
+ * most one run.
  */
 public final class RecentSequences
 {
@@ -42,7 +43,7 @@ public final class RecentSequences
         return lastNumber;
     }
 
-    /** Adds the next number. If its sequence is {@link #UNKNOWN}, all earlier sequences are forgotten. */
+    /** Adds the producer's next command. If its sequence is {@link #UNKNOWN}, all earlier sequences are forgotten. */
     public void add(final long sequence)
     {
         lastNumber++;
@@ -56,7 +57,7 @@ public final class RecentSequences
         }
     }
 
-    /** Adds numbers whose sequences are unknown. */
+    /** Adds commands whose sequences are unknown. */
     void skip(final long count)
     {
         lastNumber += count;

@@ -12,12 +12,12 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The position of each named subscription: the sequence of the next command that it needs. A position only moves
- * forward, until its name is removed, so late or duplicate updates have no effect. A name may have an owner; see
- * {@link OwnerRecord}.
+ * forward, until the subscription is removed, so late or duplicate updates have no effect. A subscription may have an
+ * owner; see {@link OwnerRecord}.
  */
 public final class SavedPositions
 {
-    /** The maximum number of names. Every member ignores an entry that would exceed it. */
+    /** The maximum number of subscriptions. Every member ignores an entry that would exceed it. */
     public static final int MAX_NAMES = 1024;
 
     /** Returned by {@link #find} for an unknown name. */
@@ -32,7 +32,10 @@ public final class SavedPositions
         private long nextSequence;
         private long timeNs;
         private String owner = "";
-        /** The name's hash for an {@link OwnerRecord}; computed lazily, because only credentials need it. */
+        /**
+         * The name's hash for an {@link OwnerRecord}; computed lazily, because only clusters with credentials have
+         * owners.
+         */
         private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
@@ -139,7 +142,10 @@ public final class SavedPositions
         return i < 0;
     }
 
-    /** Like {@link #find}, for the next name in ascending order. Pass the empty name to get the first. */
+    /**
+     * Like {@link #find}, but for the lowest name that is greater than {@code after}. Pass the empty name to get the
+     * first.
+     */
     public int findNext(final DirectBuffer after)
     {
         int found = NOT_FOUND;
@@ -154,7 +160,10 @@ public final class SavedPositions
         return found;
     }
 
-    /** Compares unsigned bytes. {@code DirectBuffer.compareTo} compares whole words, and is not even transitive. */
+    /**
+     * Compares names by their unsigned bytes. {@code DirectBuffer.compareTo} is unsuitable: it compares whole words,
+     * and is not even transitive.
+     */
     private static int compare(final DirectBuffer left, final DirectBuffer right)
     {
         for (int i = 0, common = Math.min(left.capacity(), right.capacity()); i < common; i++)

@@ -14,8 +14,8 @@ import io.synod.protocol.Verify;
 /**
  * The deduplication table: for each open session, its last request id in the log and the sequences of its recent
  * requests (Ongaro, "Consensus: Bridging Theory and Practice", 6.3). It is an open-addressing hash table keyed by
- * session id. A session's ring of sequences is allocated when the session opens, because most members have few
- * sessions.
+ * session id. Each session keeps its sequences in a ring buffer, which is allocated only when the session opens,
+ * because most members have few sessions.
  */
 public final class SessionTable
 {
@@ -39,12 +39,12 @@ public final class SessionTable
     private int openSessions;
     private int lastFound;
 
-    /** The copy in progress; null if there is none. */
+    /** The incremental copy for a snapshot that is in progress; null if there is none. */
     private SessionsCopy copy;
 
     /**
-     * An empty table for at least one open session. It keeps the sequences of each session's last
-     * {@code rememberedRequests}, a power of two.
+     * Creates an empty table. {@code maxSessions} must be at least 1. The table keeps the sequences of each session's
+     * last {@code rememberedRequests} requests; that number must be a power of two.
      */
     public SessionTable(final int maxSessions, final int rememberedRequests)
     {
@@ -135,8 +135,9 @@ public final class SessionTable
     }
 
     /**
-     * The sequence of a request that is in the log; 0 if it is the next one and may be appended; else
-     * {@link Proposal#SESSION_UNKNOWN}, {@link Proposal#REQUEST_GAP} or {@link Proposal#REQUEST_FORGOTTEN}.
+     * Returns a request's sequence if the request is in the log, and 0 if it is the session's next request and may be
+     * appended. Otherwise returns {@link Proposal#SESSION_UNKNOWN}, {@link Proposal#REQUEST_GAP} or {@link
+     * Proposal#REQUEST_FORGOTTEN}.
      */
     public long lookUp(final long sessionId, final long requestId)
     {
@@ -175,7 +176,10 @@ public final class SessionTable
         sequenceAt(i, requestId, sequence);
     }
 
-    /** Grows a ring if necessary. A short ring has not wrapped around yet, so its sequences keep their indexes. */
+    /**
+     * Grows a ring if necessary. A ring that is below its full size has not wrapped around yet, so its sequences keep
+     * their indexes.
+     */
     private void fitRing(final int i, final long requestId)
     {
         if (sequences[i].length < rememberedRequests && requestId >= sequences[i].length)
@@ -222,8 +226,8 @@ public final class SessionTable
     }
 
     /**
-     * Starts a copy of the currently open sessions, and abandons any earlier copy. The copy's steps must run on this
-     * table's thread.
+     * Starts an incremental copy of the currently open sessions for a snapshot, and abandons any earlier copy. The
+     * copy's steps must run on this table's thread.
      */
     public SessionsCopy startCopy()
     {
@@ -231,7 +235,7 @@ public final class SessionTable
         return copy;
     }
 
-    /** Stops notifying the copy of changes. */
+    /** Ends the copy that {@link #startCopy} began, so that it is no longer notified of changes. */
     public void endCopy()
     {
         copy = null;
@@ -310,7 +314,7 @@ public final class SessionTable
         {
             if (ids[i] != FREE)
             {
-                // A sum, because the same session can be in different buckets on two members.
+                // Use a sum, which ignores order, because the same session can be in different buckets on two members.
                 digest += mix(ids[i] * 31 + mix(lastRequestIds[i] * 31 + mix(lastTimesNs[i] + owners[i])));
             }
         }

@@ -15,7 +15,8 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Moves the upper keys of a partition to a new one, or receives them as the new partition.
+ * Runs one partition's side of a split, in which a source partition moves its upper keys to a new partition, the
+ * target. The source goes through these phases:
  * <pre>
  *   OFFERED   the target has been asked; nothing is locked yet
  *   DRAINING  new transactions on the keys are refused, and the prepared ones finish
@@ -24,7 +25,7 @@ import io.synod.transactions.protocol.Wire;
  */
 final class Splitter
 {
-    /** The time after which another split may replace one whose target does not respond. */
+    /** How long the target has to respond to an offer. After that, another split may replace this one. */
     private static final long OFFER_NS = 5_000_000_000L;
     private static final int CHUNK_LENGTH = 64 << 10;
     private static final int SWEPT_AT_ONCE = 8192;
@@ -41,7 +42,7 @@ final class Splitter
     private long offeredNs;
     private byte[] splitKey;
     private byte[] cursor;
-    /** The partition whose offer this one has accepted. It accepts only one offer, ever. */
+    /** The partition that is moving or has moved keys here. A partition accepts only one offer of keys, ever. */
     private int source = Wire.NOBODY;
     /** Whether keys that were handed over remain to be deleted. */
     private boolean isSweeping;
@@ -188,8 +189,8 @@ final class Splitter
     }
 
     /**
-     * Adopts the span that a recovery has assigned, and deletes the keys outside it. A null span makes the partition
-     * unused again.
+     * Adopts the key range that {@link StoreRepair} has assigned, and deletes the keys outside it. A null span makes
+     * the partition unused again.
      */
     void own(final Span span, final int next)
     {

@@ -17,9 +17,9 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Repairs the copies of partitioned stores. It discards all messages in flight between partitions, because a partition
- * that has lost commands could answer them differently than before. A {@link RecoveryOrder} then ends whatever waited
- * for these messages.
+ * Repairs partitioned stores after the loss of a majority, working on the surviving copies of their logs. It discards
+ * all messages in flight between partitions, because a partition that has lost commands could answer them differently
+ * than before. A {@link RecoveryOrder} then ends the transactions and splits that were waiting for these messages.
  */
 public final class StoreRepair
 {
@@ -29,7 +29,7 @@ public final class StoreRepair
     {
     }
 
-    /** Repairs all stores, and returns the links that are not between their partitions. */
+    /** Repairs all stores. Returns the remaining message links: those whose sender is not a partition. */
     public static List<MessageLink> repairAll(
         final Collection<? extends LogCopy> copies, final MessageLinks links, final Consumer<Finding> report)
     {

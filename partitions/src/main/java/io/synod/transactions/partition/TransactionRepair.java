@@ -24,22 +24,23 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Decides the open transactions of a store. A transaction commits if any partition has the decision to commit it, and
- * aborts otherwise. A decision that only some partitions have shows up as a missed message or an orphan in a
- * {@link MessageLink}.
+ * Decides the open transactions of a store after the loss of a majority. A transaction commits if the surviving log of
+ * any partition has the decision to commit it, and aborts otherwise. If only some partitions have a decision, a {@link
+ * MessageLink} shows it as <i>missed</i> (only the sender has the message) or as an <i>orphan</i> (only the receiver
+ * has it).
  */
 final class TransactionRepair
 {
     private static final int MAX_KEYS_SHOWN = 20;
 
-    /** What the copies show of one transaction. The sets contain the numbers of partitions. */
+    /** What the surviving logs show of one transaction. The sets contain partition numbers. */
     private static final class Evidence
     {
         private final int coordinator;
         private final Set<Integer> involved = new TreeSet<>();
         private final Set<Integer> prepared = new TreeSet<>();
         private final Set<Integer> applied = new HashSet<>();
-        /** By partition, the writes in the prepare messages that it has missed. */
+        /** The writes in the prepare messages that never arrived, keyed by the receiving partition. */
         private final Map<Integer, TxnPart> writes = new TreeMap<>();
 
         private Evidence(final int coordinator)
@@ -111,7 +112,7 @@ final class TransactionRepair
         }
     }
 
-    /** Finds the decisions of a coordinator that has no surviving copy, and so no links, in the participants' logs. */
+    /** Searches the participants' logs for the decisions of a coordinator whose own log is lost. */
     private void readDecisionsOf(final int coordinator)
     {
         store.values().forEach(partition -> MessageLinks.forEachApplied(

@@ -10,14 +10,14 @@ import io.synod.support.FieldWriter;
 /**
  * What a partition reports about itself.
  *
- * @param span        its keys; null until a split has handed them over. The start never changes.
+ * @param span its key range, whose start never changes; null until a split has handed the range over.
  * @param next        the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param splitTarget the partition to which it is moving keys, or {@link Wire#NOBODY}.
  * @param open        the oldest transactions that hold locks here.
- * @param isUnused    whether no split has ever offered it keys. Always false from release 0.1.0, which does not report
- *                    it.
- * @param isMoving    whether the split's target has accepted, so that the split cannot be cancelled. Always false from
- *                    release 0.1.0.
+ * @param isUnused whether no split has ever offered it keys. Always false in a reply from release 0.1.0, which lacks
+ *     this field.
+ * @param isMoving whether the split's target has accepted, so that the split cannot be cancelled. Always false in a
+ *     reply from release 0.1.0.
  */
 public record Description(
     Span span, int next, int splitTarget, long keys, long bytes, List<Open> open, boolean isUnused, boolean isMoving)

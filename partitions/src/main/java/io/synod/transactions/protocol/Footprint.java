@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
-/** The keys that a transaction reads, writes and adds to. Each list is sorted, and its spans are disjoint. */
+/**
+ * The keys that a transaction reads, writes, and increments ("adds"), used to detect conflicts. Each of the three lists
+ * is sorted, and its spans are disjoint.
+ */
 public final class Footprint
 {
     public static final Footprint NONE = new Footprint(List.of(), List.of(), List.of());
@@ -20,7 +23,10 @@ public final class Footprint
     private final List<Span> reads;
     private final List<Span> writes;
     private final List<Span> adds;
-    /** Filters with one bit set for each key's hash, and all bits set for a range. They settle most comparisons. */
+    /**
+     * A 64-bit Bloom filter for each list, which rules out most conflicts quickly. A key sets one bit, and a range sets
+     * all bits.
+     */
     private final long readBits;
     private final long writeBits;
     private final long addBits;
@@ -82,7 +88,9 @@ public final class Footprint
         return merged;
     }
 
-    /** Returns whether the two share a key, unless both only read it or both only add to it. */
+    /**
+     * Returns whether the footprints share a key. A key does not count if both only read it, or both only add to it.
+     */
     public boolean conflictsWith(final Footprint other)
     {
         if (addsConflictWith(other) || other.addsConflictWith(this))
@@ -124,7 +132,10 @@ public final class Footprint
         return false;
     }
 
-    /** Returns a footprint that covers both. If a list would be longer than {@code mostBytes}, it becomes one span. */
+    /**
+     * Returns the union of two footprints. A list that would exceed {@code mostBytes} when encoded is replaced by one
+     * span that covers it.
+     */
     public Footprint with(final Footprint other, final int mostBytes)
     {
         return new Footprint(union(reads, other.reads, mostBytes), union(writes, other.writes, mostBytes),

@@ -7,7 +7,10 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.store.Store;
 import io.synod.support.FieldWriter;
 
-/** Adds to a key whose value is a decimal number. Sums wrap around, so adds can be applied in any order. */
+/**
+ * An operation that adds {@code delta} to a key's value, which is a decimal number. Sums wrap around, so adds can be
+ * applied in any order.
+ */
 @SuppressWarnings("ArrayRecordComponent")
 public record KeyAdd(byte[] key, long delta)
 {

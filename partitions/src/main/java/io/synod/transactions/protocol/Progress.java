@@ -8,28 +8,31 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * A partition's progress, and the state of its cross-partition transactions.
+ * How far a partition has applied its log, and the state of its cross-partition transactions. A snapshot read collects
+ * this from all partitions to choose a consistent state.
  *
- * @param span       its keys; null until a split has handed them over.
+ * @param span its key range; null until a split has handed the range over.
  * @param next       the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param restoredAt the revision of its last restore from a backup.
  * @param sequence   the sequence of the last command that it has applied.
- * @param traces     the transactions that have committed after the sequence in the query, and the prepared ones.
+ * @param traces the prepared transactions, and those committed after the sequence named in the {@link Wire#PROGRESS}
+ *     query.
  */
 public record Progress(Span span, int next, long restoredAt, long sequence, long revision, List<Trace> traces)
 {
-    /** The number of low bits of a position, which count the messages that one command delivers. */
+    /** A position is a command's sequence followed by this many bits, which number the messages within the command. */
     private static final int STEP_BITS = 20;
 
     /**
-     * What one partition knows of a transaction. Positions order the steps of a partition, and are the same on all its
-     * replicas.
+     * What one partition knows of a transaction. A <i>position</i> identifies a step of the partition: a command, or
+     * one of the messages that a command delivers. Positions increase, and are the same on all replicas.
      *
      * @param participants   the other partitions, if this one is the coordinator.
-     * @param preparedAt     the position at which it took its locks; 0 if that was before the replica's snapshot.
+     * @param preparedAt the position at which the transaction took its locks; 0 if that was before the replica's
+     *     snapshot.
      * @param revisionBefore the partition's revision at that position.
      * @param committedAt    the position at which it was applied; 0 while it is prepared.
-     * @param revision       of its changes; 0 if there are none.
+     * @param revision the revision of its changes; 0 if there are none.
      */
     public record Trace(
         Stamp id,

@@ -5,8 +5,9 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * What a transaction has seen in a span. Any later put has a revision above {@code newest}, and a delete without a put
- * lowers the count, so the span has the same contents exactly if both numbers are the same.
+ * A summary of what a transaction has read in a key range, used to check at commit that the range is unchanged. Any
+ * later put raises {@code newest}, and a delete without a put lowers {@code count}. So the range is unchanged if and
+ * only if both values are the same.
  *
  * @param count      the number of keys.
  * @param newest     the highest revision among them; 0 if there is none.

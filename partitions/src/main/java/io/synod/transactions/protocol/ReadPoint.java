@@ -16,7 +16,10 @@ import io.synod.support.FieldWriter;
  */
 public record ReadPoint(long restoredAt, long revision, List<Long> later)
 {
-    /** Writes the later revisions as differences, which keeps the query short even with a revision for each lock. */
+    /**
+     * Writes the later revisions as 4-byte offsets from {@code revision}. This keeps the query short, although there
+     * may be one for each transaction that held locks.
+     */
     public void write(final FieldWriter out)
     {
         out.writeLong(restoredAt).writeLong(revision)

@@ -32,20 +32,20 @@ public record Span(byte[] from, byte[] limit)
         return first != null && isBelow(first, second) ? first : second;
     }
 
-    /** Returns the keys that are in both; null if there are none. */
+    /** Returns the intersection of the two spans; null if it is empty. */
     public Span within(final Span other)
     {
         final Span both = new Span(isBelow(from, other.from) ? other.from : from, lowerLimit(limit, other.limit));
         return isBelow(both.from, both.limit) ? both : null;
     }
 
-    /** Returns the keys that precede another span; null if there are none. */
+    /** Returns the part of this span that precedes {@code other}; null if it is empty. */
     public Span before(final Span other)
     {
         return within(new Span(ALL.from, other.from));
     }
 
-    /** Returns the keys that follow another span; null if there are none. */
+    /** Returns the part of this span that follows {@code other}; null if it is empty. */
     public Span after(final Span other)
     {
         return other.limit == null ? null : within(new Span(other.limit, null));

@@ -5,12 +5,12 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * A unique timestamp. It is the id of one attempt to commit, or a transaction's ticket, which orders its claims on
- * contended keys: the lower ticket goes first.
+ * A unique timestamp, used as the id of one attempt to commit, and as a transaction's <i>ticket</i>. After a conflict,
+ * a transaction queues for its keys (<i>claims</i> them), and the lowest ticket goes first.
  *
  * @param bornNs the client's estimate of the coordinator's replicated time.
- * @param client a random number of the client.
- * @param number counts the client's stamps.
+ * @param client a random number that identifies the client.
+ * @param number a counter that the client increments for each stamp.
  */
 public record Stamp(long bornNs, long client, long number) implements Comparable<Stamp>
 {

@@ -8,8 +8,8 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * What a transaction has read from one partition, and what it changes there. Without range deletes and adds, it has
- * the format of release 0.1.0.
+ * What a transaction has read from one partition, and what it changes there. A part without range deletes or adds is
+ * encoded in the format of release 0.1.0.
  *
  * @param clears the ranges to delete. They are applied first, then the adds, and then the writes.
  */
@@ -32,7 +32,7 @@ public record TxnPart(int partition, List<ReadMark> reads, List<KeyWrite> writes
         return !clears.isEmpty() || !adds.isEmpty();
     }
 
-    /** Returns whether it may need more heap. */
+    /** Returns whether applying this part may increase the partition's heap usage. */
     public boolean mayGrow()
     {
         return !adds.isEmpty() || writes.stream().anyMatch(write -> write.value() != null);

@@ -13,13 +13,13 @@ public enum Verdict
     OK,
     /** Not decided yet: ask again. */
     PENDING,
-    /** The data that was read has changed, or a lock or an older claim conflicts. */
+    /** The data that was read has changed, or another transaction has locked the keys or queued for them first. */
     CONFLICT,
     /** The partition does not have these keys. */
     MOVED,
     /** A split or a backup is in progress, or too much work is pending. */
     BUSY,
-    /** The stamp's time is too far from the coordinator's. */
+    /** The time in the transaction's id is too far from the coordinator's time. */
     STALE,
     /** A member has no heap for more keys. */
     FULL,
@@ -29,7 +29,10 @@ public enum Verdict
     FENCED,
     /** The coordinator has no record of the transaction. */
     UNKNOWN,
-    /** A check without locks cannot tell whether a key was created and deleted since the read. */
+    /**
+     * A read-only transaction cannot be validated without locks, because a key may have been created and deleted since
+     * the read.
+     */
     UNSURE,
     /** A conflicting lock is so old that its coordinator or another participant has probably lost its quorum. */
     STUCK,

@@ -7,9 +7,10 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * The kinds of request and message, each followed by the fields named here. The kinds of request do not overlap with
- * the store's, whose queries a partition also serves. A reply starts with a {@link PartitionVerdict} and the replicated
- * time.
+ * The type codes of the commands and queries that clients send to a partition, and of the messages between partitions.
+ * Each constant's comment lists the fields that follow the code. The codes of commands and queries differ from those of
+ * the plain store, because a partition also serves that store's queries. A reply starts with a {@link PartitionVerdict}
+ * and the replicated time.
  */
 public final class Wire
 {
@@ -21,7 +22,10 @@ public final class Wire
     /** The longest {@link #COMMIT}: a transaction, the headers of its parts, and the ids of the outcomes to delete. */
     public static final int MAX_COMMIT_LENGTH = MAX_TXN_LENGTH + (64 << 10);
     public static final int MAX_CLAIM_LENGTH = 32 << 10;
-    /** The most keys that a transaction's range deletes remove from one partition, since one command removes them. */
+    /**
+     * The most keys that a transaction's range deletes may remove from one partition. There is a limit because a single
+     * command removes them all.
+     */
     public static final int MAX_KEYS_CLEARED = 100_000;
     /** Written in place of a list's length, to introduce fields that release 0.1.0 cannot read. */
     public static final int EXTENDED = -1;
@@ -30,19 +34,25 @@ public final class Wire
     public static final int COMMIT = 0x60;
     /** Command: id. Returns the outcome, and records an abort for a transaction that has not arrived. */
     public static final int RESOLVE = 0x61;
-    /** Command: ticket, footprint. Returns the time of the last ticket in the queue. */
+    /**
+     * Command: ticket, footprint. Queues a transaction for contended keys, in the order of the tickets (see {@link
+     * Stamp}). Returns the time of the last ticket in the queue.
+     */
     public static final int CLAIM = 0x62;
     /** Command: ticket. */
     public static final int UNCLAIM = 0x63;
     /** Command: key, target partition. */
     public static final int SPLIT = 0x64;
-    /** Command of a member whose heap is full. */
+    /** Command with which a member reports that its heap is full. */
     public static final int HEAP_FULL = 0x65;
-    /** Replaces a command that the client may not send: text. */
+    /** Command: text. Takes the place of a command that the client is not allowed to send. */
     public static final int FORBIDDEN = 0x66;
-    /** Query: span, maximum number of keys. Returns the keys, and a mark for the part of the span that they cover. */
+    /**
+     * Query: span, maximum number of keys. Returns the keys, and a {@link ReadMark} for the part of the span that they
+     * cover.
+     */
     public static final int READ = 0x70;
-    /** Query: whether it is the transaction's only part, part. */
+    /** Query: whether the transaction has only one part, part. Validates a read-only transaction without locks. */
     public static final int CHECK = 0x71;
     /** Query: id. Waits for the decision. */
     public static final int OUTCOME = 0x72;
@@ -73,7 +83,10 @@ public final class Wire
     public static final int MORE = 7;
     /** Message: the source's revision, span, next partition. */
     public static final int HAND_OVER = 8;
-    /** Message that a recovery injects in the partition's own name: transactions to commit, span, next partition. */
+    /**
+     * Message: transactions to commit, span, next partition. A recovery from the loss of a majority injects it, as if
+     * the partition had sent it to itself.
+     */
     public static final int RECOVER = 9;
 
     private static final String INFIX = "/partition-";
