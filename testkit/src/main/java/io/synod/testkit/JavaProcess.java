@@ -46,10 +46,7 @@ public class JavaProcess
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    /**
-     * The command line of a small JVM with this JVM's class path. The options, such as {@code -Xmx512m}, override the
-     * defaults.
-     */
+    /** The command of a small JVM with this JVM's class path. Options such as {@code -Xmx512m} override defaults. */
     public static ProcessBuilder small(final List<String> options, final Class<?> main, final String... args)
     {
         final List<String> all = new ArrayList<>(SMALL);
@@ -57,9 +54,7 @@ public class JavaProcess
         return command(all, System.getProperty("java.class.path"), main.getName(), args);
     }
 
-    /**
-     * Like {@link #small}, but started through another program, such as {@code unshare} or a shell that sets limits.
-     */
+    /** Like {@link #small}, but started through another program, such as {@code unshare} or a shell. */
     public static ProcessBuilder smallWithin(
         final List<String> prefix, final List<String> options, final Class<?> main, final String... args)
     {

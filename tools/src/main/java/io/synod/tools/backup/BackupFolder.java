@@ -45,10 +45,7 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return directory.resolve(prefix() + TIME.format(time) + SUFFIX);
     }
 
-    /**
-     * Starts a single-file backup. Its temporary file always has the same name, so that the next backup overwrites what
-     * a killed process has left.
-     */
+    /** Starts a single-file backup. The temporary name is fixed, to overwrite what a killed process has left. */
     BackupWriter create(final Path file) throws IOException
     {
         return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);

@@ -230,10 +230,7 @@ final class ClusterBackup implements AutoCloseable
             log.id(), isAtCut ? end : Restore.ALL, copy.summary().digest(), log.name(), log.options()));
     }
 
-    /**
-     * Handles a log that could not be copied. A dropped log is not a loss, unless it exchanges messages with other
-     * logs.
-     */
+    /** Lists a log that was not copied as missing, unless it was dropped and exchanges no messages with others. */
     private void onNotCopied(final SourceLog log, final String refusal) throws IOException, InterruptedException
     {
         if (log.id() != 0 && !SourceLog.exchangesMessages(log.options()) && survey.refresh(log, List.of()).isDropped())
@@ -275,10 +272,7 @@ final class ClusterBackup implements AutoCloseable
         return copies.values().stream().mapToLong(copy -> copy.summary().length()).sum();
     }
 
-    /**
-     * Reports a complete backup to the member that supplied the main log, for its metrics. Does nothing if the backup
-     * does not include the main log.
-     */
+    /** Reports a complete backup to the member that supplied the main log, if any, for that member's metrics. */
     void confirm()
     {
         if (!settings.hasNamedLogs || !copies.containsKey(0))

@@ -48,9 +48,7 @@ final class PipedBackup implements BackupOutput
     private long lastQueuedBytes;
     private long changedNs = System.nanoTime();
 
-    /**
-     * Gives up if nothing is read for {@code timeoutNs}, because the member cannot truncate its log during a backup.
-     */
+    /** Gives up if nothing is read for {@code timeoutNs}, because a backup keeps the member from truncating. */
     PipedBackup(final OutputStream stream, final Sync sync, final long timeoutNs)
     {
         this.stream = stream;

@@ -9,9 +9,6 @@ import io.synod.backup.BackupWriter;
 @FunctionalInterface
 interface SetOutput
 {
-    /**
-     * Begins the copy of a log, which the caller must close. The copy is part of the backup only if its writer is
-     * finished.
-     */
+    /** Begins the copy of a log. The caller closes the writer. Only a finished copy is part of the backup. */
     BackupWriter open(int id) throws IOException;
 }

@@ -38,10 +38,7 @@ final class SourceSurvey
     private final BooleanSupplier isStopped;
     private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
 
-    /**
-     * With {@code readsEnds}, the survey asks each leader for the end of its log. Members before release 0.1.0 cannot
-     * answer that.
-     */
+    /** With {@code readsEnds}, it asks each leader for its log's end, which needs release 0.1.0 or later. */
     SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
     {
         this.timeoutNs = timeoutNs;

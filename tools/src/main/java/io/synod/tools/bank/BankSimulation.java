@@ -32,9 +32,7 @@ final class BankSimulation
     private final boolean hasRestores;
     private final int ballastLength;
 
-    /**
-     * Runs with consensus use short values, because long commands would make the journals too large to be truncated.
-     */
+    /** Runs with consensus use short values, because long commands make the journals too large to be truncated. */
     BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
         ballastLength = hasConsensus ? 1 : BALLAST_LENGTH;

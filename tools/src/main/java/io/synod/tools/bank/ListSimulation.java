@@ -16,10 +16,7 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
-/**
- * A simulated workload in which clients append to lists or overwrite registers. The history must be strictly
- * serializable.
- */
+/** Simulated clients append to lists or overwrite registers. The history must be strictly serializable. */
 final class ListSimulation
 {
     private final Workload workload;

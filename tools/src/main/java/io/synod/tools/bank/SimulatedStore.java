@@ -23,10 +23,7 @@ import io.synod.transactions.TransactionAbortedException;
 import io.synod.transactions.TransactionOutcome;
 import io.synod.transactions.UnknownTransactionException;
 
-/**
- * Helpers for the simulated workloads: they open and split the store, find out the outcomes of transactions, and check
- * the final state.
- */
+/** Opens, splits and checks the store of the simulated workloads, and finds out the outcomes of transactions. */
 final class SimulatedStore
 {
     static final String NAME = "store";
@@ -86,10 +83,7 @@ final class SimulatedStore
             Loops.duringFaults(host, 1_200, () -> Loops.ignoring(SimulatedStore::isDropped, store.split(keys.get()))));
     }
 
-    /**
-     * Waits, and then checks that no lock is left, that each key belongs to one partition, and that no partition stores
-     * other keys.
-     */
+    /** Waits, then checks that no lock is left, and that each key is owned and stored by exactly one partition. */
     static CompletableFuture<PartitionedStore> settle(final LogsHost host)
     {
         return host.after(Duration.ofSeconds(15)).thenCompose(quiet -> open(host)).thenCompose(store ->

@@ -95,10 +95,7 @@ public final class CommandText
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Lays out rows in columns that fit their longest cell. A column is aligned left, unless {@code alignment} has a
-     * {@code >} at its index.
-     */
+    /** Lays out rows as a table. A column is right-aligned if {@code alignment} has {@code >} at its index. */
     public static List<String> table(final List<List<String>> rows, final String alignment)
     {
         final StringJoiner format = new StringJoiner("  ");

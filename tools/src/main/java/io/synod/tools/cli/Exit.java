@@ -6,9 +6,7 @@ public final class Exit
 {
     public static final int OK = 0;
 
-    /**
-     * The command ran, but found a problem, such as a finding of {@code doctor} or an append with an unknown outcome.
-     */
+    /** The command ran, but found a problem, such as an unhealthy member or an append with an unknown outcome. */
     public static final int FINDING = 1;
 
     /** Wrong options or configuration. */

@@ -8,9 +8,7 @@ import java.util.Queue;
 
 import io.synod.support.Daemon;
 
-/**
- * Reads lines as bytes on a dedicated thread, because the thread that polls an appender must not wait for a slow pipe.
- */
+/** Reads lines as bytes on a dedicated thread, so that the thread that polls an appender never waits for a pipe. */
 public final class LineFeed
 {
     private static final int MAX_LINES = 1 << 14;

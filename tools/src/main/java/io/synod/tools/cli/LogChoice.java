@@ -19,9 +19,7 @@ public final class LogChoice
         description = "Uses this named log; see 'synod log'. Default: the cluster's main log.")
     private String name;
 
-    /**
-     * A {@link ClusterAdmin} for the chosen log, and the client to close with it. The client is null for the main log.
-     */
+    /** A {@link ClusterAdmin} for the chosen log, and the client to close with it (null for the main log). */
     public record Admin(ClusterAdmin admin, SynodClient client) implements AutoCloseable
     {
         @Override

@@ -78,10 +78,7 @@ public class OptionSettings
         return settings.containsKey(name);
     }
 
-    /**
-     * Warns about each {@code --set} option that is ignored. Options in a file get no warning, because they may be for
-     * other commands.
-     */
+    /** Warns about ignored {@code --set} options. A file gets no warnings, as it may serve other commands too. */
     void warnIgnored(final Predicate<String> isIgnored, final String reason)
     {
         final String command = spec.commandLine().getCommandSpec().qualifiedName();

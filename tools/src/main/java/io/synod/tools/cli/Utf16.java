@@ -58,10 +58,7 @@ final class Utf16
         return mark == 0xFEFF || mark == 0xFFFE;
     }
 
-    /**
-     * Whether the line is printable as UTF-16, but not as UTF-8. Any two ASCII letters also encode a Chinese character
-     * in UTF-16.
-     */
+    /** Whether the line is text in UTF-16 but not in UTF-8. Two ASCII letters also form a Chinese character. */
     private static boolean isText(final byte[] line, final boolean isBigEndian)
     {
         final int length = line.length & ~1;

@@ -12,10 +12,7 @@ import io.synod.node.SynodNode;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
-/**
- * Internal. A gateway as {@link Server} runs it. The gateways' jars provide it through
- * {@link java.util.ServiceLoader}.
- */
+/** Internal. A gateway that {@link Server} runs. The gateways' jars provide it through a {@code ServiceLoader}. */
 public interface MemberGateway extends AutoCloseable
 {
     GatewayKind kind();

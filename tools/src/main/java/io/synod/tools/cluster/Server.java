@@ -33,10 +33,7 @@ import io.synod.tools.cli.Mistakes;
  */
 final class Server
 {
-    /**
-     * How often to check for a fault. It is polled, because a node that is out of memory may have no thread left to
-     * report it.
-     */
+    /** How often to poll for a fault. A node that is out of memory may have no thread left to report one. */
     private static final long POLL_INTERVAL_MS = 50;
 
     /** What a command contributes: its flags, and the lines that it prints. */
@@ -231,9 +228,7 @@ final class Server
         return log instanceof SynodNode node ? node.fault() : null;
     }
 
-    /**
-     * Closes everything, and returns the exit code. If another thread is closing the server already, this waits for it.
-     */
+    /** Closes everything, or waits for the thread that is doing so already. Returns the exit code. */
     private synchronized int close()
     {
         isStopping = true;

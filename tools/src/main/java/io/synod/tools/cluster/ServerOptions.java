@@ -30,9 +30,7 @@ public record ServerOptions(
     private static final String COMMAND_LENGTH = "limits.maxCommandLength";
     private static final String BATCH_LENGTH = "limits.maxBatchLength";
 
-    /**
-     * The default limit with gateways: requests have up to 1.5 MiB from etcd clients, and 1 MiB from ZooKeeper clients.
-     */
+    /** The default with gateways: etcd requests have up to 1.5 MiB, and ZooKeeper requests up to 1 MiB. */
     private static final String GATEWAY_COMMAND_LENGTH = "1600k";
     private static final String GATEWAY_BATCH_LENGTH = "1604k";
 

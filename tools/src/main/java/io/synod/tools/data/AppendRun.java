@@ -21,10 +21,7 @@ import io.synod.tools.cli.LineFeed;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
 
-/**
- * Appends lines until the input ends, a line is refused, or nothing is acknowledged within the timeout. Not
- * thread-safe.
- */
+/** Appends lines until the input ends, a line is refused, or acknowledgements time out. Not thread-safe. */
 final class AppendRun implements AckHandler
 {
     private static final long REPORT_OBSTACLE_AFTER_NS = 2_000_000_000L;
@@ -32,10 +29,7 @@ final class AppendRun implements AckHandler
     private static final long MAX_PARK_NS = 100_000;
     private static final long MAX_ITERATION_NS = 200_000_000L;
 
-    /**
-     * A line whose outcome is not printed yet. Refused lines are kept, too, so that outcomes are printed in the order
-     * of the lines.
-     */
+    /** A line whose outcome is not printed yet. Refused lines queue too, so that outcomes keep the input's order. */
     private record Waiting(long lineNumber, long dueNs, boolean isRefused)
     {
     }

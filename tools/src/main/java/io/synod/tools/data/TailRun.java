@@ -43,10 +43,7 @@ final class TailRun
     private final BooleanSupplier isStopped;
     private final long timeoutNs;
     private final boolean isFollowing;
-    /**
-     * The number of commands printed. A poll's result cannot supply it, because that includes the duplicates skipped in
-     * an atomic appender's target.
-     */
+    /** The commands printed. A poll's result would include the duplicates skipped in an atomic appender's target. */
     private long printed;
 
     TailRun(

@@ -87,10 +87,7 @@ final class BankClient extends JavaProcess
         }
     }
 
-    /**
-     * Reads a line, or returns null if it is incomplete. A killed process may leave half a line, which would look like
-     * a shorter list.
-     */
+    /** Reads a line; null if it is incomplete. Half a line from a killed process would look like a shorter list. */
     private static String wholeLine(final BufferedReader in) throws IOException
     {
         final StringBuilder line = new StringBuilder();

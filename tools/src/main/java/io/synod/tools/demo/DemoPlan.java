@@ -47,10 +47,7 @@ final class DemoPlan
         }
     }
 
-    /**
-     * Whether the input is a terminal; false if the system does not report that. A terminal then acts as an empty pipe
-     * until the user types.
-     */
+    /** Whether the input is known to be a terminal. An undetected one acts as an empty pipe until the user types. */
     private static boolean isTerminal()
     {
         try
@@ -63,9 +60,7 @@ final class DemoPlan
         }
     }
 
-    /**
-     * Chooses the source of commands. Call this when the members are up: by then the first piped lines have arrived.
-     */
+    /** Chooses the source of commands. Call it once the members are up, when the first piped lines have arrived. */
     DemoInput source()
     {
         isPiped = lines != null && lines.waiting() > 0;

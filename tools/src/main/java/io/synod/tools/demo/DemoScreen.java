@@ -11,9 +11,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.protocol.Ballot;
 import io.synod.tools.data.Latencies;
 
-/**
- * Prints the progress of the demo: a line each second, and one for each event. Bold text is used only on a terminal.
- */
+/** Prints the progress of the demo: a line each second, and one for each event (in bold on a terminal). */
 final class DemoScreen
 {
     private final PrintWriter out;

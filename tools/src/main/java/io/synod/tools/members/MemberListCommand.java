@@ -25,10 +25,7 @@ import io.synod.transport.client.MemberStatus;
     })
 final class MemberListCommand extends ClientCommand
 {
-    /**
-     * How long to wait for the leader's status. It includes the time to discover a leader that is not in {@code
-     * --members}.
-     */
+    /** How long to wait for the leader, including the time to discover one that is not in {@code --members}. */
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
 
     @Override

@@ -230,10 +230,7 @@ final class CheckedConsumer implements AssignmentListener
             .whenComplete((done, thrown) -> sending.remove(last.assignment));
     }
 
-    /**
-     * Fails a dead letter. The consumer retries after {@code DISK_FULL}, and stops the partition after {@code
-     * NOT_PERMITTED}.
-     */
+    /** A rejection. The consumer retries after DISK_FULL, and stops the partition after NOT_PERMITTED. */
     private CompletableFuture<RecordId> rejection()
     {
         return CompletableFuture.failedFuture(new SynodException(

@@ -113,9 +113,7 @@ final class TopicWorkload
         return Loops.untilDone(() -> AtomicAppender.open(host.logs(), APPENDER));
     }
 
-    /**
-     * Creates the topic and the group. Sometimes a partition is added first, so that the group lacks an offset for it.
-     */
+    /** Creates the topic and the group. Sometimes it first adds a partition, for which the group has no offset. */
     private CompletableFuture<?> create(final LogsHost host)
     {
         final CompletableFuture<LogOptions> options = isAtomic ?

@@ -83,10 +83,7 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
         return transform(() -> hasTime.getAsBoolean() && host.isFaultPeriod(), new long[PARTITIONS]);
     }
 
-    /**
-     * Transforms while a condition is true. A simulated handler cannot block, so the consumer commits manually, after
-     * some of its batches.
-     */
+    /** Transforms for a while. A simulated handler cannot block, so it commits manually, after some batches. */
     private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
     {
         final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->

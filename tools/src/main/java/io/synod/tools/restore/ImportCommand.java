@@ -123,10 +123,7 @@ abstract class ImportCommand extends LogsTool
         }
     }
 
-    /**
-     * Estimates the space that a member needs: an even share of the replicas, or the largest log if that is more, plus
-     * one upload.
-     */
+    /** Estimates a member's disk use: the larger of an even share of replicas and the largest log, plus an upload. */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {
         final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);

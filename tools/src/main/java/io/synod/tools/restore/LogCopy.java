@@ -25,10 +25,7 @@ import io.synod.topics.format.TopicLogs;
 record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary summary, long through)
 {
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - ImportSource.SUFFIX.length();
-    /**
-     * A size limit that retains everything. Without any limit, a log with a state machine would be truncated at its
-     * snapshots.
-     */
+    /** A size that retains everything. Without one, a log with a state machine is truncated at its snapshots. */
     private static final long EVERYTHING = 1L << 60;
 
     /** Checks the new name, that the log can run next to its original, and every byte of its backup. */

@@ -28,9 +28,7 @@ import io.synod.tools.cli.LogsTool;
  */
 record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
 {
-    /**
-     * To create a log, the members get the command's timeout plus the time that reading its backup takes at this rate.
-     */
+    /** Creating a log may take the command's timeout, plus the time to read its backup at this rate. */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
 
     /** Restores a log whose name is free. */

@@ -38,10 +38,7 @@ record TopicPartImport(LogImport steps, TopicLogs names)
         return copy.with(TopicLogs.withTopicId(TopicLogs.firstOptions(copy.options(), live.partitions()), topicId));
     }
 
-    /**
-     * Marks the partition's offsets that name no log as lost. Otherwise they would seem valid once the restored
-     * partition has grown past them.
-     */
+    /** Marks offsets that name no log as lost. They would seem valid once the restored partition grows past them. */
     private void markLostOffsets(final String partition) throws InterruptedException
     {
         final LogsTool tool = steps.tool();

@@ -56,10 +56,7 @@ abstract class SnapshotFilesTool extends ToolCommand
         }
     }
 
-    /**
-     * Finds the named log's directory. It searches from the highest id, because a dropped log with the same name and a
-     * lower id may still exist.
-     */
+    /** Finds the log's directory, from the highest id down: a dropped log with the same name may still exist. */
     private Path replicaDirectory()
     {
         final LogDirectories logs = new LogDirectories(directory);

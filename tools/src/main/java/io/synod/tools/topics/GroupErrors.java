@@ -21,10 +21,7 @@ import io.synod.topics.format.PartitionErrors;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
-/**
- * The failures that the consumers of a topic's groups have reported, and their counts of skipped records and dead
- * letters. It formats them as tables and as JSON.
- */
+/** Formats what the consumers of a topic's groups have reported: failures, skipped records and dead letters. */
 record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
 {
     /** Reads the groups whose name, followed by a slash, starts with the prefix. */

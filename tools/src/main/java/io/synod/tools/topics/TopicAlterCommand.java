@@ -77,10 +77,7 @@ final class TopicAlterCommand extends TopicsTool
         return new TopicParts(names, await(logs().list(names.prefix())));
     }
 
-    /**
-     * Prints the changes. It compares every log, so that it also reports the completion of an earlier interrupted
-     * change.
-     */
+    /** Prints the changes. It compares every log, to also report the completion of an interrupted change. */
     private void report(final TopicParts before) throws InterruptedException
     {
         final Map<String, LogOptions> old =

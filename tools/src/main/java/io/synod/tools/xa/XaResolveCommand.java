@@ -105,9 +105,7 @@ final class XaResolveCommand extends XaStoreCommand
         return Exit.OK;
     }
 
-    /**
-     * Finds another application in this store that owns the branch. Finds none if the credentials have a key prefix.
-     */
+    /** Finds another application in this store that owns the branch; none if the credentials have a key prefix. */
     private Optional<String> otherApplicationOf(final Store store, final BranchRecord record, final String finder)
         throws InterruptedException, ExecutionException, TimeoutException
     {

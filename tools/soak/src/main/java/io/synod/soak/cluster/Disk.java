@@ -11,10 +11,7 @@ import io.synod.testkit.JavaProcess;
 /** A member's disk: a tmpfs where this process may mount one, and otherwise a directory. */
 public final class Disk
 {
-    /**
-     * The size of the tmpfs: so large that {@code synod doctor} does not warn of a filling disk. Only used pages take
-     * memory.
-     */
+    /** A size at which {@code synod doctor} does not warn of a filling disk. Only used pages take memory. */
     private static final String SIZE = "size=256g";
 
     private final Path path;

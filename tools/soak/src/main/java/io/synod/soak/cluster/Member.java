@@ -20,10 +20,7 @@ public final class Member
     private static final long EXIT_SECONDS = 120;
     private static final int PROBE_TIMEOUT_MS = 5000;
 
-    /**
-     * The options of all members. Short segments let a disk fill up. Long timeouts keep a busy machine from causing
-     * elections.
-     */
+    /** Short segments let a disk fill up. Long timeouts keep a busy machine from causing elections. */
     private static final String OPTIONS = """
         namedLogs=true
         retention.age=1440min

@@ -33,9 +33,7 @@ class Restore implements Procedure
         // By default, nothing needs to be prepared.
     }
 
-    /**
-     * Repeats the backup until it is complete. An attempt that misses a log leaves a backup that the next one replaces.
-     */
+    /** Repeats the backup until it is complete. Each attempt replaces the incomplete backup of the one before. */
     void backUp(final Rig rig, final String backup) throws Exception
     {
         rig.synodUntilDone("backup --replace " + backup);

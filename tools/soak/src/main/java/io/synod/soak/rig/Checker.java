@@ -17,10 +17,7 @@ import io.synod.soak.cluster.Outcome;
 import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.XaTransfers;
 
-/**
- * Checks the three rules of docs/internals/soak.md after a procedure, and follows the advice in the errors of stopped
- * clients.
- */
+/** Checks the three rules of docs/internals/soak.md after a procedure, and does what clients' errors advise. */
 public final class Checker
 {
     private static final Pattern RESTORED_BRANCH =

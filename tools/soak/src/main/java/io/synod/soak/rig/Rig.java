@@ -49,10 +49,7 @@ public final class Rig
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
     private boolean areMembersUpgraded;
-    /**
-     * Whether clients get {@link Grant#least}. An open client keeps its rights, so this changes only while the
-     * application is down.
-     */
+    /** Whether clients get {@link Grant#least}. It changes only at a restart, as an open client keeps its rights. */
     private boolean usesLeastRights;
     private ClientProcess clients;
     private int names;
@@ -173,10 +170,7 @@ public final class Rig
         clients = startClients();
     }
 
-    /**
-     * Notes that all members run the version under test. From its next restart on, the application has credentials that
-     * the last release rejects.
-     */
+    /** Notes the upgrade. From its next restart on, the application has credentials that the last release rejects. */
     public void onMembersUpgraded()
     {
         areMembersUpgraded = true;
@@ -239,10 +233,7 @@ public final class Rig
         return cluster.synod(arguments).orThrow();
     }
 
-    /**
-     * Repeats a {@code synod} command until it succeeds. The cluster may reject some, such as membership changes, for a
-     * while.
-     */
+    /** Repeats a {@code synod} command until it succeeds, since the cluster may reject it for a while. */
     public void synodUntilDone(final String arguments) throws Exception
     {
         await(() -> problemOf(cluster.synod(arguments)));

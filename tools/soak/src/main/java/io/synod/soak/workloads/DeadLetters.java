@@ -9,10 +9,7 @@ import io.synod.node.SynodClient;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 
-/**
- * A consumer group whose handler fails for some orders. Each order must be handled, or be read from the dead-letter
- * topic.
- */
+/** A consumer group whose handler sometimes fails. Each order must be handled, or be in the dead-letter topic. */
 final class DeadLetters implements Workload
 {
     static final String GROUP = "inspection";

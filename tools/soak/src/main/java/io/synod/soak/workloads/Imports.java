@@ -62,10 +62,7 @@ final class Imports implements Workload
         });
     }
 
-    /**
-     * One use of the producer, from opening to closing. It is a separate class, because the last release has no
-     * producers.
-     */
+    /** One opening of the producer. It is a separate class, because the last release has no producers. */
     private static final class Epoch
     {
         /** Returns false if a member is too old. */

@@ -33,9 +33,7 @@ final class Inspector
     // Guarded by this object's monitor. The maps are keyed by partition.
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
-    /**
-     * The thread that has paused each partition. Another thread, which has lost its lease, may still get one record.
-     */
+    /** The thread that paused each partition. Another thread that has lost its lease may still get one record. */
     private final Map<Integer, Thread> pausedBy = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();
     private TopicListener listener;

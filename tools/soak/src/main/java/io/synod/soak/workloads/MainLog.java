@@ -22,10 +22,7 @@ final class MainLog implements Workload
     private static final String STREAM = "main";
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
-    /**
-     * Includes {@code read}, because in 0.1.0 the main log's store replaces the commands of a client without that
-     * right.
-     */
+    /** Includes {@code read}: in 0.1.0, the main log's store replaces the commands of a client without that right. */
     private static final Grant GRANT = new Grant(STREAM, "--may append,read");
 
     @Override

@@ -64,10 +64,7 @@ final class Outbox implements Workload
             this.application = application;
         }
 
-        /**
-         * After a restore, this starts again with nothing to resend, because the ledger expects lost records to stay
-         * lost.
-         */
+        /** A restore restarts this with nothing to resend, as the ledger expects lost records to stay lost. */
         void run() throws Exception
         {
             final Topic topic = Orders.open(application.client(GRANT), TOPIC);

@@ -44,9 +44,6 @@ public interface Workload
         // Native clients notice a restore automatically.
     }
 
-    /**
-     * Reads back everything that the workload has stored, with a new client. Returns the ids by stream, or by consumer
-     * for a copy.
-     */
+    /** Reads back all that the workload has stored. Returns the ids by stream, or by consumer for a copy. */
     Map<String, List<String>> audit(Application application, SynodClient auditor) throws Exception;
 }
