@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.members;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 
 import picocli.CommandLine.Command;
@@ -31,7 +30,6 @@ final class MemberListCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        final PrintWriter out = out();
         try (ClusterAdmin admin = ClusterAdmin.connect(config()))
         {
             final MemberStatus leader = admin.leader(STATUS_TIMEOUT).orElse(null);
@@ -47,10 +45,10 @@ final class MemberListCommand extends ClientCommand
                 final String role = isLeader ? "leads" : MemberSet.contains(leader.voters, id) ? "votes" : "learner";
                 final boolean isHeard = leader.peers.stream().anyMatch(peer -> peer.memberId() == id && peer.isHeard());
                 final String zone = leader.placement.zones().get(id);
-                out.println(
+                out().println(
                     address + "  " + role + (isHeard ? "" : ", silent") + (zone == null ? "" : ", zone " + zone));
             });
-            out.println(MemberMessages.survives(leader.voters));
+            out().println(MemberMessages.survives(leader.voters));
             return Exit.OK;
         }
     }

@@ -68,9 +68,7 @@ public final class StatusCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        final PrintWriter out = out();
-        final int exitCode = directory == null ? askAll(out) : readOne(out);
-        return exitCode;
+        return directory == null ? askAll(out()) : readOne(out());
     }
 
     private int askAll(final PrintWriter out) throws InterruptedException

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.status;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -104,8 +103,7 @@ public final class TopCommand extends ClientCommand
 
     private void print(final String clusterName, final ClusterSample sample)
     {
-        final PrintWriter out = out();
-        out.print(Ansi.AUTO.enabled() ? CLEAR : "");
-        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, sample).forEach(out::println);
+        out().print(Ansi.AUTO.enabled() ? CLEAR : "");
+        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, sample).forEach(out()::println);
     }
 }
