@@ -13,8 +13,8 @@ import io.synod.annotation.Internal;
 
 /**
  * An idle strategy that yields and polls a few times when there is no work, and then sleeps until it is woken. With
- * more threads than cores, polling for longer would take the CPU from the threads that produce the work. It also wakes
- * on a timer, for work that comes without a wake-up.
+ * more threads than cores, polling for longer would take the CPU from the threads that produce the work. Each sleep has
+ * a timeout, because some work arrives without a wake-up.
  */
 @Internal
 public final class NapIdleStrategy implements IdleStrategy
@@ -26,9 +26,9 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * A yield to a thread that never blocks, such as a JIT compiler, lasts a whole time slice even if work arrives,
-     * whereas a sleeping thread gets the CPU back when it is woken. So after a yield this slow, the thread stops
-     * yielding for a while.
+     * After a yield this slow, the thread stops yielding for a while. A yield to a thread that never blocks, such as a
+     * JIT compiler, lasts a whole time slice even if work arrives. A sleeping thread gets the CPU back as soon as it is
+     * woken.
      */
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long NO_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -72,8 +72,8 @@ public final class NapIdleStrategy implements IdleStrategy
      * Lets the thread rest after a quarter of a second without activity: it no longer polls before it sleeps, and each
      * sleep may last {@code longestNs}. Call this before the thread starts.
      *
-     * @param isActivity tests each iteration's work count, on the idling thread. It should ignore routine work such as
-     *                   heartbeats.
+     * @param isActivity decides from an iteration's work count whether there was activity. It runs on the idling
+     *                   thread, and should ignore routine work such as heartbeats.
      */
     public NapIdleStrategy resting(final long longestNs, final IntPredicate isActivity)
     {

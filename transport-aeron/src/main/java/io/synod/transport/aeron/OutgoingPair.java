@@ -11,10 +11,10 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.transport.BulkPacer;
 
 /**
- * Sends to one target over two streams: one with short terms (Aeron's fixed-size stream buffers) for most frames, and
- * one with long terms. Each term is filled completely before it is reused, so a stream soon needs memory for all its
- * terms, however short its frames are. Short terms also stay in the CPU's caches. The long terms carry frames that do
- * not fit into the short terms, and are used while a distant target needs more bytes in flight.
+ * Sends to one target over two streams that differ in the length of their terms (Aeron's fixed-size stream buffers).
+ * Most frames take the stream with short terms, which needs less memory and stays in the CPU's caches: Aeron fills each
+ * term completely before reusing it, so even short frames soon touch all of a stream's memory. The stream with long
+ * terms is used for frames that do not fit into a short term, and while a distant target needs more bytes in flight.
  * <p>
  * If a frame overtook an earlier one on the other stream, the protocol would treat that as a loss. So only one stream
  * is in use at a time, and the other stream takes over only when no frame is left to overtake.
@@ -24,7 +24,10 @@ final class OutgoingPair implements AutoCloseable
     /** After this much silence, a receiver that is not stalled has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /** On a distant path a change of streams costs a round trip, so the long terms stay in use for this time. */
+    /**
+     * How long a distant path keeps using the long terms after it last needed them. Switching streams costs a round
+     * trip.
+     */
     private static final long FAR_KEEP_LONG_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final OutgoingStream shortFrames;
@@ -33,7 +36,7 @@ final class OutgoingPair implements AutoCloseable
     private final NanoClock clock;
 
     private boolean isLong;
-    /** Whether frames are back-pressured until the short stream is delivered. */
+    /** Whether offers are refused until the receiver has all frames of the short-term stream. */
     private boolean isDraining;
     private long longSentNs;
     private long longNeededNs;
@@ -68,8 +71,8 @@ final class OutgoingPair implements AutoCloseable
         }
         else if (isDraining || frameLength > maxShortLength || needsLongTerms(shortFrames))
         {
-            // Short frames could overtake frames that the receiver has not read yet. A long frame is unlikely to,
-            // because it takes longer to arrive.
+            // Switch to the long terms once the receiver has all earlier frames, so that none is overtaken. A long
+            // frame may switch sooner: it takes longer to arrive, so it is unlikely to overtake.
             isLong = shortFrames.isDelivered() ||
                 frameLength > maxShortLength && (shortFrames.isClear() || shortFrames.isSent());
             isDraining = !isLong;

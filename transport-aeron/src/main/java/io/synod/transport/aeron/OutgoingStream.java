@@ -14,13 +14,13 @@ import io.synod.transport.BulkPacer;
 
 /**
  * An outgoing stream to one target, which opens without blocking. It is reopened if opening failed (for example on an
- * unknown name), if the stream was lost, if it has no receiver, or if its host's address has changed.
+ * unknown host name), if the stream was lost, if it has no receiver, or if its host's address has changed.
  */
 final class OutgoingStream implements AutoCloseable
 {
     /**
      * The stream is reopened this long after a disconnect, which Aeron notices after five seconds. The total of ten
-     * seconds is how long a receiver keeps its side of a silent stream.
+     * seconds is how long a receiver keeps the buffers of a silent stream.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
@@ -38,13 +38,13 @@ final class OutgoingStream implements AutoCloseable
     private final String option;
     private final int maxFrameLength;
     private boolean isLost;
-    /** Null if the host is not being looked up again. */
+    /** The pending repeat lookup of the host name; null if there is none. */
     private CompletableFuture<InetAddress> lookup;
     private long resolvedNs;
 
     /**
-     * Begins to open the stream. The Aeron client must belong to this thread. {@code option} names the setting for the
-     * term length, for the error message about a frame that is too long.
+     * Begins to open the stream. The Aeron client must belong to this thread. {@code option} is the name of the term
+     * length setting. It appears in the error message if a frame is too long.
      */
     OutgoingStream(
         final Aeron aeron,
@@ -150,7 +150,7 @@ final class OutgoingStream implements AutoCloseable
         return flow == null ? null : flow.path;
     }
 
-    /** Whether a frame that is offered now will arrive without delay: the path is short, lossless and keeps up. */
+    /** Whether a frame that is offered now will arrive without delay: the path is local, with no loss or backlog. */
     boolean isClear()
     {
         final StreamFlow flow = publications.flow();
@@ -178,7 +178,7 @@ final class OutgoingStream implements AutoCloseable
         return flow == null || position() <= flow.deliveredPosition() || !isConnected();
     }
 
-    /** Whether Aeron term buffers of this length, half of which may be in flight, would limit the throughput now. */
+    /** Whether term buffers of the given length would limit the throughput. Only half a term may be in flight. */
     boolean exceeds(final int otherTermLength)
     {
         final StreamFlow flow = publications.flow();

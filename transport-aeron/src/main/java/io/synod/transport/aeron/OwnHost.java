@@ -75,9 +75,10 @@ public final class OwnHost
     }
 
     /**
-     * Replaces a client's loopback address, which is the default, if a member runs on another machine and could not
-     * respond to it. Waits at most a second for the members' names. Returns {@link #ANY} if no name resolves yet, so
-     * that return routes ({@link ResponsePath}) work once the names do.
+     * Returns the address on which a client receives responses, in place of its default loopback address. This is a
+     * routable address if a member runs on another machine, and otherwise {@code loopback}. Waits at most a second for
+     * the members' host names to resolve. If none resolves, returns {@link #ANY}, so that responses can arrive on
+     * return routes (see {@link ResponsePath}) once the names do resolve.
      */
     static String insteadOfLoopback(final HostNames names, final String loopback, final MemberAddresses members)
     {
@@ -131,9 +132,9 @@ public final class OwnHost
     }
 
     /**
-     * Returns the address at which remote members reach this machine, if its name resolves to a loopback address here.
-     * Returns null if the name resolves normally, or if all members are on this machine. {@code option} names the
-     * host's source in the error message.
+     * Returns the address at which remote members reach this machine, if the name {@code host} resolves to a loopback
+     * address here. Returns null if the name resolves normally, or if all members are on this machine. {@code option}
+     * describes the setting that supplied {@code host}, for the error message.
      */
     static String addressForOthers(
         final HostNames names, final String host, final MemberAddresses members, final String option)

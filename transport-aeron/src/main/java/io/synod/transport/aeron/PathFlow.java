@@ -20,7 +20,7 @@ import io.synod.transport.client.LinkStatus;
  */
 final class PathFlow
 {
-    /** From this round-trip time on, a path is not treated as a local network. */
+    /** A path with at least this round-trip time counts as distant ("far"), rather than as a local network. */
     static final long FAR_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Datagrams up to this length may exceed the window, so that heartbeats and acknowledgements do not wait. */
@@ -28,11 +28,15 @@ final class PathFlow
 
     private static final int SHORT_ALLOWANCE = 8 << 10;
     private static final int PROBES_PER_WINDOW = 8;
-    /** A distant path gets many probes: each echo releases the bytes between two probes, and queues may be short. */
+    /**
+     * A distant path gets many probes, because its queues may be short: each echo frees the bytes between two probes
+     * for sending at once.
+     */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
     /**
-     * A lossless local path gets few probes: the CPU is the limit, and a probe and its echo cost as much as a burst.
+     * A lossless local path gets few probes, because there the CPU is the limit. A probe and its echo cost as much CPU
+     * as a burst of datagrams.
      */
     private static final int PROBES_PER_CLEAR_WINDOW = 3;
     private static final int MAX_DATAGRAMS_PER_PROBE = 256;
@@ -41,7 +45,7 @@ final class PathFlow
     private static final long MIN_PROBE_TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long MAX_SAMPLE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOSSY_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The loss rate covers about this much traffic, or this much time if that is less. */
+    /** The loss rate covers about the last {@code RATE_BYTES} sent or the last {@code RATE_NS}, whichever is less. */
     private static final long RATE_BYTES = 16 << 20;
     private static final long RATE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long MIN_RATE_BYTES = 128 << 10;
@@ -97,7 +101,10 @@ final class PathFlow
         isLossy = true;
     }
 
-    /** Records whether the socket can send bursts, and how many bytes it has just sent in one. */
+    /**
+     * Records whether the socket can send a burst (many datagrams in one system call), and the bytes just sent as a
+     * burst.
+     */
     void onOffload(final boolean isOn, final int bytes)
     {
         if (hasOffload != isOn)
@@ -123,14 +130,14 @@ final class PathFlow
             window.inFlight() > 0 && nowNs - probedNs >= PROBE_INTERVAL_NS;
     }
 
-    /** For a sender that waits for an echo: whether to probe again. The interval grows while no echo comes. */
+    /** Whether a sender that waits for an echo should probe again. The interval grows while no echo comes. */
     boolean isProbeOverdue(final long nowNs)
     {
         final long timeoutNs = Math.max(window.roundTrip.averageNs() / 2, (nowNs - echoedNs) / 4);
         return nowNs - probedNs >= Math.max(MIN_PROBE_TIMEOUT_NS, Math.min(PROBE_INTERVAL_NS, timeoutNs));
     }
 
-    /** Returns the value for a probe that is sent now. */
+    /** Records that a probe is sent, and returns the value for the receiver to echo: the time and the byte count. */
     long nextProbe(final long nowNs)
     {
         probedThrough = window.sent();
@@ -167,7 +174,7 @@ final class PathFlow
         }
     }
 
-    /** For any thread: whether the base round-trip time is at least {@link #FAR_NS}. */
+    /** Whether the base (recent minimum) round-trip time is at least {@link #FAR_NS}. Any thread may call this. */
     boolean isFar()
     {
         return window.roundTrip.baseNs() >= FAR_NS;
@@ -180,37 +187,37 @@ final class PathFlow
         return roundTripNs == 0 ? 0 : window.length() * 1e9 / roundTripNs;
     }
 
-    /** For any thread: whether a datagram was lost in the last seconds. */
+    /** Whether a datagram was lost in the last few seconds. Any thread may call this. */
     boolean isLossy()
     {
         return isLossy;
     }
 
-    /** For any thread: whether the path delivers short datagrams, but has kept dropping a long one. */
+    /** Whether the path delivers short datagrams, but has repeatedly dropped a long one. Any thread may call this. */
     boolean dropsLongDatagrams()
     {
         return dropsLongDatagrams;
     }
 
-    /** For any thread: the share of the recent bytes that were lost. */
+    /** The fraction of the recently sent bytes that were lost. Any thread may call this. */
     double lossRate()
     {
         return lossRate;
     }
 
-    /** For any thread: the bytes sent, including retransmissions. */
+    /** The bytes sent, including retransmissions. Any thread may call this. */
     long sentBytes()
     {
         return sentBytes.get();
     }
 
-    /** For any thread. See {@link LinkStatus#offloadedBytes}. */
+    /** See {@link LinkStatus#offloadedBytes}. Any thread may call this. */
     long offloadedBytes()
     {
         return hasOffload ? offloadedBytes.get() : LinkStatus.NO_OFFLOAD;
     }
 
-    /** For any thread. */
+    /** The bytes retransmitted. Any thread may call this. */
     long resentBytes()
     {
         return resentBytes.get();

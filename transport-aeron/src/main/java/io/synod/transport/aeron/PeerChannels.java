@@ -17,7 +17,7 @@ import io.synod.transport.client.LinkStatus;
 
 /**
  * Manages the streams between a member and its peers: three to each peer, and one socket at the member's address that
- * receives from all of them. They connect automatically when a peer starts or restarts.
+ * receives from all of them. The streams connect automatically when a peer starts or restarts.
  */
 @Internal
 public final class PeerChannels implements FrameSink, AutoCloseable
@@ -143,7 +143,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
                 peer.advance();
             }
         }
-        // In this order, a heartbeat does not overtake the frames that have arrived with it.
+        // Poll heartbeats last, so that a heartbeat does not overtake the frames that arrived with it.
         return subscriptions.pollAll(handler, fragmentLimit) + heartbeats.pollAll(handler, fragmentLimit);
     }
 

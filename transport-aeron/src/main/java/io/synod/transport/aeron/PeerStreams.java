@@ -15,12 +15,15 @@ import io.synod.transport.PeerAdapter;
 /**
  * The streams to one peer. Frames are delivered reliably and in order, except for heartbeats: a heartbeat that waited
  * behind other frames or for a retransmission would make a healthy member look dead. Whenever that could happen, the
- * heartbeat takes a separate stream, whose receiver skips lost datagrams. On a local network without loss or backlog it
- * stays in order, and shares datagrams with other frames.
+ * heartbeat takes a separate stream, whose receiver skips lost datagrams. On a local network without loss or backlog,
+ * the heartbeat stays in order, and shares datagrams with other frames.
  */
 final class PeerStreams implements AutoCloseable
 {
-    /** Half a term buffer may be in flight: several hundred heartbeats, which also confirm linearizable reads. */
+    /**
+     * The term buffer length of the heartbeat stream. Half a term may be in flight, which is several hundred
+     * heartbeats. That many are needed because heartbeats also confirm linearizable reads.
+     */
     private static final int HEARTBEATS_TERM_LENGTH = 256 << 10;
     private static final String OPTION = "peerTermLength";
 
@@ -28,7 +31,10 @@ final class PeerStreams implements AutoCloseable
     private final BulkPacer pacer = new BulkPacer();
     private final NanoClock clock;
     private final HeartbeatFlood flood;
-    /** Never connects to releases up to 0.0.3, which get heartbeats on the idle stream of {@link #ordered}. */
+    /**
+     * The separate stream for heartbeats. It never connects to a peer of release 0.0.3 or older. Such a peer gets
+     * heartbeats on whichever stream of {@link #ordered} is not in use.
+     */
     private final OutgoingStream heartbeats;
     /** Null until a stream has connected. */
     private volatile PathFlow path;
@@ -74,8 +80,9 @@ final class PeerStreams implements AutoCloseable
     }
 
     /**
-     * Whether a frame may overtake other frames. During a {@link HeartbeatFlood}, the heartbeats of idle logs (standing
-     * heartbeats) may not; the node-wide pulses keep those logs alive.
+     * Whether a frame may overtake other frames. Heartbeats and pulses (one heartbeat for a whole node) may. The
+     * heartbeats of idle logs (standing heartbeats) may not during a {@link HeartbeatFlood}, because the pulses keep
+     * those logs alive.
      */
     private boolean isUrgent(final int templateId)
     {
@@ -107,7 +114,7 @@ final class PeerStreams implements AutoCloseable
         return ordered.isConnected();
     }
 
-    /** For any thread: the congestion state of the path to the peer; null if it is not known. */
+    /** The congestion state of the path to the peer; null if it is not known. Any thread may call this. */
     PathFlow path()
     {
         return path;

@@ -28,8 +28,8 @@ import io.synod.transport.keys.Sessions;
  *   +--------+------+--------+----------+-------+-------+--------+------------+------+-------+-------+
  * </pre>
  * Numbers are big-endian. A query has only the first four fields, and its {@code memberId} is the asking member's, or
- * -1. It is as long as a reply, which rules out amplification attacks. Aeron drops these datagrams, because their fifth
- * byte is not a version of its protocol.
+ * -1. A query is padded to the length of a reply, which rules out amplification attacks. Aeron drops these datagrams,
+ * because their fifth byte is not a version of its protocol.
  */
 @Internal
 public final class Probe
@@ -38,7 +38,7 @@ public final class Probe
     public static final int NOBODY = -1;
 
     static final int LENGTH = 512;
-    /** Enough for an encrypted probe of a client with the longest name and grants. */
+    /** The maximum length of an encrypted probe. It allows for a client with the longest possible name and grants. */
     static final int MAX_SEALED_LENGTH = 3 * LENGTH;
     static final int MAGIC = 0x53594E4F;
     static final int QUERY = '?' << 24;

@@ -30,7 +30,7 @@ public final class ProbeResponder
     private final AtomicLongArray askedNs = new AtomicLongArray(Ballot.MAX_MEMBER_ID + 1);
     /** Large enough for an encrypted probe. */
     private final ByteBuffer buffer = ByteBuffer.allocate(Probe.MAX_SEALED_LENGTH);
-    /** Null if there are no keys. */
+    /** Decrypts probes and encrypts the replies; null if the cluster has no key file. */
     private volatile SealedSockets sealed;
     private volatile Supplier<Probe.Reply> replies = () -> null;
 

@@ -11,7 +11,7 @@ import io.aeron.exceptions.RegistrationException;
 
 /**
  * Opens a publication without waiting: looks up the host if it is a name, and then asks the media driver. Failures are
- * reported to the error handler of the client or of the driver.
+ * reported to the error handler of the Aeron client or of the driver.
  */
 final class PublicationRequest implements AutoCloseable
 {

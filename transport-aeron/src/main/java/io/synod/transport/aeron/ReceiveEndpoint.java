@@ -35,15 +35,24 @@ import io.synod.transport.keys.Session;
 @Internal
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
 {
-    /** After a read this long, more is probably waiting. After a shorter read, reading again only adds latency. */
+    /**
+     * After a read of this many bytes, more datagrams are probably waiting, so the socket is read again. After a
+     * shorter read, that would only add latency.
+     */
     private static final int LONG_READ = 1024;
-    /** If this many cycles in a row find a datagram, the socket has a backlog, and short reads continue too. */
+    /**
+     * If this many cycles in a row find a datagram, the socket has a backlog, and is read again even after a short
+     * read.
+     */
     private static final int BACKLOG_CYCLES = 8;
 
-    /** The limit per cycle, so that the member's other work is not starved. */
+    /** The most bytes read per cycle, so that the member's other work is not starved. */
     private static final int MAX_BYTES = 256 << 10;
     private static final int MAX_READS = MAX_BYTES / LONG_READ;
-    /** The most datagrams taken from one read, to bound the work that a forged datagram causes. Linux joins fewer. */
+    /**
+     * The most datagrams taken from one read, which bounds the work that a forged datagram causes. Linux coalesces
+     * fewer than this into one read.
+     */
     private static final int MAX_DATAGRAMS_PER_READ = 128;
 
     private final UnsafeBuffer frame = new UnsafeBuffer();
@@ -60,7 +69,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     private SocketHelpers helpers;
     private SetupBudget budget;
 
-    /** Null if there are no keys. */
+    /** Encrypts and decrypts datagrams; null if the cluster has no key file. */
     private SealedSockets sealed;
     private SocketSleeper.ReadyFlag readyFlag;
     /** The encryption session of the latest datagram's sender. */
@@ -123,14 +132,14 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         return first;
     }
 
-    /** Leaves nothing to Aeron's poller, because {@link #receive} has handled it. */
+    /** Returns false so that Aeron's poller skips the datagram, which {@link #receive} has already handled. */
     @Override
     public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
     {
         return false;
     }
 
-    @SuppressWarnings("ReferenceEquality") // The poller has one buffer.
+    @SuppressWarnings("ReferenceEquality") // The poller always passes the same buffer.
     private void onRead(final ByteBuffer buffer, final int limit, final InetSocketAddress source)
     {
         if (frame.byteBuffer() != buffer)
@@ -147,7 +156,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
             final int length = isCoalescing ? Coalesced.lengthAt(frame, offset, limit) : limit;
             if (offset > 0)
             {
-                // A datagram is expected at the start of the buffer. This overwrites only what has been handled.
+                // Move the datagram to offset 0, where the handlers expect it. This overwrites only datagrams that have
+                // been handled.
                 frame.putBytes(0, frame, offset, length);
             }
             onDatagram(buffer.clear().position(length), source);
@@ -259,7 +269,10 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         }
     }
 
-    /** Echoes an RTT probe. Aeron leaves the reception delta at 0; here it carries the gap-free position plus 1. */
+    /**
+     * Echoes an RTT probe. The reception delta field, which Aeron leaves at 0, carries 1 plus the position up to which
+     * the stream has no gaps.
+     */
     @Override
     public void sendRttMeasurement(
         final int transportIndex,
@@ -278,7 +291,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
     @Override
     public int sendTo(final ByteBuffer buffer, final InetSocketAddress remoteAddress)
     {
-        // All frames that a receiver sends have the ids right after the common header.
+        // All frames that a receiver sends have the session id and stream id right after the common header.
         final int streamId = SentStream.intAt(buffer, HeaderFlyweight.MIN_HEADER_LENGTH + Integer.BYTES);
         final ReceivedStream stream =
             streams.find(streamId, SentStream.intAt(buffer, HeaderFlyweight.MIN_HEADER_LENGTH));
@@ -369,7 +382,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         {
             return 0;
         }
-        // Only these counters show that Aeron has dropped a datagram outside its window. No other thread writes them.
+        // Compare the counters before and after the call: nothing else shows that Aeron has dropped a datagram outside
+        // its window. No other thread writes them.
         final long dropped = overRuns.get() + underRuns.get();
         final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
         if (received == 0)

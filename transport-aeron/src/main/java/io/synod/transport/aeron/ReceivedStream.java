@@ -4,28 +4,35 @@ package io.synod.transport.aeron;
 import io.aeron.logbuffer.LogBufferDescriptor;
 
 /**
- * Tracks the ranges of an incoming stream that Aeron has stored. Aeron lets a datagram overwrite an earlier one. A
- * sender could then make a frame end inside another frame's payload, and have that payload read as a header with any
- * length and any sender's ids. So each byte of a stream is stored at most once. Belongs to the driver's receiver
- * thread. In Aeron, an <em>image</em> is the receiver's copy of a stream, and a <em>term</em> is one of its fixed-size
- * buffers.
+ * Tracks which ranges of an incoming stream Aeron has stored, so that each byte is stored at most once. Aeron itself
+ * lets a datagram overwrite an earlier one. A malicious sender could then make a frame end inside another frame's
+ * payload, and have that payload read as a header with any length and any sender's ids. Belongs to the driver's
+ * receiver thread. In Aeron, an <em>image</em> is the receiver's copy of a stream, and a <em>term</em> is one of its
+ * fixed-size buffers.
  */
 final class ReceivedStream
 {
-    /** A datagram that would open one more gap is dropped, and is sent again when the gaps before it are filled. */
+    /**
+     * The most ranges tracked. A datagram that would need one more is dropped, and is sent again when the gaps before
+     * it are filled.
+     */
     static final int MAX_RANGES = 128;
 
     final ReceiverFeedback feedback = new ReceiverFeedback(this);
     final StreamSource source = new StreamSource();
 
-    /** The number of sweeps that {@link ReceivedStreams} had done when this stream was last active. */
+    /**
+     * The number of sweeps (scans for idle streams) that {@link ReceivedStreams} had done when this stream was last
+     * active.
+     */
     long activeAtSweep;
 
     private final int initialTermId;
     private final int termLength;
     /**
      * Pairs of start and limit positions, sorted, that neither overlap nor touch. The first pair stands for everything
-     * before the first gap, so that a datagram for that gap always fits. Null until Aeron has an image of the stream.
+     * before the first gap, so that a datagram at the start of that gap never needs a new pair. Null until Aeron has an
+     * image of the stream.
      */
     private long[] ranges;
     private int count = 1;
@@ -48,7 +55,9 @@ final class ReceivedStream
         return termOffset < termLength && termBytes <= termLength - termOffset;
     }
 
-    /** Whether Aeron may store a datagram: no part of it is stored yet, and it can be recorded. */
+    /**
+     * Whether Aeron may store a datagram: no part of it is stored yet, and {@link #MAX_RANGES} would not be exceeded.
+     */
     boolean isNew(final int termId, final int termOffset, final int termBytes)
     {
         if (ranges == null)

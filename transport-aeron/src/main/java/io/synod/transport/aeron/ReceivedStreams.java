@@ -14,8 +14,8 @@ final class ReceivedStreams
 {
     static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
     /**
-     * The idle time after which a stream is forgotten. It is counted in sweeps, so that a stall or a jump of the clock
-     * does not remove a stream that has an image.
+     * A stream is forgotten after it has been idle for this many sweeps (periodic scans of all streams). Sweeps are
+     * counted instead of time, so that a stall or a jump of the clock does not remove a stream that has an image.
      */
     static final int IDLE_SWEEPS = 3;
 

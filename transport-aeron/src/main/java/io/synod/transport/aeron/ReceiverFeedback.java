@@ -14,7 +14,10 @@ import io.aeron.driver.media.ImageConnection;
  */
 final class ReceiverFeedback
 {
-    /** The configured window is granted once per this much round-trip time, which allows 100 MB/s by default. */
+    /**
+     * The window is the configured length times the round-trip time divided by this span. That allows 100 MB/s by
+     * default.
+     */
     static final long WINDOW_SPAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);
@@ -34,9 +37,12 @@ final class ReceiverFeedback
     private ImageConnection[] connections;
     private int sessionId;
     private int streamId;
-    /** 0 if the sender has not reported it. */
+    /** The round-trip time that the sender reported; 0 if it has not reported one. */
     private long roundTripNs;
-    /** The extra NAKs allowed. Each stored datagram earns one, so a forged source address cannot multiply traffic. */
+    /**
+     * How many NAKs may be sent in addition to Aeron's. Each stored datagram earns one, so a forged source address
+     * cannot be used to amplify traffic.
+     */
     private int credit;
     private long requestedLimit;
     private long firstGap = -1;
@@ -74,7 +80,7 @@ final class ReceiverFeedback
         }
     }
 
-    /** Handles Aeron's NAK for the first gap, which it repeats every 10 ms, and sends the NAKs that are due. */
+    /** Handles Aeron's NAK for the first gap, which Aeron repeats every 10 ms, and sends the NAKs that are due. */
     void onFirstGap(final int termId, final int termOffset, final int length, final Naks naks, final long nowNs)
     {
         final long position = stream.position(termId, termOffset);

@@ -11,13 +11,13 @@ import org.agrona.concurrent.NanoClock;
 /**
  * A publication that is replaced by a new one to the same target if it has had no receiver for a while. There are two
  * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session forever, and
- * accepts only a new session (Aeron up to 1.51). And the host's name may now resolve to another address.
+ * accepts only a new session (Aeron up to 1.51). Also, the host name may have come to resolve to another address.
  * <p>
  * It is also replaced, by a publication with shorter datagrams, if the path silently drops long datagrams. Aeron cannot
  * split a frame that is already in its buffer, so the frames that were not delivered are lost.
  * <p>
- * One thread, the <i>owner</i>, opens, advances and closes it. The same or another thread, the <i>sender</i>, may use
- * the result of {@link #toSend()} until it calls that method again.
+ * One thread, the <i>owner</i>, opens, advances and closes this object. The same or another thread, the <i>sender</i>,
+ * may use the result of {@link #toSend()} until it calls that method again.
  */
 final class RenewedPublication implements AutoCloseable
 {
@@ -29,7 +29,7 @@ final class RenewedPublication implements AutoCloseable
     private final long renewAfterNs;
     private final NanoClock clock;
 
-    /** Written by the owner; null while none is open. */
+    /** The current publication; null while none is open. Written by the owner. */
     private volatile ExclusivePublication publication;
 
     /** Written by the sender: the publication that it uses. The owner may close older publications. */
@@ -38,7 +38,7 @@ final class RenewedPublication implements AutoCloseable
     /** The previous publication, until the sender no longer uses it. */
     private ExclusivePublication replaced;
     private StreamTarget target;
-    /** Null until the publication has connected, and if its driver runs in another process. */
+    /** The publication's progress; null until it has connected, and always if its driver runs in another process. */
     private StreamFlow flow;
     private PublicationRequest request;
     private boolean wasConnected;
@@ -65,7 +65,7 @@ final class RenewedPublication implements AutoCloseable
         request = new PublicationRequest(aeron, names, target, streamId);
     }
 
-    /** For the sender: the publication to use now; null if none is open. */
+    /** Returns the publication to send on; null if none is open. Called by the sender. */
     ExclusivePublication toSend()
     {
         final ExclusivePublication current = publication;
@@ -76,7 +76,7 @@ final class RenewedPublication implements AutoCloseable
         return current;
     }
 
-    /** For the owner: continues to open or replace the publication. Cheap while it is connected. */
+    /** Continues to open or replace the publication. Cheap while it is connected. Called by the owner. */
     int advance()
     {
         final ExclusivePublication current = publication;
@@ -87,7 +87,8 @@ final class RenewedPublication implements AutoCloseable
         }
         if (flow != null && flow.isStuck())
         {
-            // Without revocation, the driver would keep trying to deliver the rest.
+            // The path drops long datagrams, so replace the publication. Revoke it, or the driver would keep trying to
+            // deliver its remaining frames.
             current.revokeOnClose();
             target = target.withMtuLength(StreamFlow.SAFE_MTU_LENGTH);
             return request == null ? requestIfDue(clock.nanoTime()) : pollRequest(clock.nanoTime());
@@ -152,7 +153,7 @@ final class RenewedPublication implements AutoCloseable
         request = null;
     }
 
-    /** For an owner that is also the sender: closes a lost publication, and opens another one at once. */
+    /** Closes a lost publication, and opens another one at once. The caller must be both owner and sender. */
     void drop()
     {
         final ExclusivePublication lost = publication;
@@ -167,25 +168,25 @@ final class RenewedPublication implements AutoCloseable
         requestAtNs = clock.nanoTime();
     }
 
-    /** For the owner: the progress of the current publication; null if it is not known. */
+    /** The progress of the current publication; null if it is not known. Called by the owner. */
     StreamFlow flow()
     {
         return flow;
     }
 
-    /** For the owner: the current publication; null if none is open. */
+    /** The current publication; null if none is open. Called by the owner. */
     ExclusivePublication publication()
     {
         return publication;
     }
 
-    /** For the owner: the target of the next publication. */
+    /** The target of the next publication. Called by the owner. */
     StreamTarget target()
     {
         return target;
     }
 
-    /** For the owner. */
+    /** Called by the owner. */
     boolean isOpen()
     {
         return publication != null;
@@ -197,7 +198,7 @@ final class RenewedPublication implements AutoCloseable
         return isRefused && publication == null;
     }
 
-    /** For the owner, after the sender has stopped using it. */
+    /** Called by the owner, after the sender has stopped using the publication. */
     @Override
     public void close()
     {

@@ -22,8 +22,8 @@ import io.synod.transport.client.LinkSink;
 public final class ResponseLink implements LinkSink, AutoCloseable
 {
     /**
-     * A link without a receiver is renewed after this time. It is longer than the default time after which a silent
-     * client is removed, so that only links to clients that still send, but do not receive, are renewed.
+     * A link without a receiver gets a new publication after this time. The time is longer than the default time after
+     * which a silent client is removed, so that only links to clients that still send, but do not receive, are renewed.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -87,7 +87,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return result == SendResult.SENT;
     }
 
-    /** For the ingress: continues to open the stream, and renews it if it has no receiver. */
+    /** Continues to open the stream, and renews it if it has no receiver. Called by the ingress thread. */
     int advance()
     {
         final int workCount = publications.advance();
@@ -103,7 +103,7 @@ public final class ResponseLink implements LinkSink, AutoCloseable
         return workCount;
     }
 
-    /** For the ingress: whether the driver has not answered yet. */
+    /** Whether the media driver has yet to answer the request to open the stream. Called by the ingress thread. */
     boolean isOpening()
     {
         return !isFailed && !publications.current().isOpen();

@@ -9,15 +9,18 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Chooses how one member's responses reach a client: directly, at the address that the client names, or on a <em>return
- * route</em>, which leads from the member's socket back to the source address of the client's datagrams, and so passes
- * NAT. The client takes the route if the member sees a different address from the client's own, or if no direct
- * response arrives. Once a direct response has arrived, no more route requests are sent.
+ * route</em>. A return route leads from the member's socket back to the source address of the client's datagrams, and
+ * so passes through NAT. The client uses the route if the member sees a source address other than the client's own, or
+ * if no direct response arrives. Once a direct response has arrived, no more route requests are sent.
  * <p>
  * The client's thread makes all calls, except for {@link #onAnswer} and {@link #isAt}.
  */
 final class ResponsePath
 {
-    /** A member before release 0.1.0 never answers, so the first request waits only briefly. */
+    /**
+     * How long to wait for the answer to the first route request. It is short, because a member older than release
+     * 0.1.0 never answers.
+     */
     static final long FIRST_ANSWER_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     static final long CONFIRMATION_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long to wait for a direct response, which takes two round trips. */
@@ -29,18 +32,21 @@ final class ResponsePath
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /**
-     * The unanswered requests after which the route is abandoned. The request stream notices a stopped member sooner,
-     * so a member that is still connected by then has been downgraded.
+     * The route is abandoned after this many unanswered route requests. A stopped member would have disconnected the
+     * request stream by then, so the member must have been downgraded to a release without routes.
      */
     static final int MAX_UNANSWERED = 32;
 
-    /** A client that is not polled reads no responses, so such a pause adds at most this much to the wait. */
+    /**
+     * The most that one call of {@link #advance} adds to the time waited for a direct response. A long pause between
+     * calls must not count, because a client that is not polled reads no responses.
+     */
     private static final long MAX_STEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The client's socket. */
     interface Network
     {
-        /** The attempt selects the credentials, and increases until the member answers. */
+        /** Sends a route request. {@code attempt} selects the credentials, and increases until the member answers. */
         void send(RouteMessage request, InetSocketAddress member, int attempt);
 
         /** Whether a direct response has arrived from a host. */
@@ -142,7 +148,8 @@ final class ResponsePath
         {
             take(answer.getAndSet(null), nowNs);
         }
-        // Only a member on another machine is asked in advance which address it sees.
+        // Request a route after address translation or silence. If the member is on another machine, also send a first
+        // request at once, to learn which source address it sees.
         final boolean isNeeded = isTranslated || silentNs >= DIRECT_WAIT_NS || !isLoopback && cookie == 0;
         if (isNeeded && nowNs - requestAtNs >= 0)
         {

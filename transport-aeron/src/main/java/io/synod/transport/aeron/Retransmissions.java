@@ -11,7 +11,7 @@ final class Retransmissions
 {
     static final int NONE = -1;
 
-    /** A NAK that finds no space is ignored. The receiver repeats it. */
+    /** The most ranges tracked. A NAK that would need more is ignored, and the receiver repeats it. */
     static final int MAX_RANGES = 512;
 
     private static final long WAITING = Long.MAX_VALUE;
@@ -22,7 +22,7 @@ final class Retransmissions
     private static final int REPEATS = 3;
     private static final int FIELDS = 4;
 
-    /** Sorted, and without overlaps. Null until the first NAK, because most streams never get one. */
+    /** The ranges, sorted and without overlaps. Null until the first NAK, because most streams never get one. */
     private long[] ranges;
     private int count;
 

@@ -18,7 +18,7 @@ final class ReturnRoute
     /** The member's socket, at which the client's route requests arrive. */
     final DatagramChannel socket;
 
-    /** The latest address at which the client has proved to receive datagrams. */
+    /** The latest address at which the client has proved that it receives datagrams. */
     volatile InetSocketAddress client;
     volatile long confirmedNs;
     /** The local address of the route's {@link RoutedEndpoint}; null while there is none. */

@@ -18,9 +18,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A member's routes to clients that it cannot reach directly. Until a client has returned a cookie from its address,
- * the member stores nothing for that address, and sends no more bytes to it than it received. Used by all threads of a
- * media driver.
+ * A member's routes to clients that it cannot reach directly. A client must first prove its address by echoing a cookie
+ * that the member sent there. Until then the member stores nothing for that address, and sends no more bytes to it than
+ * it received. Used by all threads of a media driver.
  */
 final class ReturnRoutes
 {

@@ -4,8 +4,8 @@ package io.synod.transport.aeron;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The round-trip time of a path: its moving average, and its base value without queues. One thread adds samples, and
- * any thread may read the results, which are 0 until the first sample.
+ * The round-trip time of a path: its moving average, and its base value (the time without queueing delay). One thread
+ * adds samples, and any thread may read the results, which are 0 until the first sample.
  */
 final class RoundTrip
 {
@@ -26,8 +26,8 @@ final class RoundTrip
 
     /**
      * Adds a positive sample. If several samples in a row are far above the base value although the path is idle, the
-     * route has changed, and the base value follows immediately. One such sample is enough if its probe was sent after
-     * a silence, because a peer that has just come back is busy catching up, so that the path does not become idle.
+     * route has changed, and the base value follows immediately. After a silence, one such sample is enough even on a
+     * busy path: a peer that has just come back is catching up, so the path would not become idle.
      */
     void add(final long sampleNs, final boolean isIdle, final long nowNs)
     {

@@ -13,22 +13,22 @@ import java.util.Arrays;
  *   | "SYNR" | 0 0 FF FF | kind | token | cookie | address | port |
  *   +--------+-----------+------+-------+--------+---------+------+
  * </pre>
- * Numbers are big-endian. To Aeron it is an extension frame, which members before release 0.1.0 ignore. An answer is as
- * long as its request.
+ * Numbers are big-endian. Aeron sees the datagram as an extension frame, which members before release 0.1.0 ignore. An
+ * answer is as long as its request.
  *
  * @param token  the client's random name for the route.
  * @param cookie a value that the member derives from the source address that it saw. A request that returns it proves
  *     that the client receives datagrams there.
- * @param seen   in an answer, the request's source address, as from {@link #bytesOf}.
+ * @param seen   in an answer, the request's source address, encoded by {@link #bytesOf}.
  */
 record RouteMessage(int kind, long token, long cookie, ByteBuffer seen)
 {
     static final int LENGTH = 48;
 
     static final int REQUEST = 1;
-    /** The request's cookie was not valid. */
+    /** An answer that supplies a new cookie, because the request's cookie was not valid. */
     static final int CHALLENGE = 2;
-    /** The route leads to the request's source address. */
+    /** An answer that confirms the route to the request's source address. */
     static final int CONFIRMATION = 3;
 
     private static final long MAGIC = 0x53594E52_0000FFFFL;
@@ -40,7 +40,7 @@ record RouteMessage(int kind, long token, long cookie, ByteBuffer seen)
         return new RouteMessage(REQUEST, token, cookie, ByteBuffer.allocate(ADDRESS_LENGTH));
     }
 
-    /** An IPv4 address is padded with zeros. */
+    /** Encodes an address and its port. An IPv4 address is padded with zeros. */
     static ByteBuffer bytesOf(final InetSocketAddress address)
     {
         return ByteBuffer.allocate(ADDRESS_LENGTH)

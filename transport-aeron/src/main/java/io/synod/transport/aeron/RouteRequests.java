@@ -28,7 +28,7 @@ final class RouteRequests implements ResponsePath.Network, AutoCloseable
     private final DatagramChannel socket;
     private final ByteBuffer ownAddress;
 
-    /** The socket is the one at which the client receives responses. */
+    /** Creates a path for each member. {@code socket} is the socket on which the client receives responses. */
     RouteRequests(
         final TransportDriver driver,
         final HostNames names,
@@ -53,15 +53,15 @@ final class RouteRequests implements ResponsePath.Network, AutoCloseable
         return Arrays.stream(paths).filter(Objects::nonNull);
     }
 
-    /** For the driver's receiver thread. */
+    /** Called by the driver's receiver thread. */
     void onAnswer(final RouteMessage answer)
     {
         all().forEach(path -> path.onAnswer(answer, !ownAddress.equals(answer.seen())));
     }
 
     /**
-     * For the driver's receiver thread. Records that a host reaches this client directly, unless the stream comes from
-     * a member's listening port, which means that it took a return route.
+     * Records that a host reaches this client directly. Ignores a stream that comes from a member's listening port,
+     * because that stream took a return route. Called by the driver's receiver thread.
      */
     void onStreamWorks(final InetSocketAddress source, final DatagramChannel receiver)
     {
@@ -77,7 +77,7 @@ final class RouteRequests implements ResponsePath.Network, AutoCloseable
         return directHosts.contains(host);
     }
 
-    /** Repeated requests try each secret in turn, and no encryption if the key file allows that. */
+    /** Sends a route request. Retries use each secret in turn, and also plain text if the key file allows it. */
     @Override
     public void send(final RouteMessage request, final InetSocketAddress member, final int attempt)
     {

@@ -19,7 +19,10 @@ final class RouteSockets
 {
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
     private final List<RouteRequests> clients = new CopyOnWriteArrayList<>();
-    /** Null unless a member runs this driver. A member that only connects to a driver cannot see its routes. */
+    /**
+     * The member's routes; null unless a member runs this driver. A member that connects to an external driver cannot
+     * see that driver's routes.
+     */
     private volatile ReturnRoutes served;
 
     /** Starts to answer route requests. */
@@ -64,7 +67,8 @@ final class RouteSockets
 
     /**
      * Forwards what a client sends back on its route to the route's {@link RoutedEndpoint}. The datagram is still
-     * encrypted, and ends at the buffer's position. Returns false if it is for the socket that received it.
+     * encrypted, and ends at the buffer's position. Returns false if the datagram is not forwarded, and the receiving
+     * socket must handle it.
      */
     boolean forward(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {
@@ -113,7 +117,7 @@ final class RouteSockets
         clients.forEach(client -> client.onStreamWorks(source, socket));
     }
 
-    /** Drops the datagram if it cannot be sent, as the network might. All such datagrams are repeated. */
+    /** Sends a datagram, or drops it on an error, as the network might. Every datagram sent this way is retried. */
     static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)
     {
         try

@@ -13,7 +13,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 /**
  * Sends the streams of one {@link ReturnRoute}. It sends from the member's socket, because NAT and firewalls admit only
  * datagrams from the address that the client has sent to. The client's status messages and NAKs therefore arrive at the
- * member's socket, which forwards them, still encrypted, to this endpoint's own socket. That delivers them to the
+ * member's socket, which forwards them, still encrypted, to this endpoint's own socket. This extra hop gets them to the
  * driver's sender thread in every threading mode.
  */
 final class RoutedEndpoint extends SendEndpoint

@@ -7,9 +7,9 @@ import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * The clock of a media driver and its clients. It counts only the time in which the process runs, and at most
- * {@link #MAX_GAP_NS} of a pause of the process or the machine, so that driver and clients do not time each other out
- * after a pause. Changes of the wall clock have no effect, because it is read only at the start. Thread-safe.
+ * The clock of a media driver and its clients, which leaves out pauses of the process or the machine. A pause counts as
+ * at most {@link #MAX_GAP_NS}, so that driver and clients do not time each other out afterwards. Changes of the wall
+ * clock have no effect, because it is read only at the start. Thread-safe.
  */
 final class RunningClock implements NanoClock, EpochClock
 {

@@ -52,9 +52,10 @@ final class SealedSockets
     }
 
     /**
-     * Encrypts a response stream in a client's session, because the address that the client names could belong to
-     * anyone. The session is selected by the stream, whose random id travels encrypted, rather than by the socket,
-     * which all streams to one address share. Run the result to release the claim.
+     * Claims a response stream for a client's session, so that only that client can decrypt it. The address that a
+     * client names could belong to anyone. The session is selected by stream rather than by socket, because all streams
+     * to one address share a socket, whereas the stream's id is random and travels encrypted. Run the returned task to
+     * release the claim.
      */
     Runnable replyIn(final Session session, final int streamId, final int port)
     {
@@ -64,7 +65,10 @@ final class SealedSockets
         return () -> responseSessions.remove(key, claim);
     }
 
-    /** Returns the client session of a response stream, or null if the stream is for the member at its address. */
+    /**
+     * Returns the client session that has claimed a stream. Returns null if there is none, which means that the stream
+     * goes to a member.
+     */
     Session sessionOf(final int streamId, final int port)
     {
         final Supplier<Session> claim = responseSessions.get(key(streamId, port));
@@ -91,7 +95,10 @@ final class SealedSockets
         return sessions.sealReply(datagram, to, replied) ? replied : sessions.keys().isOpen() ? datagram : null;
     }
 
-    /** Opens a datagram in place, and returns its session. Returns null if it contains nothing for Aeron. */
+    /**
+     * Verifies and decrypts a datagram in place, and returns its session. Returns null if it contains nothing for
+     * Aeron.
+     */
     Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
         return sessions.open(

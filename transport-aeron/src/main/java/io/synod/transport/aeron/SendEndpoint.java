@@ -32,8 +32,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * The media driver's sending socket, which is polled less often than in stock Aeron. It receives only feedback such as
  * status messages and NAKs. But a member has one such socket for each peer and client, and polling them all in each
  * cycle would take longer than polling the socket that receives commands. So a sending socket is read only when a
- * datagram is waiting, or at intervals if that is unknown. The intervals are measured in time rather than cycles,
- * because a cycle may take milliseconds on a busy CPU.
+ * selector reports a datagram, or at intervals if there is no selector. The intervals are measured in time rather than
+ * cycles, because a cycle may take milliseconds on a busy CPU.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
  * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion. A
@@ -45,7 +45,10 @@ public class SendEndpoint extends SendChannelEndpoint
     /** The polling interval, far less than the time to send {@link TransportConfig#receiverWindowLength()} bytes. */
     private static final long INTERVAL_NS = TimeUnit.MICROSECONDS.toNanos(200);
 
-    /** After a burst was rejected, datagrams are sent one by one for this long. The route or the device may change. */
+    /**
+     * After the kernel rejects a burst (many datagrams in one system call), datagrams are sent one by one for this
+     * long. Bursts are then tried again, because the route or the device may have changed.
+     */
     private static final long BURST_PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
 
     private final CachedNanoClock clock;
@@ -55,18 +58,18 @@ public class SendEndpoint extends SendChannelEndpoint
     private final Long2ObjectHashMap<StreamFlow> streams = new Long2ObjectHashMap<>();
     private final File directory;
     private final ByteBuffer probeBuffer = ByteBuffer.allocateDirect(RttMeasurementFlyweight.HEADER_LENGTH);
-    /** Shared by all streams; null if each stream has its own destination. */
+    /** The congestion state that all streams share; null if each stream has its own destination. */
     private final PathFlow path;
     /** Null if the driver has dedicated threads, which datagrams do not wake. */
     private SocketSleeper sleeper;
     /** The socket's readiness flag; null if there is no sleeper to set it. */
     private SocketSleeper.ReadyFlag readyFlag;
-    /** Null if there are no keys. */
+    /** Encrypts and decrypts datagrams; null if the cluster has no key file. */
     private SealedSockets sealed;
     /** The encryption session of the latest datagram's sender; null if there are no keys. */
     private Session sender;
     private long nextReceiveNs;
-    /** Null if the receivers of its streams need no verification. */
+    /** Limits setup frames to unverified client addresses; null if this socket's receivers need no verification. */
     private SetupBudget budget;
     /** Null if UDP offload is not available. */
     private BurstSender bursts;
@@ -166,7 +169,7 @@ public class SendEndpoint extends SendChannelEndpoint
     @Override
     public int send(final ByteBuffer buffer, final InetSocketAddress address)
     {
-        // Data and setups have the ids in the same place.
+        // Data frames and setup frames have the stream id and session id at the same offsets.
         final StreamFlow flow = streams.get(SealedSockets.key(
             SentStream.intAt(buffer, DataHeaderFlyweight.STREAM_ID_FIELD_OFFSET),
             SentStream.intAt(buffer, DataHeaderFlyweight.SESSION_ID_FIELD_OFFSET)));
@@ -256,7 +259,7 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return true;
         }
-        // All frames that a receiver sends have the ids right after the common header.
+        // All frames that a receiver sends have the session id and stream id right after the common header.
         final StreamFlow flow = streams.get(SealedSockets.key(
             frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH + Integer.BYTES, LITTLE_ENDIAN),
             frame.getInt(HeaderFlyweight.MIN_HEADER_LENGTH, LITTLE_ENDIAN)));
@@ -264,7 +267,8 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return true;
         }
-        // All of a client's sessions with members carry that client's name.
+        // Find the stream's intended receiver. If this driver is a client's, its sessions with members all carry the
+        // client's own name.
         final Party receiver = flow.stream.session == null ? sealed.sessions.keys().party() :
             flow.stream.session.party();
         return receiver.name().equals(sender.party().name());

@@ -21,10 +21,10 @@ public enum SendResult
     /** The receiver is too slow. */
     BACK_PRESSURED,
 
-    /** The stream was rotating to its next term, and a second attempt failed too. */
+    /** The stream was rotating to its next term buffer, and a second attempt failed too. */
     ADMIN_ACTION,
 
-    /** The stream was lost or closed; another one is opened. */
+    /** The stream was lost or closed; a new stream is opened. */
     CLOSED;
 
     public static final int COUNT = values().length;

@@ -21,19 +21,19 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
  */
 final class SentStream
 {
-    /** The encryption session of the receiving client; null if the receiver is a member, or without a key file. */
+    /** The encryption session of the receiving client; null if the receiver is a member, or if there is no key file. */
     final Session session;
 
     /** Whether {@link SetupBudget} applies: the stream is for a client's address that has not answered yet. */
     boolean isUnverified;
-    /** The setup frames that Aeron has offered while the stream was unverified. */
+    /** The number of setup frames that Aeron has tried to send while the stream was unverified. */
     int setups;
 
     /** 0 until the setup frame was sent, which comes before any data. */
     private int termLength;
     private int initialTermId;
     private int mtuLength;
-    /** One bit for each aligned offset in a term. */
+    /** One bit for each aligned offset in a term, set if a frame starts there. */
     private long[] starts;
 
     SentStream(final Session session)

@@ -7,15 +7,15 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 /**
  * Limits the setup frames that a member sends to a response address that has never answered. Without credentials anyone
  * can name any address in a forged request, and Aeron would send ten frames a second there. A few frames are always
- * allowed, at growing intervals. Further frames need credit, which the bytes received from the same host on request
- * streams earn, so a running client gets every setup frame. Used by the driver's sender and receiver threads.
+ * allowed, at growing intervals. Further frames need credit. A host earns credit for each byte that it sends on a
+ * request stream, so a running client gets every setup frame. Used by the driver's sender and receiver threads.
  */
 final class SetupBudget
 {
     /** Hosts share counters by their hash, so that forged addresses take no memory. */
     private static final int COUNTERS = 1 << 12;
     private static final int MAX_CREDIT = 1024;
-    /** The bits that are set in powers of four. */
+    /** A mask for the powers of four. Setup frames number 1, 4, 16 and so on need no credit. */
     private static final int EVEN_BITS = 0x5555_5555;
 
     private final AtomicIntegerArray credits = new AtomicIntegerArray(COUNTERS);
@@ -29,7 +29,10 @@ final class SetupBudget
         }
     }
 
-    /** Whether a stream's setup frame may be sent. Aeron offers one every 100 ms, and they are numbered from 1. */
+    /**
+     * Whether a stream's setup frame may be sent. Aeron tries to send one every 100 ms, and {@code number} counts these
+     * attempts from 1.
+     */
     boolean trySpend(final InetAddress target, final int number, final int length)
     {
         if (Integer.bitCount(number) == 1 && (number & EVEN_BITS) != 0)

@@ -61,7 +61,7 @@ public class Sleeper
         }
     }
 
-    /** Ends a thread's current sleep, or otherwise its next one. */
+    /** Ends a thread's current sleep, or its next sleep if it is awake. */
     void unpark(final Thread sleeping)
     {
         LockSupport.unpark(sleeping);

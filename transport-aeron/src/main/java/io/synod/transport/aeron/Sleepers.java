@@ -11,7 +11,7 @@ import io.synod.annotation.Internal;
 
 /**
  * A group of threads that each sleep until they have work. If they take turns running a media driver, one of them waits
- * on its sockets on behalf of all.
+ * on the driver's sockets on behalf of all.
  */
 @Internal
 public final class Sleepers
@@ -23,7 +23,7 @@ public final class Sleepers
     private volatile Sleeper[] all = {};
     /** Callbacks that {@link #wakeAll} runs in addition to waking the threads. */
     private volatile Runnable[] listeners = {};
-    /** Null if none of these threads runs a media driver now. */
+    /** The sleeper that waits on the media driver's sockets; null while none of these threads runs a driver. */
     private volatile Sleeper sockets;
 
     /** Adds a thread permanently, and returns its sleeper. */
@@ -92,7 +92,7 @@ public final class Sleepers
         sockets = newSockets;
     }
 
-    /** Wakes all listed threads and runs the listeners, because any of them may have work. */
+    /** Wakes all threads from {@link #add} and runs the listeners, because any of them may have work. */
     public void wakeAll()
     {
         for (final Sleeper sleeper : all)

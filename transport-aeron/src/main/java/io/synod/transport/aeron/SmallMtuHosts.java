@@ -15,7 +15,7 @@ final class SmallMtuHosts
     static final long EXPIRY_NS = TimeUnit.MINUTES.toNanos(10);
     static final int MAX_HOSTS = 1024;
 
-    /** Oldest first. */
+    /** When each host's path was found to drop long datagrams, oldest first. */
     private final Map<String, Long> foundNs = new LinkedHashMap<>();
 
     void add(final String host, final long nowNs)

@@ -14,8 +14,8 @@ import org.agrona.CloseHelper;
 
 /**
  * A {@link Sleeper} for the thread that runs a media driver, which also wakes when a datagram arrives. Polling instead
- * would cost CPU time and add latency. It also reports which sockets are readable: a member has one for each peer and
- * client, and reading every socket in every iteration would nearly always waste a system call.
+ * would cost CPU time and add latency. This class also reports which sockets are readable: a member has one for each
+ * peer and client, and reading every socket in every iteration would nearly always waste a system call.
  */
 final class SocketSleeper extends Sleeper implements AutoCloseable
 {
@@ -29,7 +29,9 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     /** Whether a sleep has just updated the readiness flags. */
     private boolean hasJustSlept;
 
-    /** A socket's readiness flag. A missed update is harmless, as the next sleep or {@link #listen} repeats it. */
+    /**
+     * A socket's readiness flag. A missed update is harmless, as the next sleep or {@link #listen} sets the flag again.
+     */
     static final class ReadyFlag
     {
         private boolean isReady = true;
@@ -102,7 +104,8 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
         try
         {
             select(selector, Math.max(1, TimeUnit.NANOSECONDS.toMillis(maxNs)));
-            // If another thread runs the media driver, it may find a datagram one iteration later.
+            // The next listen() skips its check. If another thread runs the media driver, this may delay a datagram by
+            // one iteration.
             hasJustSlept = true;
         }
         finally

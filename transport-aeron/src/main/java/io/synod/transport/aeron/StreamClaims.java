@@ -10,12 +10,12 @@ import io.synod.transport.keys.Party;
 
 /**
  * Records which party (a member, or a client with credentials) owns each response stream. A client chooses the stream's
- * id and port, which select the key that encrypts the stream, so no client may name a stream that is open for other
- * credentials.
+ * id and port, and these select the key that encrypts the stream. So a client must not be allowed to choose a stream
+ * that another party has open.
  */
 final class StreamClaims
 {
-    /** By stream id and port. The links of one client may overlap while a failed link is replaced. */
+    /** The claims by stream id and port. A stream can have several while a client's failed link is being replaced. */
     private final Map<Long, List<Claim>> claims = new HashMap<>();
 
     /** One link's use of a stream. */

@@ -21,7 +21,10 @@ import io.synod.transport.keys.Session;
  */
 final class StreamFlow
 {
-    /** With encryption and the headers of UDP and IPv6, this fits into IPv6's minimum MTU of 1280 bytes. */
+    /**
+     * A datagram length that every path supports. With encryption and the UDP and IPv6 headers, it fits into IPv6's
+     * minimum MTU of 1280 bytes.
+     */
     static final int SAFE_MTU_LENGTH = 1152;
 
     /**
@@ -51,7 +54,10 @@ final class StreamFlow
     private final Retransmissions retransmissions = new Retransmissions();
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
-    /** The position sent before the last echoed probe. It is assumed delivered if the receiver reports no position. */
+    /**
+     * The position sent before the last echoed probe. It counts as delivered if the receiver's echoes report no
+     * position (releases up to 0.0.3).
+     */
     private volatile long assumedPosition;
     private volatile boolean isStuck;
     private long lastProbe;
@@ -62,7 +68,7 @@ final class StreamFlow
     private long resentPosition;
     private int firstResentLength;
 
-    /** The streams of a socket may share the buffer, which must have the length of a probe. */
+    /** Creates a flow. {@code probeBuffer} must have the length of a probe, and may be shared by a socket's streams. */
     StreamFlow(
         final PathFlow path,
         final SentStream stream,
@@ -119,7 +125,10 @@ final class StreamFlow
         return sent;
     }
 
-    /** Whether a datagram could start a burst: more data follows it in Aeron's buffer, and the window is not full. */
+    /**
+     * Whether a datagram could start a {@link Burst}: more data follows it in Aeron's buffer, and the window is not
+     * full.
+     */
     boolean hasBacklog(final ByteBuffer datagram)
     {
         final int length = datagram.remaining();
@@ -188,7 +197,7 @@ final class StreamFlow
         final long lost = retransmissions.onNak(start, limit, path.window.cleared());
         if (lost > 0)
         {
-            // Padding at the end of a term can be longer than everything that was sent recently.
+            // Cap the loss at the window: padding at the end of a term can be longer than all recently sent data.
             path.onLost(Math.min(lost, path.window.length()), clock.nanoTime());
             resendWaiting();
         }
@@ -217,7 +226,7 @@ final class StreamFlow
         final int length = (int)(retransmissions.limit(index) - start);
         final int termOffset = (int)start & stream.termLength() - 1;
         firstResentLength = 0;
-        // A range may start where an earlier NAK ended, which has not been checked yet.
+        // Validate the range again. It may start where an earlier NAK ended, and that offset has not been checked.
         if (stream.allowsNak(termOffset, length))
         {
             final int shift = LogBufferDescriptor.positionBitsToShift(stream.termLength());
@@ -238,7 +247,8 @@ final class StreamFlow
             retransmissions.remove(index, 1);
             return;
         }
-        // Each retransmission follows a probe's echo, which proves that the path delivers short datagrams.
+        // Repeated loss of a long datagram means that it is too long for the path. The path is not simply down, because
+        // each retransmission follows the echo of a (short) probe.
         final int repeats = path.dropsLongDatagrams() ? REPEATS_OF_KNOWN_BLACK_HOLE : REPEATS_OF_BLACK_HOLE;
         if (firstResentLength > SAFE_MTU_LENGTH && retransmissions.repeats(index) >= repeats)
         {
@@ -281,25 +291,28 @@ final class StreamFlow
         socket.emit(probeBuffer.clear(), stream.session, address);
     }
 
-    /** For any thread: the position up to which the stream has been sent at least once. */
+    /** The position up to which the stream has been sent at least once. Any thread may call this. */
     long sentPosition()
     {
         return sentPosition.get();
     }
 
-    /** For any thread: the position up to which the receiver is known to have the stream. */
+    /** The position up to which the receiver is known to have the stream. Any thread may call this. */
     long deliveredPosition()
     {
         return Math.max(deliveredPosition, assumedPosition);
     }
 
-    /** For any thread: false once an echo after some data has shown that the receiver runs 0.0.3 or earlier. */
+    /**
+     * Whether the receiver's echoes report its position. This becomes false once an echo that follows data shows that
+     * the receiver runs 0.0.3 or earlier. Any thread may call this.
+     */
     boolean reportsDelivery()
     {
         return assumedPosition == 0;
     }
 
-    /** For any thread: whether the stream cannot continue, because one of its datagrams is too long for the path. */
+    /** Whether the stream cannot continue, because a datagram is too long for the path. Any thread may call this. */
     boolean isStuck()
     {
         return isStuck;

@@ -10,7 +10,7 @@ import io.aeron.Publication;
 
 /**
  * Lets the writer of a publication find its {@link StreamFlow}. An Aeron client knows its media driver only by the
- * directory, even in the same process, so this table covers all drivers of the process.
+ * driver's directory, even in the same process, so this table covers all drivers of the process.
  */
 final class StreamFlows
 {

@@ -10,7 +10,10 @@ import java.net.InetSocketAddress;
  */
 final class StreamSource
 {
-    /** Bytes sent per byte received, as in QUIC (RFC 9000, section 8). An idle sender's heartbeats earn enough. */
+    /**
+     * The most bytes sent per byte received, as in QUIC (RFC 9000, section 8). Even an idle sender earns enough credit,
+     * through its heartbeats.
+     */
     static final int MAX_AMPLIFICATION = 3;
 
     /** Null until a datagram has arrived. */
@@ -36,7 +39,10 @@ final class StreamSource
         return isFirst;
     }
 
-    /** The source of the latest datagram. Aeron keeps the first source, which a new NAT mapping makes invalid. */
+    /**
+     * The source of the latest datagram. Aeron itself keeps using the first source, which is wrong once a NAT mapping
+     * changes.
+     */
     InetSocketAddress address()
     {
         return address;

@@ -28,7 +28,7 @@ record StreamTarget(String host, int port, int termLength, int mtuLength, boolea
         return host != null && !Endpoint.isAddress(host);
     }
 
-    /** The channel, for a host that is an address, or for shared memory. */
+    /** The Aeron channel URI. The host must be an IP address, or null for shared memory. */
     String channel()
     {
         return channelAt(host);

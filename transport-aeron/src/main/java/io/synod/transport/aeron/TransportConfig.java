@@ -14,10 +14,10 @@ import io.synod.protocol.ConfigException;
 /**
  * The configuration of the transport.
  * <p>
- * An Aeron stream uses three term buffers at its sender and three at its receiver. Their memory is allocated page by
- * page on first write and never released, so numerous streams should have small terms. Streams from a member to a
- * client are fully allocated when the client connects. The maximum length of a frame, and so of a datagram, is an
- * eighth of a term.
+ * An Aeron stream uses three <em>term</em> buffers (fixed-size buffers that are filled in rotation) at its sender and
+ * three at its receiver. Their memory is allocated page by page on first write and never released, so terms should be
+ * small where there are many streams. Streams from a member to a client are fully allocated when the client connects.
+ * The maximum length of a frame, and so of a datagram, is an eighth of a term.
  *
  * @param driverMode           where the media driver runs.
  * @param driverDirectory      the media driver's directory; with {@link DriverMode#EXTERNAL}, the running driver's. If
@@ -46,8 +46,9 @@ import io.synod.protocol.ConfigException;
  * @param socketBufferLength   the kernel's socket buffer size in bytes. The system may grant less
  *                             ({@code net.core.rmem_max}). Ignored with {@link DriverMode#EXTERNAL}.
  * @param receiverWindowLength how many bytes a sender may be ahead of its receiver. It is capped at half the granted
- *                             socket buffer, so that two senders cannot overrun it. A distant sender gets it once for
- *                             each 5 ms of round trip, up to half a term. Ignored with {@link DriverMode#EXTERNAL}.
+ *                             socket buffer, so that two senders cannot overrun it. For a distant sender it is
+ *                             multiplied by the round-trip time in units of 5 ms, up to half a term. Ignored with
+ *                             {@link DriverMode#EXTERNAL}.
  * @param keys the key file that encrypts and authenticates every datagram. If empty, any host that can reach a member
  *     has full access. Not supported with {@link DriverMode#EXTERNAL}.
  */
@@ -148,8 +149,8 @@ public record TransportConfig(
     }
 
     /**
-     * Checks that the media driver, which deletes its own directory, would not delete another one. Call this before
-     * opening anything.
+     * Checks that the media driver, which deletes its own directory, would not also delete the given directory. Call
+     * this before opening anything.
      *
      * @param option    the option that names the other directory, for the error message.
      * @param directory the directory that must not be deleted.
@@ -205,7 +206,7 @@ public record TransportConfig(
      * Returns a copy that uses an external media driver.
      *
      * @param directory the running driver's directory.
-     * @throws ConfigException if a key file is set, which that driver would not use.
+     * @throws ConfigException if a key file is set, because an external driver would not use it.
      */
     public TransportConfig withExternalDriver(final String directory)
     {
@@ -213,7 +214,8 @@ public record TransportConfig(
     }
 
     /**
-     * Returns a copy for further clients of a media driver that was launched with this configuration and its key file.
+     * Returns a copy for additional clients of a media driver that was launched with this configuration. The copy has
+     * no key file, because that driver does the encryption.
      */
     public TransportConfig withSharedDriver(final String directory)
     {

@@ -29,11 +29,17 @@ import io.synod.transport.keys.UnknownSecrets;
 @Internal
 public final class TransportDriver implements AutoCloseable
 {
-    /** Replaces Aeron's message, whose changing numbers would make each occurrence a distinct error in the log. */
+    /**
+     * Replaces Aeron's out-of-space message, whose changing numbers would make each occurrence a distinct error in the
+     * log.
+     */
     private static final String NO_SPACE = "transport.driverDirectory has no space for another stream, so a client " +
         "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
-    /** The driver runs again after moving this many bytes: more than one command causes, less than a full datagram. */
+    /**
+     * The driver is run again at once if it has moved this many bytes. The value is more than one command's traffic,
+     * and less than a full datagram.
+     */
     private static final int MANY_BYTES = 1024;
     private static final int MAX_INVOCATIONS = 8;
 
@@ -43,7 +49,10 @@ public final class TransportDriver implements AutoCloseable
     private final DriverDirectory directory;
     private final MediaDriver mediaDriver;
     private final SocketHelpers helpers;
-    /** Null if the driver is external, or if this system does not support restoring its files. */
+    /**
+     * Restores the driver's directory if it is deleted. Null if the driver is external, or this system does not support
+     * that.
+     */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
@@ -61,7 +70,9 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent clientAgent;
     private int leastBytes = MANY_BYTES;
     private boolean isClosed;
-    /** Whether the Aeron client had an error. Only its next invocation shows whether that has closed it. */
+    /**
+     * Whether the Aeron client had an error. Only the client's next invocation shows whether the error has closed it.
+     */
     private boolean hasFailed;
 
     private TransportDriver(
@@ -94,9 +105,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Starts a media driver or connects to a running one, depending on the configuration. Run it with
-     * {@link #doWork()}, and close it after all channels. The handler receives asynchronous errors, such as unknown
-     * names and malformed datagrams, on the driver's threads.
+     * Starts a media driver or connects to a running one, depending on the configuration. Run it with {@link
+     * #doWork()}, and close it after all channels. The handler receives asynchronous errors, such as unknown host names
+     * and malformed datagrams, on the driver's threads.
      */
     public static TransportDriver launch(final TransportConfig config, final ErrorHandler errorHandler)
     {
@@ -227,8 +238,8 @@ public final class TransportDriver implements AutoCloseable
 
     /**
      * Sets whether this thread is busy, for later calls of {@link #doWork()}. A busy thread keeps running the driver
-     * while it moves any bytes, so that everything that has arrived is handled in one batch. Otherwise the driver is
-     * rerun only while it moves many bytes.
+     * while the driver moves any bytes, so that everything that has arrived is handled in one batch. Otherwise the
+     * driver is rerun only while it moves many bytes.
      */
     public void busy(final boolean isBusy)
     {
@@ -262,8 +273,8 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Returns the sleeper for the thread that calls {@link #doWork()}, which datagrams also wake. Null if the driver
-     * has dedicated threads, or runs elsewhere.
+     * Returns the sleeper for the thread that calls {@link #doWork()}. An arriving datagram also ends its sleep. Null
+     * if the driver has dedicated threads, or runs elsewhere.
      */
     public Sleeper sleeper()
     {
@@ -304,15 +315,15 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Returns the group for threads in this process that use this driver through {@link #connect}, and that are woken
-     * when their data arrives. Null if the driver has dedicated threads, or runs elsewhere.
+     * Returns the sleepers of the threads in this process that use this driver through {@link #connect}. They are woken
+     * when client data arrives. Null if the driver has dedicated threads, or runs elsewhere.
      */
     public Sleepers localClients()
     {
         return sleeper == null ? null : sleeper.localClients;
     }
 
-    /** The Aeron client, for this thread alone. */
+    /** The Aeron client. Only the thread that calls {@link #doWork()} may use it. */
     public Aeron aeron()
     {
         return aeron;

@@ -16,8 +16,8 @@ import org.agrona.UnsafeApi;
 
 /**
  * Sets Linux's socket options {@code UDP_SEGMENT} and {@code UDP_GRO} (see {@code udp(7)}), with which one system call
- * moves many datagrams. Java has no API for them, so this calls the JDK's internal {@code setsockopt}. It reaches that
- * through the JVM flag that Agrona needs anyway, so applications need no further flag.
+ * moves many datagrams. Java has no API for them, so this calls the JDK's internal {@code setsockopt}. That access
+ * relies on a JVM flag that Agrona needs anyway, so applications need no further flag.
  */
 final class UdpOffload
 {

@@ -14,7 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 final class UncachedResolver implements HostNames.Resolver
 {
     /**
-     * Only this many letters are randomized, which gives about a thousand spellings. This bounds the cache if the
+     * Only this many letters are randomized, which gives about a thousand spellings. This bounds the JVM's cache if the
      * application has made its entries permanent.
      */
     private static final int SPELLED_LETTERS = 10;

@@ -11,12 +11,15 @@ import io.aeron.driver.MediaDriver;
 
 /**
  * Frees the memory of a new media driver's unused counters. Aeron writes zeros to all of {@code cnc.dat}, of which the
- * counters take 20 MiB, and a member with a few clients needs a hundredth of that. Java cannot punch a hole, so the
- * file is truncated and extended again; its mapping stays valid.
+ * counters take 20 MiB, and a member with a few clients needs a hundredth of that. Java cannot deallocate part of a
+ * file, so the file is truncated and extended again; its mapping stays valid.
  */
 final class UnusedCounters
 {
-    /** The part of each buffer that keeps its contents and its memory: 512 counters, or the first errors. */
+    /**
+     * The length at the start of each buffer that keeps its contents and memory. It covers 512 counters, or the first
+     * entries of the error log.
+     */
     private static final int KEPT_LABELS_LENGTH = 256 << 10;
     private static final int KEPT_LENGTH = 64 << 10;
 

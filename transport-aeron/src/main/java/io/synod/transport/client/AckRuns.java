@@ -5,9 +5,9 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Verify;
 
 /**
- * The sequences assigned to a session's acknowledged requests, encoded as runs in which request id and sequence both
- * increase by one. The request ids have no gaps, even between runs. Mutable and reusable; stores up to {@link
- * #MAX_RUNS} runs.
+ * The sequences (positions in the log's order of commands) assigned to a session's acknowledged requests. They are
+ * encoded as runs, within which request id and sequence both increase by one. The request ids have no gaps, even
+ * between runs. Mutable and reusable; stores up to {@link #MAX_RUNS} runs.
  */
 @Internal
 public final class AckRuns
@@ -22,7 +22,10 @@ public final class AckRuns
     private int durability;
     private int size;
 
-    /** Removes all runs and begins a new message for a session. Durability is 1 for flushed, 2 for written. */
+    /**
+     * Removes all runs and begins a new message for a session. The durability is 1 if the commands are flushed to disk,
+     * and 2 if they are only written.
+     */
     public AckRuns start(final long newSessionId, final int newDurability)
     {
         sessionId = newSessionId;
@@ -32,8 +35,8 @@ public final class AckRuns
     }
 
     /**
-     * Adds the next request: its id is one above the previous request's id, and its sequence is greater. Returns false,
-     * and adds nothing, if it needs a new run and there are already {@link #MAX_RUNS}.
+     * Adds the next request. Its id must be one above the previous request's id, and its sequence must be greater.
+     * Returns false, and adds nothing, if it needs a new run and there are already {@link #MAX_RUNS}.
      */
     public boolean add(final long requestId, final long sequence)
     {

@@ -11,7 +11,10 @@ final class AcksReader
     private final AcksDecoder acks = new AcksDecoder();
     private final AckRuns runs = new AckRuns();
 
-    /** Validates a message whose layout, including the group count, has been checked, and passes it to the inbox. */
+    /**
+     * Validates a message and passes it to the inbox. The caller has already checked its layout, including the number
+     * of runs.
+     */
     FrameError read(final FrameLayout frame, final int memberId, final ReplyInbox inbox)
     {
         acks.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());

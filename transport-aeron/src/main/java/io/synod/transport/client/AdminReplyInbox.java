@@ -10,7 +10,7 @@ import io.synod.annotation.Internal;
 @Internal
 public interface AdminReplyInbox
 {
-    /** For a client that sends no administrative requests. */
+    /** An inbox that ignores everything, for a client that sends no administrative requests. */
     AdminReplyInbox NONE = new AdminReplyInbox()
     {
     };
@@ -60,7 +60,10 @@ public interface AdminReplyInbox
     {
     }
 
-    /** Members of earlier releases respond before the change is decided, and send nothing when it is. */
+    /**
+     * Called with the result of a membership change. Members of older releases respond before the change is decided,
+     * and send nothing when it is decided.
+     */
     default void onMemberChanged(
         final int memberId, final long nonce, final long result, final boolean isDecided)
     {

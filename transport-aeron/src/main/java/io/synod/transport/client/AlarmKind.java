@@ -2,12 +2,12 @@
 package io.synod.transport.client;
 
 /**
- * The kinds of alarm, with the wording that the log and {@code synod doctor} use. The ordinal is the wire encoding, so
- * add new kinds at the end.
+ * The kinds of alarm, with the wording that log messages and {@code synod doctor} use. The ordinal is the wire
+ * encoding, so add new kinds at the end.
  */
 public enum AlarmKind
 {
-    /** An alarm of a later release. Only its cause is known. */
+    /** An alarm kind that only a later release knows. Only its cause is known. */
     OTHER("reports a problem", "the member runs a newer release of Synod, which knows this problem", "run 'synod " +
         "doctor' from that release"),
 

@@ -9,7 +9,7 @@ import io.synod.annotation.Internal;
 @Internal
 public final class AnswerPart
 {
-    /** The request id of a query's result. */
+    /** The request id that marks a result as a query's, rather than a command's. */
     public static final long QUERY = 0;
 
     private long source;

@@ -109,8 +109,8 @@ final class AppendReader
     }
 
     /**
-     * The first request that has not been accepted yet; {@link #NOTHING} if it lies beyond this batch, in another
-     * frame.
+     * Returns the id of the request at which a retried batch resumes. Returns {@link #NOTHING} if none was recorded, or
+     * if the recorded id lies beyond this batch and so belongs to another frame.
      */
     private long retainedWithin(final long connectionId, final int count)
     {

@@ -41,7 +41,7 @@ public final class BatchCursor
         return true;
     }
 
-    /** Skips the commands before a sequence, so that {@link #next} moves to the command that has it. */
+    /** Skips the commands before a sequence, so that {@link #next} moves to the command with that sequence. */
     public BatchCursor skipTo(final long sequence)
     {
         while (nextSequence < sequence && next())
@@ -52,8 +52,8 @@ public final class BatchCursor
     }
 
     /**
-     * Passes the command to a handler. The buffer ends with the command, and is emptied after the call, so that a
-     * handler that reads beyond it fails immediately.
+     * Passes the command to a handler. The handler's buffer ends with the command, and is emptied after the call. So a
+     * handler fails immediately if it reads beyond the command, or after the call.
      */
     public void handTo(final CommandHandler handler, final long timeNs)
     {

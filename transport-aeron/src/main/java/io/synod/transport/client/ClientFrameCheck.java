@@ -31,21 +31,21 @@ final class ClientFrameCheck
         integrity = new IntegrityCheck(format);
     }
 
-    /** For a member: accepts frames for this member from any connection. */
+    /** Creates a member's check, which accepts frames for that member from any connection. */
     static ClientFrameCheck atMember(final ClientIdentity identity, final int memberId, final FrameFormat format)
     {
         ClientIdentity.requireMemberId(memberId);
         return new ClientFrameCheck(identity, format, memberId, ANY_CONNECTION);
     }
 
-    /** For a client: accepts frames for its connection from any member. */
+    /** Creates a client's check, which accepts frames for its connection from any member. */
     static ClientFrameCheck atClient(final ClientIdentity identity, final long connectionId, final FrameFormat format)
     {
         ClientIdentity.requireConnectionId(connectionId);
         return new ClientFrameCheck(identity, format, ANY_MEMBER, connectionId);
     }
 
-    /** The member that the frame checked last is addressed to (a request) or comes from (a response). */
+    /** The member id in the last checked frame: the recipient of a request, or the sender of a response. */
     int memberId()
     {
         return header.memberId();
@@ -63,7 +63,10 @@ final class ClientFrameCheck
         return integrity.layout();
     }
 
-    /** Does all checks in the order of {@link FrameError}, with the connection after the other addresses. */
+    /**
+     * Checks a frame in the order of the {@link FrameError} constants, except that the connection id is checked right
+     * after the other address fields.
+     */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError integrityError = integrity.check(buffer, offset, length);

@@ -12,12 +12,15 @@ import io.synod.transport.HeadWriter;
 /** Builds and sends frames between one client and one member, in one direction. */
 final class ClientHead extends HeadWriter
 {
-    /** Offset of a message's block. */
+    /** Offset of a message's block (its fixed-length SBE fields). */
     static final int BLOCK = ClientHeaderEncoder.ENCODED_LENGTH;
 
     private final LinkSink sink;
 
-    /** The connection id must not be 0. {@code maxLength} is the length of the longest head, including the header. */
+    /**
+     * The connection id must not be 0. {@code maxLength} is the length of the longest head (everything before the body,
+     * including the header).
+     */
     ClientHead(
         final ClientIdentity identity,
         final int memberId,

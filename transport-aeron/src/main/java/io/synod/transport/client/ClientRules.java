@@ -45,7 +45,7 @@ final class ClientRules
         return isId(requestId) ? FrameError.NONE : FrameError.REQUEST_ID;
     }
 
-    /** Whether a number is a code of {@link Proposal} for a refusal. */
+    /** Whether a number is one of the refusal codes in {@link Proposal}. */
     static boolean isCode(final long result)
     {
         return result < 0 && result >= MIN_CODE;
@@ -98,7 +98,7 @@ final class ClientRules
         return isAscii(frame.buffer(), frame.bodyOffset(), frame.bodyLength());
     }
 
-    /** Whether a character is printable ASCII, as required in a channel. */
+    /** Whether a character is printable ASCII, as required in an Aeron channel URI. */
     static boolean isAscii(final int character)
     {
         return character >= ' ' && character <= '~';

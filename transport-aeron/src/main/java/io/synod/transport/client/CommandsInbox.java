@@ -28,7 +28,7 @@ public interface CommandsInbox
         final int offset,
         final int length)
     {
-        // Only for clients that ask for backups.
+        // Only clients that request backups override this.
     }
 
     /** A part of an entry. Reused: valid only during the call. */

@@ -4,7 +4,7 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Entry;
 
-/** Sends the commands of one client's subscriptions, on a separate stream. */
+/** Sends the commands of one client's subscriptions, on a stream separate from the responses. */
 @Internal
 public interface CommandsOutbox
 {

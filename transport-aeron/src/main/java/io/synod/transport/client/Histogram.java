@@ -54,7 +54,7 @@ public final class Histogram
     {
         for (int bucket = 0; bucket < SUM; bucket++)
         {
-            // A status has 32 bits for each count.
+            // The status message has only 32 bits for each count.
             counts[bucket] = count(bucket) & 0xFFFF_FFFFL;
         }
     }

@@ -5,7 +5,7 @@ package io.synod.transport.client;
  * Something that a member reports about one named log.
  *
  * @param log   the log's name.
- * @param text  what the member has observed; for a lag, who is reading.
+ * @param text  what the member has observed; for a note about a reader, which reader it is.
  * @param value for {@link Kind#LAG}, the number of commands that the reader has yet to process; for
  *              {@link Kind#READER_STOPPED}, the number of partitions in which it has stopped; otherwise 0.
  */
@@ -14,7 +14,7 @@ public record LogNote(Kind kind, String log, String text, long value)
     /** The maximum length of a name or a text. */
     public static final int MAX_LENGTH = 256;
 
-    /** The kinds of note, the most serious first. Clients skip the kinds of later releases. */
+    /** The kinds of note, the most serious first. A client skips kinds that were added in a later release. */
     public enum Kind
     {
         /** Fewer than a majority of the log's replicas are reachable. */

@@ -25,7 +25,7 @@ public final class MachineReplies
     /** In a result: the state machine threw an exception. */
     public static final long FAILED = -2;
 
-    /** In a result: a long result was dropped because too many were queued for this client, which may now retry. */
+    /** In a result: a long result was dropped because too many were queued for this client. The client may retry. */
     public static final long AGAIN = -3;
 
     private MachineReplies()

@@ -4,7 +4,7 @@ package io.synod.transport.client;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 
-/** The leader that a member knows, and the limits for clients. Mutable and reusable. */
+/** What a member tells its clients: the leader that it knows, and the cluster's limits. Mutable and reusable. */
 @Internal
 public final class MemberState
 {
@@ -24,7 +24,9 @@ public final class MemberState
     private boolean knowsPositions = true;
     private boolean knowsProducers = true;
 
-    /** Sets the ballot of the member's leader, which may be the member itself, or {@link Ballot#NONE}. */
+    /**
+     * Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether that is the member itself.
+     */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
     {
         leaderBallot = newLeaderBallot;
@@ -57,7 +59,7 @@ public final class MemberState
         return this;
     }
 
-    /** Sets whether the member serves the client: one of {@link Refusals}. */
+    /** Sets why the member refuses the client: one of {@link Refusals}, or 0 if it serves the client. */
     public MemberState refusal(final int newRefusal)
     {
         refusal = newRefusal;

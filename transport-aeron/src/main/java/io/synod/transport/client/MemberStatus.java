@@ -21,7 +21,7 @@ public final class MemberStatus
         /** The member is the leader, as far as it knows. */
         LEADER,
 
-        /** A role of a later release. */
+        /** A role that only a later release knows. */
         UNKNOWN
     }
 
@@ -34,7 +34,7 @@ public final class MemberStatus
         /** Written to the page cache, without waiting for the disk. */
         WRITTEN,
 
-        /** A durability of a later release. */
+        /** A durability that only a later release knows. */
         UNKNOWN
     }
 
@@ -53,13 +53,13 @@ public final class MemberStatus
     /** The member's release; empty for 0.0.2 and earlier, which do not report it. */
     public String release = "";
 
-    /** The member's option {@code members}; empty if it was not sent. */
+    /** The value of the member's {@code members} option; empty if it was not sent. */
     public String members = "";
 
     /** The voters, as a bit set; 0 if it was not sent. The other {@link #members} are learners. */
     public long voters;
 
-    /** The number of the membership, starting at 1. */
+    /** The membership's version number, starting at 1. */
     public int epoch = 1;
 
     /** How much of the log the member retains; null if it was not sent. */
@@ -80,7 +80,7 @@ public final class MemberStatus
     /** The highest ballot that the member has promised. */
     public long promisedBallot;
 
-    /** The ballot of the member's leader, which may be itself. */
+    /** The ballot of the leader that the member knows. The leader may be the member itself. */
     public long leaderBallot;
 
     /** The last slot that the member has accepted at its latest ballot. */
@@ -105,8 +105,8 @@ public final class MemberStatus
     public long commands;
 
     /**
-     * A histogram of command latency on this member while it was the leader. Each bucket's count wraps at 2^32. All are
-     * 0 if the member does not report them.
+     * A histogram of command latency on this member while it was the leader. Each bucket's count wraps at 2^32. All
+     * counts are 0 if the member does not report them.
      */
     public final long[] commandTimes = new long[TIMES];
 

@@ -4,7 +4,7 @@ package io.synod.transport.client;
 import java.util.List;
 
 /**
- * A member's summary of the named logs. It is at most a second old, and its size does not depend on their number.
+ * A member's summary of the named logs. It is at most a second old, and its size does not depend on the number of logs.
  *
  * @param logs          the number of logs in this member's copy of the catalog.
  * @param moving        how many of them are being created or moved.
@@ -12,7 +12,7 @@ import java.util.List;
  * @param leaders       how many of these replicas lead their log.
  * @param troubled      the number of logs that need attention, including those that {@code notes} leaves out.
  * @param subscriptions the number of subscriptions that the replicas serve.
- * @param commands      the commands that the replicas have received from clients.
+ * @param commands      the number of commands that the replicas have received from clients.
  * @param bytes         the size of the replicas' journals and snapshots.
  * @param notes         the most serious problems and the greatest lags, in the logs that the client may use.
  */

@@ -15,7 +15,7 @@ import io.synod.protocol.Verify;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
-/** Writes and reads the message NamedLogsStatus. Status requests are rare, so it allocates. */
+/** Writes and reads the NamedLogsStatus message. It allocates, which is acceptable as status requests are rare. */
 final class NamedLogsStatusCodec
 {
     private static final Pattern NOTE = Pattern.compile("([A-Z_]{1,32}) ([0-9]{1,19}) ([!-~]{1,256}) ([ -~]{0,256})");

@@ -31,7 +31,7 @@ public record PlacementStatus(Map<Integer, String> zones, List<ZoneRisk> risks, 
     }
 
     /**
-     * Returns a copy of bounded size, with only some of the names.
+     * Returns a copy for a client. It names only logs that the client may see, and only a few of them.
      *
      * @param isVisible whether a client may know of a named log.
      */

@@ -15,7 +15,7 @@ import io.synod.codecs.client.PlacementStatusEncoder;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
 
-/** Writes and reads the message PlacementStatus. Status requests are rare, so it allocates. */
+/** Writes and reads the PlacementStatus message. It allocates, which is acceptable as status requests are rare. */
 final class PlacementStatusCodec
 {
     private static final Pattern LINE = Pattern.compile("([A-Z_]{1,32}) ([0-9]{1,18}) ([!-~][ -~]*)");
@@ -73,7 +73,7 @@ final class PlacementStatusCodec
         return FrameError.NONE;
     }
 
-    /** Skips the kinds of later releases. */
+    /** Adds one parsed line. Ignores a kind of line that only a later release knows. */
     private void add(final String kind, final long number, final String text)
     {
         if (ZONE.equals(kind) && number < MemberStatus.MAX_PEERS)

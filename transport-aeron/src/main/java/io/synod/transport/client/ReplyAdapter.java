@@ -36,7 +36,10 @@ public final class ReplyAdapter extends CountedFrames
             buffer.getLong(offset + ClientHeaderDecoder.connectionIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
     }
 
-    /** Validates and dispatches a frame, and returns whether it was accepted. A result is not copied. */
+    /**
+     * Validates and dispatches a frame, and returns whether it was accepted. A state machine result in the frame is not
+     * copied.
+     */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);

@@ -9,7 +9,7 @@ import io.synod.session.ProducerState;
 /**
  * Receives members' responses on the client. Each method matches one of {@link ReplyOutbox}, such as {@code onAcks} and
  * {@link ReplyOutbox#sendAcks}, and has the same arguments plus the member's id. The default methods ignore the
- * response, so a client overrides only the responses to requests that it sends.
+ * response, so a client overrides only the methods for the responses that it expects.
  */
 @Internal
 public interface ReplyInbox

@@ -18,17 +18,20 @@ public interface ReplyOutbox
     /** Sends the current leader and the cluster's limits. */
     boolean sendMemberState(MemberState state);
 
-    /** Answers a request to open a session with its id, or a negative code of {@code Proposal}. */
+    /**
+     * Responds to a request to open a session. {@code result} is the session id, or a negative {@code Proposal} code.
+     */
     boolean sendSessionOpened(long nonce, long result);
 
     /**
-     * Responds to a request to open a producer (a named series of sessions) with the session id and the state in which
-     * the session starts, or with a code of {@code Proposal} and null. The epoch is the producer name's current epoch
-     * if the request was granted or stale, and otherwise 0.
+     * Responds to a request to open a producer (a named series of sessions). On success, {@code result} is the session
+     * id and {@code state} is the state in which the session starts. Otherwise {@code result} is a {@code Proposal}
+     * code and {@code state} is null. {@code epoch} is the producer's current epoch if the request was granted or
+     * refused as stale, and otherwise 0.
      */
     boolean sendProducerOpened(long nonce, long result, long epoch, ProducerState state);
 
-    /** Acknowledges decided requests, at least one. */
+    /** Acknowledges one or more decided requests. */
     boolean sendAcks(AckRuns runs);
 
     /** Refuses a request that is out of order, and reports the next request id that would be accepted. */
@@ -37,50 +40,50 @@ public interface ReplyOutbox
     /** Reports that a session is not open. The reason is one of {@link SessionEnd}. */
     boolean sendSessionClosed(long sessionId, int reason);
 
-    /** Sends the result of a command from the state machine, which may be empty. */
+    /** Sends the state machine's result for a command. The result may be empty. */
     boolean sendResult(
         long sessionId, long requestId, long sequence, DirectBuffer buffer, int offset, int length);
 
     /**
-     * Sends this member's option {@code members}, in at most {@link MemberStatus#MAX_LIST_LENGTH} characters of ASCII.
-     * Its status follows.
+     * Sends the value of this member's {@code members} option, in at most {@link MemberStatus#MAX_LIST_LENGTH} ASCII
+     * characters. Precedes {@link #sendStatus}.
      */
     default boolean sendMemberList(final long nonce, final String members)
     {
         return true;
     }
 
-    /** Sends an alarm of this member, with a cause made by {@link Alarm#causeOf}. Its status follows. */
+    /** Sends an alarm of this member, with a cause made by {@link Alarm#causeOf}. Precedes {@link #sendStatus}. */
     default boolean sendAlarm(final long nonce, final Alarm alarm)
     {
         return true;
     }
 
-    /** Sends the state of this member's key file. Its status follows. */
+    /** Sends the state of this member's key file. Precedes {@link #sendStatus}. */
     default boolean sendKeyStatus(final long nonce, final KeyStatus status)
     {
         return true;
     }
 
-    /** Sends this member's summary of the named logs. Its status follows. */
+    /** Sends this member's summary of the named logs. Precedes {@link #sendStatus}. */
     default boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
     {
         return true;
     }
 
-    /** Sends the zones, and the largest named logs of this member. Its status follows. */
+    /** Sends the zones, and the largest named logs of this member. Precedes {@link #sendStatus}. */
     default boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
     {
         return true;
     }
 
-    /** Sends the measurements of one link of this member. Its status follows. */
+    /** Sends the measurements of one link of this member. Precedes {@link #sendStatus}. */
     default boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {
         return true;
     }
 
-    /** Sends the state of this member's journal and snapshots. Its status follows. */
+    /** Sends the state of this member's journal and snapshots. Precedes {@link #sendStatus}. */
     default boolean sendLogStatus(final long nonce, final LogStatus status)
     {
         return true;
@@ -136,7 +139,10 @@ public interface ReplyOutbox
 
     boolean sendStatus(long nonce, MemberStatus status);
 
-    /** Answers a request to change the members with the decided slot of the change, or a code of {@code Proposal}. */
+    /**
+     * Responds to a request to change the members. {@code result} is the slot in which the change was decided, or a
+     * {@code Proposal} code.
+     */
     default boolean sendMemberChanged(final long nonce, final long result)
     {
         return true;

@@ -467,7 +467,7 @@ final class ReplyReader
         {
             return FrameError.SEQUENCE;
         }
-        // Bounded, because the client allocates memory for the whole result.
+        // Limit the total length, because the client allocates memory for the whole result.
         if (part.totalLength() < 1 || part.totalLength() > MachineReplies.MAX_LENGTH)
         {
             return FrameError.RANGE;

@@ -20,8 +20,8 @@ public interface RequestInbox
     long MIN_BACKUP_RATE = 1 << 16;
 
     /**
-     * A backup with a higher id than this is not recorded as the member's last backup, because it may be only one part
-     * of a backup of several logs.
+     * Backup ids above this value mark provisional backups. The member does not record such a backup as its last
+     * backup, because it may be only one part of a backup of several logs.
      */
     long PROVISIONAL_BACKUPS = 1L << 48;
 

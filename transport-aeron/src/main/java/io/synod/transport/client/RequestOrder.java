@@ -16,9 +16,9 @@ import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 
 /**
- * Determines which requests must reach a member in order: the requests that make up a session. All other requests use a
- * separate stream, because a leader with a slow disk leaves commands unread in the command stream. If keep-alives and
- * queries queued behind these commands, the client would look for another leader.
+ * Determines which requests must reach a member in order: those that open, use or close a session. They share the
+ * command stream. All other requests use a separate stream, because a leader with a slow disk leaves commands unread.
+ * If keep-alives and queries queued behind these commands, the client would look for another leader.
  */
 @Internal
 public final class RequestOrder

@@ -9,7 +9,8 @@ import io.synod.session.ProducerClaim;
 /**
  * Sends a client's requests to one member, where {@link RequestInbox} receives them. Under back pressure, a method
  * sends nothing and returns false, and the caller retries later. Requests may be lost if the member fails, but none
- * arrives twice or out of order.
+ * arrives twice. The requests of a session arrive in order; other requests may overtake them (see {@link
+ * RequestOrder}).
  */
 @Internal
 public interface RequestOutbox
@@ -23,8 +24,8 @@ public interface RequestOutbox
     boolean sendDisconnect();
 
     /**
-     * Keeps the connection alive, and a session unless its id is 0. The client has all answers through the request
-     * {@code ackedThrough}.
+     * Keeps the connection alive, and also the session unless {@code sessionId} is 0. {@code ackedThrough} is the
+     * request id up to which the client has received all answers.
      */
     boolean sendKeepAlive(long sessionId, long ackedThrough);
 
@@ -59,7 +60,7 @@ public interface RequestOutbox
 
     boolean sendUnsubscribe(long subscriptionId);
 
-    /** Raises the limit of a subscription to a named log: see {@link SubscriptionCredit}. */
+    /** Raises the flow-control limit, in bytes, of a subscription to a named log: see {@link SubscriptionCredit}. */
     default boolean sendCredit(final long subscriptionId, final long byteLimit)
     {
         return true;
@@ -80,14 +81,14 @@ public interface RequestOutbox
      * Asks for a backup of the member's log.
      *
      * @param backupId chosen by the client, at least 1. While this backup is being sent, asking again has no effect.
-     * @param leastSlot      the member begins when it knows this slot to be decided.
+     * @param leastSlot      the backup begins once the member knows this slot to be decided.
      * @param bytesPerSecond the greatest rate, at least {@link RequestInbox#MIN_BACKUP_RATE}.
      */
     boolean sendAskBackup(long backupId, long leastSlot, long bytesPerSecond);
 
     /**
-     * Asks to save the next sequence that a named subscription needs; 0 removes the name. A name has 1 to 64 printable
-     * ASCII characters without blanks.
+     * Asks to save a named subscription's position, which is the next sequence that it needs. A sequence of 0 removes
+     * the subscription. A name has 1 to 64 printable ASCII characters without blanks.
      */
     boolean sendSavePosition(long nonce, String name, long nextSequence);
 
@@ -95,14 +96,18 @@ public interface RequestOutbox
      * Asks where a subscription starts.
      *
      * @param timeNs the time to find, or {@link StartFound#END_OF_LOG}.
-     * @param name   with the end of the log, the subscription whose saved position is wanted; may be empty.
+     * @param name   the subscription whose saved position is also wanted; may be empty. Used only with {@link
+     *               StartFound#END_OF_LOG}.
      */
     boolean sendAskStart(long nonce, long timeNs, String name);
 
     /** Asks to transfer the ownership of a named subscription to the client named {@code owner}. */
     boolean sendAssignSubscription(long nonce, String name, String owner);
 
-    /** Asks for the position of the next name in ascending order. Pass the empty name to get the first position. */
+    /**
+     * Asks for the saved position of the first named subscription whose name sorts after {@code after}. Pass the empty
+     * string to get the first subscription.
+     */
     boolean sendAskPosition(long nonce, String after);
 
     /**
@@ -113,14 +118,11 @@ public interface RequestOutbox
     boolean sendAskAnswers(long sessionId, long requestId);
 
     /**
-     * Queries a member's state machine. The state must include the command {@code leastSequence}, which may also be 0
-     * for any state, or {@link MachineReplies#LATEST}.
+     * Queries a member's state machine, once it has applied the command {@code leastSequence}. Pass 0 to accept any
+     * state, or {@link MachineReplies#LATEST} for a linearizable read.
      */
     boolean sendAskMachine(long nonce, long leastSequence, DirectBuffer query, int offset, int length);
 
-    /**
-     * Asks the leader for a change of the members. The nonce comes back in the answer, and is the same for each
-     * repetition.
-     */
+    /** Asks the leader for a change of the members. The response echoes the nonce. A retry must use the same nonce. */
     boolean sendChangeMember(long nonce, MemberOrder order);
 }

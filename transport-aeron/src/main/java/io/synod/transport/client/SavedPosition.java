@@ -7,8 +7,8 @@ import io.synod.annotation.Internal;
  * The position at which a named subscription resumes, as a member reports it.
  *
  * @param name            the subscription's name; empty at the end of a listing.
- * @param nextSequence    the next sequence that it needs; 0 if there is no such name.
- * @param savedNs         the replicated time at which it was last saved, in epoch nanoseconds.
+ * @param nextSequence    the next sequence that the subscription needs; 0 if there is no such subscription.
+ * @param savedNs         the replicated time at which the position was last saved, in epoch nanoseconds.
  * @param decidedSequence the last sequence that the member knows to be decided; 0 if there is none.
  */
 @Internal

@@ -6,7 +6,7 @@ package io.synod.transport.client;
  *
  * @param outcome  {@link SnapshotOutcome#UNDER_WAY} until the snapshot is written or has failed;
  *                 {@link SnapshotOutcome#NONE} if there is nothing to snapshot, or the journal is full.
- * @param slot     the last slot that the snapshot covers; 0 if it is not written.
+ * @param slot     the last slot that the snapshot covers; 0 if no snapshot was written.
  * @param sequence the last sequence that it covers; 0 if there is none.
  * @param length   the file's length in bytes.
  */

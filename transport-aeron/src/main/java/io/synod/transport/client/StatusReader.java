@@ -11,7 +11,10 @@ final class StatusReader
 {
     private final StatusDecoder decoder = new StatusDecoder();
 
-    /** Validates a status whose layout, including the group count, has been checked, and passes it to the inbox. */
+    /**
+     * Validates a status and passes it to the inbox. The caller has already checked its layout, including the number of
+     * members.
+     */
     FrameError read(final FrameLayout frame, final int memberId, final AdminReplyInbox inbox)
     {
         decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
@@ -83,7 +86,7 @@ final class StatusReader
         status.connections = decoder.connections();
         status.subscriptions = decoder.subscriptions();
         status.faultySlots = decoder.faultySlots();
-        // Older members do not report these.
+        // Older members do not report the following fields.
         status.forces = Math.max(0, decoder.forces());
         status.backupAgeMs = Math.max(-1, decoder.backupAgeMs());
         final boolean hasTimes = decoder.actingVersion() >= StatusDecoder.commandTimesSinceVersion();

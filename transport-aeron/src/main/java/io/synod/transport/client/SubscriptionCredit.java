@@ -5,8 +5,8 @@ import io.synod.annotation.Internal;
 
 /**
  * The rules for credit-based flow control of subscriptions to named logs. A process's subscriptions share one stream,
- * so a member sends the next part of an entry only while the total {@linkplain #costOf cost} of the subscription's
- * earlier parts is below the limit that the client has set.
+ * so a slow subscription must not fill it. The client sets a limit for each subscription. A member sends the next part
+ * of an entry only while the total {@linkplain #costOf cost} of the parts already sent is below that limit.
  */
 @Internal
 public final class SubscriptionCredit
@@ -14,7 +14,7 @@ public final class SubscriptionCredit
     /** The limit until the client sends one. */
     public static final int INITIAL = 32 << 10;
 
-    /** The approximate memory that a frame uses on the client in addition to its part. */
+    /** The approximate memory that a frame uses on the client in addition to the entry bytes that it carries. */
     private static final int FRAME_COST = 96;
 
     private SubscriptionCredit()

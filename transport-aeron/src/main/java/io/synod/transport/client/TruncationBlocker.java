@@ -10,7 +10,7 @@ public enum TruncationBlocker
     /** Nothing prevents truncation, though it may wait for the next snapshot. */
     NOTHING(""),
 
-    /** No retention limit is set, and no commands were released. */
+    /** No retention limit is set, and the application has not released any commands for deletion. */
     WHOLE_LOG("it retains its entire log: to delete old commands, set retention.bytes and restart it"),
 
     /** The state machine takes no snapshots, so it needs the whole log. */
@@ -19,7 +19,7 @@ public enum TruncationBlocker
     /** The retention options require the rest of the log. */
     OPTIONS("retention.bytes or retention.age retains the rest of its log: lower them, and restart it"),
 
-    /** A named subscription or a backup needs the log, or an application has not released it. */
+    /** A named subscription or a backup needs the log, or an application has not released it for deletion. */
     READERS("a named subscription, a backup or an application still needs its log: see 'synod subscriptions'"),
 
     /** Only whole files can be deleted, and the remaining files are in use. */

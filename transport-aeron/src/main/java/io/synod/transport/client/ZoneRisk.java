@@ -8,15 +8,15 @@ import java.util.List;
  *
  * @param cause    why their voters are not spread better.
  * @param logs     the number of such logs, including the main log and the catalog.
- * @param zone     a zone whose loss the first of them would not survive.
- * @param examples the names of some of them.
+ * @param zone     a zone whose loss would cost the first of these logs its majority.
+ * @param examples the names of some of these logs.
  */
 public record ZoneRisk(Cause cause, int logs, String zone, List<String> examples)
 {
-    /** Clients skip the causes of later releases. */
+    /** Why a log is at risk. A client skips causes that were added in a later release. */
     public enum Cause
     {
-        /** No placement on the current members survives the loss of each zone. */
+        /** Every possible placement on the current members loses its majority when some zone fails. */
         LAYOUT,
         /** The log has fewer than three replicas. */
         FEW_REPLICAS,

@@ -36,7 +36,7 @@ final class Aead
             return this;
         }
 
-        /** Must be a copy: the JDK keeps it, to reject a repeated nonce. */
+        /** Returns a copy of the nonce, because the JDK keeps the array in order to reject a repeated nonce. */
         @Override
         public byte[] getIV()
         {
@@ -57,7 +57,10 @@ final class Aead
         }
     }
 
-    /** Encrypts {@code in} into {@code out} after the header, which is authenticated too. Returns the total length. */
+    /**
+     * Encrypts {@code in} into {@code out} after the header that {@code out} already contains. The header is
+     * authenticated too. Returns the total length.
+     */
     int seal(final byte[] nonce, final int headLength, final byte[] in, final int length, final byte[] out)
     {
         try

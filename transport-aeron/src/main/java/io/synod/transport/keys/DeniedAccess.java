@@ -14,7 +14,7 @@ final class DeniedAccess
     {
     }
 
-    /** Continues a sentence that begins with the file's name. */
+    /** Returns the explanation, worded to follow the file's name in a sentence. */
     static String explain(final Path file, final String userName)
     {
         // Java reports "?" for a user id without a name, which is common in containers.

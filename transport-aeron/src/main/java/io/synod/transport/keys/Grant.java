@@ -22,7 +22,7 @@ import io.synod.transport.keys.Party.Right;
  *   consume=TOPIC:GROUP      the same, and the keys of one group in the store TOPIC/groups
  * </pre>
  *
- * @param rights on the logs of the scope; for a topic, on its partitions.
+ * @param rights the rights on the logs in the scope. For a topic, these logs are its partitions.
  * @param name   the prefix of log names, or the topic; otherwise empty.
  * @param part   the prefix of store keys, or the group; otherwise empty.
  */
@@ -49,7 +49,7 @@ public record Grant(Scope scope, Set<Right> rights, String name, String part)
     }
 
     /**
-     * Reads the text of {@link #toString}.
+     * Parses the format of {@link #toString}.
      *
      * @throws ConfigException if it is not a grant.
      */

@@ -22,8 +22,8 @@ public record Grants(List<Grant> list)
     public static final int MAX_COUNT = 32;
 
     /**
-     * The maximum length of all grants, including the blanks between them, so that an encrypted probe datagram, which
-     * carries them, fits an Ethernet frame.
+     * The maximum length of all grants, including the blanks between them. An encrypted probe datagram carries the
+     * grants, and must fit into an Ethernet frame.
      */
     public static final int MAX_LENGTH = 750;
 
@@ -56,7 +56,7 @@ public record Grants(List<Grant> list)
         return grants;
     }
 
-    /** Reads the text of {@link #toString}, like {@link #parse(Collection)}. */
+    /** Parses the format of {@link #toString}, like {@link #parse(Collection)}. */
     public static Grants parse(final String text)
     {
         return parse(List.of(text.split(" ", -1)));
@@ -75,7 +75,7 @@ public record Grants(List<Grant> list)
         return grant.scope() == Scope.ALL || grant.scope() == Scope.DEFAULT;
     }
 
-    /** The rights on the default log, which {@link #keyPrefix} may confine. */
+    /** The rights on the default log, which may be limited to the store keys with {@link #keyPrefix}. */
     Set<Right> onDefault()
     {
         return list.stream().filter(Grants::isOnDefault).flatMap(grant -> grant.rights().stream())
@@ -88,7 +88,10 @@ public record Grants(List<Grant> list)
         return list.stream().filter(Grants::isOnDefault).map(Grant::part).max(Comparator.naturalOrder()).orElse("");
     }
 
-    /** Every right that the client has anywhere. A group's consumer writes its offsets, so it has {@code append}. */
+    /**
+     * Every right that the client has anywhere. A grant for a consumer group includes {@code append}, because the
+     * consumer writes its offsets.
+     */
     Set<Right> anywhere()
     {
         final Set<Right> rights = EnumSet.noneOf(Right.class);
@@ -122,7 +125,7 @@ public record Grants(List<Grant> list)
         return false;
     }
 
-    /** Whether the log stores the consumer groups of a topic, and the client may use some of them. */
+    /** Whether the log stores the consumer groups of a topic, and the client may use some of those groups. */
     public boolean haveGroupIn(final String log)
     {
         for (int i = 0; i < list.size(); i++)
@@ -143,7 +146,7 @@ public record Grants(List<Grant> list)
 
     /**
      * Returns the key prefixes that confine the client in a topic's group store, such as {@code "billing/ shipping/"}.
-     * The slashes keep a group from matching another group whose name starts with its name.
+     * The slash keeps the prefix for {@code billing} from also matching the group {@code billing2}.
      */
     public String groupPrefixesIn(final String log)
     {

@@ -45,8 +45,9 @@ import io.synod.protocol.ConfigException;
  * restricted} revokes only the credentials that allow more than the line does, and {@code open} also admits processes
  * without credentials.
  * <p>
- * In the lines {@code client} and {@code restricted}, the word {@value #SEE_GRANTS} refers to the lines
- * {@code grant NAME GRANT}. Older releases reject the file and quote that word in their error.
+ * A {@code client} or {@code restricted} line may have the word {@value #SEE_GRANTS} in place of the rights. The grants
+ * are then listed in separate lines of the form {@code grant NAME GRANT}. Older releases reject such a file, and their
+ * error message quotes that word.
  */
 public final class KeyFile
 {
@@ -183,7 +184,10 @@ public final class KeyFile
         return CLIENT.equals(firstLine);
     }
 
-    /** Whether a line is a grant that another line refers to. Any other grant would be ignored, so it is an error. */
+    /**
+     * Whether a line is a {@code grant} line that a {@code client} or {@code restricted} line refers to. Any other
+     * {@code grant} line is an error, because it would have no effect.
+     */
     private static boolean isAnnouncedGrant(final String[] words, final String head, final List<String> lines)
     {
         return words.length == 3 && GRANT.equals(words[0]) &&

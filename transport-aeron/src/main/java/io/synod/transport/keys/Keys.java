@@ -54,7 +54,10 @@ public final class Keys
         return new Keys(Party.MEMBER, Map.of(idOf(secret), secret));
     }
 
-    /** Decodes URL-safe Base64. Malformed text gives no bytes, because an exception would quote a part of a secret. */
+    /**
+     * Decodes URL-safe Base64. Returns an empty array for malformed text, because an exception's message would quote
+     * part of a secret.
+     */
     static byte[] decodeBase64(final String text)
     {
         try
@@ -75,8 +78,8 @@ public final class Keys
     /**
      * Derives a client's credentials, which do not reveal the cluster's secrets.
      *
-     * @throws ConfigException if these are a client's keys themselves, or if the new credentials would be rejected
-     *     because their name was withdrawn or restricted.
+     * @throws ConfigException if this object holds a client's keys rather than the cluster's, or if the new credentials
+     *     would be rejected because their name was withdrawn or restricted.
      */
     public Keys forClient(final Party client)
     {
@@ -110,8 +113,8 @@ public final class Keys
     }
 
     /**
-     * Identifies the secrets, their order, the limits of clients and whether the cluster is open. It is derived from a
-     * secret by a one-way function, so it reveals neither a secret nor a client's name.
+     * Returns a fingerprint of the secrets, their order, the limits of clients and whether the cluster is open. It is
+     * derived from a secret by a one-way function, so it reveals neither a secret nor a client's name.
      *
      * @return a positive number of at most 48 bits, which a Prometheus sample represents exactly.
      */
@@ -131,7 +134,10 @@ public final class Keys
         return String.format("%012x", fingerprint);
     }
 
-    /** Returns the secret for a handshake attempt. Attempts try each secret in turn: the other side may lack some. */
+    /**
+     * Returns the id of the secret to use for a handshake attempt. Successive attempts try each secret in turn, because
+     * the other side may not have all of them.
+     */
     int secretId(final int attempt)
     {
         return secretIds.get(attempt % secretIds.size());
@@ -159,7 +165,10 @@ public final class Keys
         return Hkdf.derive(secret, "party", party.encode());
     }
 
-    /** Lists the client limits and the secrets' ids, by which operators can compare files without revealing them. */
+    /**
+     * Lists the client limits and the secrets' ids. Operators can compare key files by this text, which reveals no
+     * secret.
+     */
     @Override
     public String toString()
     {

@@ -6,10 +6,11 @@ import java.util.Set;
 import io.synod.transport.keys.Party.Right;
 
 /**
- * The most that the credentials with one name may allow, according to the cluster's key file.
+ * An upper bound on what a client's credentials may allow. It comes from a {@code withdrawn} or {@code restricted} line
+ * for that client name in the cluster's key file.
  *
- * @param rights empty if the client was withdrawn.
- * @param grants null if the rights may apply to any log.
+ * @param rights the permitted rights; empty if the client was withdrawn.
+ * @param grants the permitted grants; null if the rights may apply to any log.
  */
 record Limit(Set<Right> rights, Grants grants)
 {
@@ -30,7 +31,7 @@ record Limit(Set<Right> rights, Grants grants)
         return rights.containsAll(party.grants().anywhere()) && (grants == null || grants.cover(party.grants()));
     }
 
-    /** Part of the key file's fingerprint, so it must not change. */
+    /** This text is an input to the key file's fingerprint, so its format must not change. */
     @Override
     public String toString()
     {

@@ -13,8 +13,8 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Identifies the sender of a datagram: a member, or a client with a name and {@link Grants}. The name and the grants
- * enter the derivation of the party's key, so a client cannot claim more than it was given. The methods without a log
- * name describe the default log; {@link #on} returns the party's view of a named log.
+ * are inputs to the derivation of the party's key, so a client cannot claim more than it was given. The methods without
+ * a log name describe the default log; {@link #on} returns the party's view of a named log.
  * <p>
  * Each party has one canonical text. If release 0.1.0 can express the party, the text has that release's form, such as
  * {@code billing read,logs=billing/}. Otherwise it has one word for each grant, which older releases reject.
@@ -27,7 +27,7 @@ public final class Party
     /** Any process that has the cluster's secret. */
     public static final Party MEMBER = new Party("", EnumSet.allOf(Right.class), "", ALL_LOGS);
 
-    /** With these limits, a party in the form of release 0.1.0 fits the 127 bytes that those datagrams allow. */
+    /** These three limits keep a party in the form of release 0.1.0 within the 127 bytes that its datagrams allow. */
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
@@ -35,7 +35,10 @@ public final class Party
     /** The maximum length of {@link #encode}'s result. */
     static final int MAX_LENGTH = MAX_NAME_LENGTH + 1 + Grants.MAX_LENGTH;
 
-    /** Precedes the prefix of log names, in the same word as the rights, so it cannot be mistaken for a key prefix. */
+    /**
+     * Precedes the prefix of log names in a party's text. It is part of the same word as the rights, so that the prefix
+     * cannot be mistaken for a prefix of store keys.
+     */
     private static final String LOGS = ",logs=";
 
     private final String name;
@@ -102,7 +105,7 @@ public final class Party
     }
 
     /**
-     * Creates a client with grants, in the form of release 0.1.0 if that can express them.
+     * Creates a client with grants, in the text form of release 0.1.0 if that form can express them.
      *
      * @throws ConfigException if the name is invalid.
      */
@@ -179,7 +182,7 @@ public final class Party
         return grants;
     }
 
-    /** Whether release 0.1.0 cannot express the party's grants. */
+    /** Whether the party's text has one word for each grant, because the form of release 0.1.0 cannot express it. */
     public boolean hasGrantForm()
     {
         return logs == null;
@@ -198,8 +201,8 @@ public final class Party
     }
 
     /**
-     * Returns this party's view of a named log, for client-side checks. The result's default-log methods report the
-     * rights on that log.
+     * Returns this party's view of a named log, for client-side checks. In the result, the methods that take no log
+     * name report the rights on that log.
      *
      * @throws ConfigException if the rights do not apply to that log.
      */
@@ -216,7 +219,7 @@ public final class Party
         return isMember() ? this : hasGrantForm() ? withRightsOn(logName) : new Party(name, rights, "");
     }
 
-    /** Like {@link #on}, for the rights that apply to every log, as the catalog's own log requires. */
+    /** Like {@link #on}, but keeps only the rights that apply to every log. The catalog's log requires such rights. */
     public Party onAllLogs()
     {
         requireNamedLogs();
@@ -306,7 +309,8 @@ public final class Party
     }
 
     /**
-     * Like {@link #require}, for direct access to the log, which a key prefix rules out.
+     * Like {@link #require}, but for direct access to the log. A party that is confined to a key prefix has no such
+     * access.
      *
      * @throws ConfigException if this party lacks the right, or is confined to a key prefix.
      */

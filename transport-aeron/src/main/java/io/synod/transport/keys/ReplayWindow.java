@@ -9,11 +9,13 @@ import java.util.Arrays;
  */
 final class ReplayWindow
 {
-    /** Tolerates reordering by more than a full receive buffer of short datagrams. */
+    /** The window's length in datagrams. It exceeds the number of short datagrams in a full receive buffer. */
     static final int LENGTH = 4096;
     private static final int WORDS = LENGTH / Long.SIZE + 1;
 
-    /** A bit for each number; a word is cleared when the greatest number enters it. */
+    /**
+     * A bit for each number; the words form a ring, and each is cleared for reuse when the greatest number reaches it.
+     */
     private final long[] words = new long[WORDS];
     private long greatest;
 

@@ -42,8 +42,8 @@ public final class SaslLogin
     /**
      * Returns the login of a client, for its newest secret.
      *
-     * @throws ConfigException if these are the cluster's keys, which could not be revoked, or have no grant for named
-     *     logs.
+     * @throws ConfigException if the keys have no grant for named logs, or if they are the cluster's keys, whose login
+     *     could not be revoked.
      */
     public static SaslLogin of(final Keys client)
     {
@@ -84,7 +84,7 @@ public final class SaslLogin
         return party;
     }
 
-    /** Has only ASCII letters, digits and {@code . _ @ -}, so it needs no quotes or escapes. */
+    /** The user name. It has only ASCII letters, digits and {@code . _ @ -}, so it needs no quotes or escapes. */
     public String user()
     {
         return user;

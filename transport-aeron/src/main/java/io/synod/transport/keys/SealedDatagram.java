@@ -17,7 +17,8 @@ import java.util.OptionalInt;
  *   | "SYNK" | 1    | zeros  | secretId | partyLength | party | random | sealed | tag |
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+
  * </pre>
- * The length of a party with more than 127 bytes takes two bytes, with the highest bit set. Release 0.1.0 rejects that.
+ * If the party is longer than 127 bytes, {@code partyLength} takes two bytes and has its highest bit set. Release 0.1.0
+ * rejects such a datagram.
  */
 final class SealedDatagram
 {
@@ -69,7 +70,10 @@ final class SealedDatagram
         return Hkdf.derive(partyKey, "letter", salt);
     }
 
-    /** Returns the unverified id of a datagram's secret, if it claims to be a sessionless datagram from a member. */
+    /**
+     * Returns a datagram's secret id, without verifying it. Empty unless the datagram claims to be a sessionless
+     * datagram from a member.
+     */
     static OptionalInt secretIdOfMember(final ByteBuffer datagram)
     {
         final boolean isFromMember = datagram.remaining() >= FIXED_LENGTH && datagram.getInt(0) == MAGIC &&

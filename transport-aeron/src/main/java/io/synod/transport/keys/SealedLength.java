@@ -8,8 +8,8 @@ import static java.nio.ByteOrder.BIG_ENDIAN;
 
 /**
  * Finds where an encrypted datagram ends if another datagram may follow it in the same buffer. There is no length
- * field, but each datagram begins with one of two 8-byte patterns, which ciphertext contains by chance at one place in
- * 2^63.
+ * field, but each datagram begins with one of two 8-byte patterns, which this class searches for. The chance that
+ * ciphertext matches at a given offset is 1 in 2^63.
  */
 public final class SealedLength
 {
@@ -19,7 +19,10 @@ public final class SealedLength
     private static final long IN_SESSION =
         (long)SealedDatagram.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
 
-    /** Aeron's control frames are multiples of 4 bytes and shorter than this. Its data frames are multiples of 32. */
+    /**
+     * Sets the step of the search. Aeron's control frames are shorter than this, and their lengths are multiples of 4.
+     * The lengths of its data frames are multiples of 32.
+     */
     private static final int CONTROL_LENGTH = 64;
 
     private SealedLength()

@@ -8,8 +8,8 @@ import java.nio.ByteOrder;
 
 /**
  * Encrypts and decrypts the datagrams between two processes after a handshake. Both processes contributed random bytes
- * to the keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, the number is the
- * nonce, and the key changes every 2^24 datagrams.
+ * to the keys, so nothing recorded earlier can be replayed. Datagrams are numbered consecutively, and the number serves
+ * as the nonce. The key changes every 2^24 datagrams.
  *
  * <pre>
  *   0        4      5        8         16       24
@@ -44,7 +44,7 @@ public final class Session
     private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
     private long lastReceivedNs;
-    /** The session that this one will replace; null if there is none, or once it has been replaced. */
+    /** The session that this one will replace; null if there is none, or once {@link #takeOver} has run. */
     private Session previous;
     /** The session that has replaced this one, or a later successor; null if there is none. */
     private Session next;
@@ -111,7 +111,7 @@ public final class Session
         previous = session;
     }
 
-    /** Replaces the previous session for sending. Datagrams still in flight on the previous session are accepted. */
+    /** Replaces the previous session for sending. Datagrams in flight on the previous session are still accepted. */
     void takeOver()
     {
         if (previous != null)
@@ -171,8 +171,8 @@ public final class Session
     }
 
     /**
-     * Decrypts {@code in} and returns the length of {@code out}, or {@link Aead#NOT_AUTHENTIC} if it is forged or
-     * replayed.
+     * Decrypts {@code in} into {@code out}. Returns the decrypted length, or {@link Aead#NOT_AUTHENTIC} if the datagram
+     * is forged or replayed.
      */
     int open(final byte[] in, final int length, final byte[] out, final long nowNs)
     {

@@ -33,13 +33,14 @@ public final class Sessions
     private static final long RENEW_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(60);
     /**
-     * Limits the sessions that a greeting, which may have been replayed, has opened but that no datagram has used yet.
+     * The most sessions that a greeting has opened but no datagram has used yet. The limit is needed because greetings
+     * can be replayed.
      */
     private static final int MAX_UNCONFIRMED = 1024;
     private static final int MAX_LENGTH = 1 << 16;
     /**
-     * The longest datagram that is retained until the handshake completes, which suffices for the frames that begin a
-     * stream. Aeron retransmits longer datagrams.
+     * The longest datagram that is held back until the handshake completes. This suffices for the frames that begin a
+     * stream. Longer datagrams are left to Aeron to retransmit.
      */
     private static final int MAX_WAITING = 128;
 
@@ -50,7 +51,9 @@ public final class Sessions
     /** A greeting is as long as its reply, which rules out amplification attacks. */
     private static final int CONTENT_LENGTH = 1 + 2 * RANDOM_LENGTH + Long.BYTES;
 
-    /** The pseudo-session of unencrypted datagrams, which an open cluster accepts. */
+    /**
+     * The pseudo-session of unencrypted datagrams, which a cluster accepts if its key file has the line {@code open}.
+     */
     private static final Session NO_KEYS = new Session(0, Party.MEMBER, new byte[Keys.LENGTH], false, 0, 0, 0);
     /** The pseudo-session of senders whose session has been forgotten. It has no rights. */
     public static final Session NOBODY =
@@ -212,8 +215,9 @@ public final class Sessions
     }
 
     /**
-     * Opens a datagram in place; it ends at the buffer's position. Returns its session, or null if it has nothing for
-     * Aeron. {@code plain} receives the content of a sessionless message, such as a probe, and returns a reply or null.
+     * Verifies and decrypts, in place, a datagram that ends at the buffer's position. Returns its session, or null if
+     * it has nothing for Aeron. The callback {@code plain} receives the content of a sessionless message, such as a
+     * probe, and returns a reply or null.
      */
     public synchronized Session open(
         final ByteBuffer datagram,
@@ -361,7 +365,7 @@ public final class Sessions
         if (contact == null || contact.id == 0 || !message.party().equals(keys.party()) ||
             !Arrays.equals(ours, contact.greeting))
         {
-            // A second reply, because the greeting was repeated.
+            // Ignore a reply that matches no pending greeting, such as a second reply to a repeated greeting.
             return;
         }
         final byte[] theirs = new byte[RANDOM_LENGTH];
@@ -411,7 +415,10 @@ public final class Sessions
         return message == null || message.content().get() != PLAIN ? null : message.content().slice();
     }
 
-    /** Whether a datagram that ends at the buffer's position claims to be a greeting or from {@link #sealPlain}. */
+    /**
+     * Whether a datagram that ends at the buffer's position claims to be sessionless: a handshake, or a message from
+     * {@link #sealPlain}.
+     */
     public static boolean isOutsideSession(final ByteBuffer datagram)
     {
         return datagram.position() > Integer.BYTES && datagram.get(0) == (byte)(SealedDatagram.MAGIC >>> 24) &&

@@ -28,7 +28,7 @@ public final class UnknownSecrets
         }
     };
 
-    /** Examines a datagram that could not be opened. */
+    /** Records the sender of a rejected datagram, if it claims to be a member and uses an unknown secret. */
     synchronized void onRejected(final Keys keys, final ByteBuffer datagram, final InetAddress from, final long nowNs)
     {
         final OptionalInt secretId = SealedDatagram.secretIdOfMember(datagram);
