@@ -18,7 +18,10 @@ import io.synod.simulator.check.ChosenLog;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.OrderChecker;
 
-/** A simulated cluster, built from the options of a seed: members, clients, network and global checkers. */
+/**
+ * A simulated cluster that replicates one log: its members, clients, network and cluster-wide checkers. It is built
+ * from the options that a run's seed determines.
+ */
 final class SimCluster
 {
     final SimOptions options;
@@ -28,7 +31,7 @@ final class SimCluster
     final int logId;
     /**
      * Null if all members exist from the start. Otherwise the log begins without members, the caller adds them with
-     * {@link #replace}, and this callback runs after each of their steps.
+     * {@link #replace}, and this callback runs after each step of a member.
      */
     final Consumer<SimMember> afterStep;
     final ChosenLog chosen;
@@ -43,7 +46,7 @@ final class SimCluster
     final SimClients clients;
     final SimOperator operator;
     final SimRestores restores;
-    /** Increases with each restore, so that clients can detect that the cluster is a different one. */
+    /** Increases with each restore from a backup, so that clients can detect that the cluster was replaced. */
     long formation = 1;
 
     /** Creates a cluster in which each member has its own machine. */
@@ -84,7 +87,7 @@ final class SimCluster
         clients = new SimClients(this);
         if (nodes != null)
         {
-            // Named logs have no releases.
+            // Applications cannot release the commands of a named log for truncation.
             clients.releases.finish();
         }
     }
@@ -117,7 +120,8 @@ final class SimCluster
     }
 
     /**
-     * Replaces the cluster with a restored one that has this initial membership and the log through {@code lastSlot}.
+     * Replaces all members with members restored from a backup. The restored log ends at {@code lastSlot}, and {@code
+     * membership} is its initial membership.
      */
     void replaceAll(final List<MemberOrigin> origins, final long lastSlot, final Group membership)
     {
@@ -146,7 +150,7 @@ final class SimCluster
             chosen.names(member.memberId, member.origin.digest());
     }
 
-    /** The members that are {@linkplain #isIn in} a core set. */
+    /** The members that {@linkplain #isIn must converge}, given the set {@code core} of healed members. */
     Stream<SimMember> membersOf(final long core)
     {
         return members.stream().filter(member -> isIn(core, member));
@@ -166,7 +170,7 @@ final class SimCluster
             .max(Comparator.comparingLong(member -> member.replica().leaderBallot()));
     }
 
-    /** Describes the members of the core set for a failure report. */
+    /** Describes the clients and the members that must converge, for a failure report. */
     String describe(final long core)
     {
         final StringBuilder text = new StringBuilder("not converged").append(clients.describe());

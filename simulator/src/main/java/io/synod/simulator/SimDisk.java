@@ -23,8 +23,9 @@ import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
 
 /**
- * One machine's disk, with the production journal on it. After every step, an fsync completes with a delay. An fsync
- * can be slow or fail permanently, the disk can fill up, and a crash loses random unsynced blocks.
+ * One machine's disk, with the production journal on it. A step of the member that writes records is followed by an
+ * fsync, which completes after a delay. An fsync can be slow or fail permanently, the disk can fill up, and a crash
+ * loses random unsynced blocks.
  */
 final class SimDisk extends SimPart
 {
@@ -64,7 +65,7 @@ final class SimDisk extends SimPart
         // The write-ahead file must distinguish successive directories of the same log.
         incarnation = new Incarnation(options.seed(), usesWriteAhead ? member.origin.digest() : member.memberId);
         storage = new BlockStorage(member.crashPoint::onCall);
-        // Use the small journals and tables of named logs, which grow on demand.
+        // Named logs use small journals, whose files and in-memory tables grow on demand.
         if (usesWriteAhead || Boolean.getBoolean("synod.small"))
         {
             storage.small();
@@ -161,7 +162,7 @@ final class SimDisk extends SimPart
         return isPowerLost;
     }
 
-    /** Corrupts a record that the journal can prove to have been durable. */
+    /** Corrupts a record that a later record shows to be durable, so the damage cannot pass for a torn write. */
     void rot(final boolean isHeader)
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);
@@ -174,7 +175,7 @@ final class SimDisk extends SimPart
         return isLost;
     }
 
-    /** Whether the last start met an injected fault that may keep even an intact journal from opening. */
+    /** Whether an injected fault was active at the last start. If so, even an intact journal may fail to open. */
     boolean mayRefuse()
     {
         return mayRefuse;
@@ -249,7 +250,8 @@ final class SimDisk extends SimPart
     }
 
     /**
-     * Reports the first {@code records} records to the checker as durable, as far as they end at or before a position.
+     * Reports the first {@code records} records to the checker as durable, except those that end after {@code
+     * position}.
      */
     private void markDurable(final int records, final long position)
     {
@@ -338,7 +340,10 @@ final class SimDisk extends SimPart
         isFull = false;
     }
 
-    /** The in-memory reference journal. It keeps every record that survived in the real one, even if truncated. */
+    /**
+     * The in-memory reference journal. It has every record that no crash has lost, including those that the real
+     * journal has truncated.
+     */
     MemoryJournal memory()
     {
         return memory;

@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.annotation.Internal;
 
-/** Runs the tasks of a process in virtual time: on the thread of the simulation, one after the other. */
+/** The executor of a simulated process. It runs tasks in virtual time, one at a time, on the simulation's thread. */
 @Internal
 public final class SimExecutor extends AbstractExecutorService implements ScheduledExecutorService
 {
@@ -28,7 +28,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
 
         void after(long delayNs, Runnable action);
 
-        /** A task has thrown an exception, which would otherwise be visible only in its future. */
+        /** Called when a task throws an exception, which would otherwise be visible only in its future. */
         void onTaskFailed(Throwable thrown);
 
         /** Ends the run with a failure. */
@@ -57,7 +57,10 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         onOutcome(thrown);
     }
 
-    /** A future of the program has completed. An AssertionError fails the run, even if the future is never read. */
+    /**
+     * Called when a future of this executor completes. An AssertionError fails the run, even if the future is never
+     * read.
+     */
     void onOutcome(final Throwable thrown)
     {
         final Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;
@@ -198,7 +201,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return List.of();
     }
 
-    /** Overrides a method added in JDK 19, which would wait. */
+    /** Shuts down without waiting. Overrides {@code ExecutorService.close} of JDK 19 and later, which waits. */
     public void close()
     {
         shutdown();

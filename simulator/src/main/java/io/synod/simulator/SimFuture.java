@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A future of a simulated process, completed in virtual time, as are its dependent stages. The simulation has only one
- * thread, so blocking would deadlock, and throws instead.
+ * A future of a simulated process. It and its dependent stages complete in virtual time. A call that would block throws
+ * instead, because blocking would deadlock the simulation's only thread.
  */
 final class SimFuture<T> extends CompletableFuture<T>
 {

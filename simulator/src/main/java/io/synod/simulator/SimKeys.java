@@ -11,12 +11,15 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Encrypts the members' frames with the production {@link Sessions}, which a member loses when it crashes. Handshake
- * messages suffer the same network faults as frames, and tampered copies are injected.
+ * Encrypts the members' frames with the production {@link Sessions}. A member loses its sessions when it crashes.
+ * Handshake messages suffer the same network faults as frames, and tampered copies of datagrams are injected.
  */
 final class SimKeys extends SimPart
 {
-    /** Simulates Aeron's status messages, which show a sender that its session is alive. Shorter than any frame. */
+    /**
+     * Stands in for an Aeron status message, which shows a sender that its session is alive. It is shorter than any
+     * frame.
+     */
     private static final byte[] STATUS = {0};
     private static final double REPLY_CHANCE = 0.5;
     private static final double TAMPER_CHANCE = 0.05;
@@ -40,7 +43,7 @@ final class SimKeys extends SimPart
         sessions[memberId] = isAlive ? new Sessions(keys) : null;
     }
 
-    /** Drops the frame if the handshake with the receiver is not complete. */
+    /** Encrypts and sends a frame, or drops it if the handshake with the receiver is not complete. */
     void send(final int from, final int to, final byte[] frame)
     {
         if (sessions[from].seal(ByteBuffer.wrap(frame), address(to), socket(from), buffer, events.nowNs()))

@@ -16,9 +16,9 @@ import io.synod.transport.client.ReplyAdapter;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * The link between one client and one member: a stream each for requests, answers and commands. While connected, it
- * neither loses nor duplicates frames. It breaks when either side crashes, after a long cut, or at random. A suffix of
- * the frames in flight is then lost, and the client notices late or never.
+ * The link between one client and one member: a stream each for requests, answers and subscribed commands. While
+ * connected, it neither loses nor duplicates frames. It breaks when either side crashes, after a long network outage,
+ * or at random. A suffix of the frames in flight is then lost, and the client notices late or never.
  */
 final class SimLink extends SimPart
 {
@@ -28,7 +28,7 @@ final class SimLink extends SimPart
     private static final int BODY_HEADER_LENGTH = 4;
     private static final int FRAMES_PER_TURN = 20;
     private static final int CALM_LENGTH = 64;
-    /** The probability that a frame wakes the member, which also polls during its other work. */
+    /** The probability that a frame wakes the member. Other frames wait until the member next polls. */
     private static final double WAKES_MEMBER = 0.15;
     private static final double NOTICED_AT_ONCE = 0.3;
 
@@ -47,7 +47,7 @@ final class SimLink extends SimPart
     /** Whether the client believes that the link is connected. */
     private boolean isUp;
     private long cuts;
-    /** Wakes the client. Null if the client polls at its own pace, in which case few frames wake the member. */
+    /** Wakes the client. Null if the client polls at its own pace; then only some requests wake the member. */
     private Runnable onArrival;
 
     SimLink(final SimClients clients, final SimRandom random, final SimClientService member, final long connectionId)
@@ -65,7 +65,7 @@ final class SimLink extends SimPart
 
     // The following methods are the client's end of the link.
 
-    /** Makes each later frame wake its receiver. */
+    /** Makes every frame sent after this call wake its receiver on arrival. */
     void onArrival(final Runnable wakeClient)
     {
         onArrival = wakeClient;
@@ -241,7 +241,10 @@ final class SimLink extends SimPart
         }
     }
 
-    /** Drops frames in flight on the streams selected by the bits, without either side noticing. */
+    /**
+     * Drops frames in flight without either side noticing. The bits of {@code streams} select requests (1), answers (2)
+     * and commands (4).
+     */
     void loseSilently(final int streams)
     {
         if ((streams & 1) != 0)

@@ -17,8 +17,8 @@ import io.synod.transport.client.RequestOutbox;
 final class SimLinks implements MemberLinks
 {
     /**
-     * A batch length for a few commands. Three of four clients do not batch, which gives members more undecided slots
-     * in which they can differ.
+     * The batch limit in bytes, enough for a few commands. Only one client in four batches, because unbatched commands
+     * create more undecided slots in which members can differ.
      */
     private static final int BATCH_LENGTH = 128;
 

@@ -19,8 +19,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * The log of a simulated process. Commands and queries go through one production client core, and their futures
- * complete in virtual time.
+ * The log that a user's program calls in a simulated process. Commands and queries go through one production {@code
+ * ClientCore}, and their futures complete in virtual time.
  */
 final class SimLog implements ProgramLog, ClientListener
 {
@@ -124,7 +124,10 @@ final class SimLog implements ProgramLog, ClientListener
         return new SimFuture<>(process.executor());
     }
 
-    /** Whether a request may be sent. A request to the log of a dead process never completes. */
+    /**
+     * Returns whether a request may be sent. Fails its future if the log is closed. Otherwise, if the process is dead,
+     * the future never completes.
+     */
     private boolean admit(final SimFuture<?> future)
     {
         if (isClosed)

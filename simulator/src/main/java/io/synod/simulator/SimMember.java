@@ -28,8 +28,8 @@ import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
 
 /**
- * A simulated machine with one member: its clock, its disk, and its crashes and restarts. Every step of the replica
- * runs here, and is followed by the checks.
+ * A simulated machine with one member: its clock, its disk, and its crashes and restarts. This class runs every step of
+ * the replica, and checks the invariants after each.
  */
 final class SimMember extends SimPart
 {
@@ -97,8 +97,8 @@ final class SimMember extends SimPart
     }
 
     /**
-     * Whether the member uses its node's disk. If so, it starts only after it was added to its cluster, because a crash
-     * during its startup crashes the node.
+     * Whether the member uses its node's disk. If so, the constructor does not start it: a crash during startup crashes
+     * the node, which must be able to find the member in its cluster.
      */
     boolean sharesDisk()
     {
@@ -135,8 +135,8 @@ final class SimMember extends SimPart
     }
 
     /**
-     * Crashes the machine. Unsynced data is lost, except for a random part. If the member shares its disk with others
-     * that keep running, it closes its journal instead.
+     * Crashes the machine. Unsynced data is lost, except for a random part. If the member shares its disk with members
+     * of other logs that keep running, it closes its journal instead.
      */
     void crash(final long downNs)
     {
@@ -320,7 +320,7 @@ final class SimMember extends SimPart
         }
         if (options.hasReads() && (node == null || isReading))
         {
-            // Continuous reads would keep a log awake.
+            // On a node, stop after a few reads, because continuous reads would keep the log from sleeping.
             isReading = node != null && random.chance(0.8);
             checker.read(replica);
         }
@@ -330,7 +330,9 @@ final class SimMember extends SimPart
         return workCount + served + kept;
     }
 
-    /** Begins a few reads at a member on a node with several logs. */
+    /**
+     * Makes this member perform a few reads. Used on nodes with several logs, where members do not read continuously.
+     */
     void read()
     {
         input(() -> isReading = true);
@@ -494,7 +496,7 @@ final class SimMember extends SimPart
         resume();
     }
 
-    /** Sets the retention as an operator would, and restarts the member if that is needed. */
+    /** Enables log truncation by setting the retention, and restarts the member unless it was already set. */
     void setRetention()
     {
         if (snapshots.setRetention())

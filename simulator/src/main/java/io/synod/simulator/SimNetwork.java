@@ -47,7 +47,7 @@ final class SimNetwork extends SimPart
         Arrays.stream(isUp).forEach(links -> Arrays.fill(links, true));
     }
 
-    /** A network for another log, whose links are cut and healed together with those of {@code shared}. */
+    /** Creates the network of one of several logs. Its links are cut and healed with those of {@code shared}. */
     SimNetwork(final SimOptions options, final SimNetwork shared, final Receiver receiver)
     {
         super(options, shared.events, new SimRandom(options.seed(), "network"));
@@ -108,7 +108,7 @@ final class SimNetwork extends SimPart
 
     /**
      * Lets members measure round trips, report priorities and count all traffic as proof that a peer is alive. Without
-     * this call they treat each other as members of older releases.
+     * this call they treat each other as running an older release without these features.
      */
     void measure()
     {

@@ -14,8 +14,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * A process that runs members of several logs, with the production scheduler and pulses (heartbeats that cover all
- * logs). Its members share its clock, its disk, its pauses and its crashes; each can also stop alone.
+ * A simulated process that runs members of several logs, with the production scheduler and pulses (heartbeats that
+ * cover all logs). The members share the node's clock, disk, pauses and crashes. Each member can also stop alone.
  */
 final class SimNode extends SimPart implements LogClient.Owner
 {

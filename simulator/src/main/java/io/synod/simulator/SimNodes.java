@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Nodes that run several logs, each a {@link SimCluster}. The logs share the time, the state of the links, and each
- * node's clock, disk and crashes. {@link WholeNodes} lets the catalog place them.
+ * The simulated nodes of a run with several logs, each of which is a {@link SimCluster}. The logs share virtual time,
+ * the state of the links, and each node's clock, disk and crashes. {@link WholeNodes} adds a catalog that places the
+ * logs on the nodes.
  */
 final class SimNodes
 {
@@ -18,7 +19,7 @@ final class SimNodes
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
 
-    /** Starts the nodes. Without a write-ahead file, each journal is synced separately, and can crash separately. */
+    /** Starts the nodes. Without a write-ahead file, each member syncs its journal, and can crash, separately. */
     SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
     {
         this.events = events;

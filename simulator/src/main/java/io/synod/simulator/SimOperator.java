@@ -11,17 +11,17 @@ import io.synod.quorum.Quorum;
 import io.synod.replica.ReplicaView;
 
 /**
- * Changes the membership: adds, promotes, demotes and removes members, and replaces machines that have lost their
- * disks. A refused change is abandoned after a few attempts, unless it is part of a replacement.
+ * Simulates an operator who changes the membership: adds, promotes, demotes and removes members, and replaces machines
+ * that have lost their disks. A refused change is abandoned after a few attempts, unless it is part of a replacement.
  */
 final class SimOperator
 {
     private static final int TRIES = 40;
 
     private final SimCluster cluster;
-    /** Machines that were lost, or removed, and wait to be admitted as new members. */
+    /** The set of machines that were lost or removed, and wait to be admitted as new members. */
     private long waiting;
-    /** Machines that should be promoted to voters again. */
+    /** The set of lost machines whose replacements are to be promoted to voters. */
     private long wanted;
     private boolean isAtWork;
     private boolean isWatching;
@@ -37,7 +37,9 @@ final class SimOperator
         return isAtWork;
     }
 
-    /** Whether the operator keeps requesting an admission, or a promotion that may never be allowed. */
+    /**
+     * Whether the operator is still requesting an admission or a promotion. The leader may never allow the promotion.
+     */
     boolean isAsking()
     {
         return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;
@@ -50,7 +52,7 @@ final class SimOperator
         wanted = MemberSet.EMPTY;
     }
 
-    /** Makes the change that {@code choice} selects. Retries, because a leader may accept later what it refuses now. */
+    /** Makes the change that {@code choice} selects. Retries, because a leader's refusal may be temporary. */
     void change(final int choice)
     {
         isAtWork = true;
@@ -109,8 +111,8 @@ final class SimOperator
     }
 
     /**
-     * Destroys a machine and its disk, and schedules a replacement. Does nothing if too few others have the log, or if
-     * a membership change is pending, possibly in the input queue of a paused leader.
+     * Destroys a machine and its disk, and schedules a replacement. Does nothing if too few other voters have the log,
+     * or if a membership change is pending, possibly in the input queue of a paused leader.
      */
     private void lose(final int memberId, final Membership now)
     {
@@ -201,7 +203,7 @@ final class SimOperator
             final Membership now = leader.replica().view().membership();
             if (cluster.events.nowNs() % 3 == 0 && now.isVoter(memberId))
             {
-                // Lets the replacement inherit the lost member's vote directly. The leader must refuse that.
+                // Try to give the replacement the lost member's vote at once. The leader must refuse that.
                 propose(leader, now.voters(), now.learners(), 1);
                 return;
             }

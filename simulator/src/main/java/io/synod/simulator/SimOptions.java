@@ -9,12 +9,12 @@ import io.synod.role.Limits;
 import io.synod.role.Timing;
 
 /**
- * The settings that are drawn from a seed. Each run omits some kinds of fault, so that the others can reach deeper
- * states (swarm testing: Groce et al., ISSTA 2012). Probabilities are in {@code [0, 1]}, times in nanoseconds of
- * virtual time.
+ * The settings of one simulation run, drawn from its seed. Each run omits some kinds of fault, so that the remaining
+ * kinds can reach deeper states (swarm testing: Groce et al., ISSTA 2012). Probabilities are in {@code [0, 1]}, and
+ * times are in nanoseconds of virtual time.
  *
  * @param safetyNs      length of the phase with faults.
- * @param delayNs       mean of the random part of a delay.
+ * @param delayNs mean of the random part of a message's delay.
  * @param heavyTail     probability that a message is late by up to several leader timeouts.
  * @param campaigns     number of forced campaigns, whether or not there is a leader.
  * @param maxClockRate  clocks run between {@code 1/maxClockRate} and {@code maxClockRate} of the true rate.
@@ -46,7 +46,10 @@ public record SimOptions(
 {
     private static final long MS = 1_000_000L;
 
-    /** The maximum clock rate with leases, which assume bounded drift. Two rates differ by less than 1/16. */
+    /**
+     * The upper bound of {@code maxClockRate} in runs with read leases, which assume bounded drift. The rates of any
+     * two clocks then differ by less than 1/16.
+     */
     static final double MAX_RATE_WITH_LEASES = 1.03;
 
     /** Draws the options of a seed: always the same for the same seed. */
@@ -104,8 +107,8 @@ public record SimOptions(
     }
 
     /**
-     * Returns a copy for one of several logs on the same nodes, with different clients and a different seed that
-     * selects the same features.
+     * Returns a copy for one of several logs on the same nodes, with its own clients and seed. The seed differs only in
+     * its high bits, so that tests such as {@code seed % 4} select the same features.
      */
     SimOptions forLog(final int logId, final ClientOptions newClients)
     {
@@ -127,8 +130,8 @@ public record SimOptions(
     }
 
     /**
-     * Whether leaders serve continuous reads. Only every fourth seed does, because read rounds act as heartbeats and
-     * would hide bugs that occur without them.
+     * Whether leaders serve continuous reads. They do only in every fourth seed, because a read's quorum round acts as
+     * a heartbeat and would hide bugs that occur without reads.
      */
     public boolean hasReads()
     {
@@ -136,9 +139,10 @@ public record SimOptions(
     }
 
     /**
-     * The leader lease in every eighth seed; otherwise 0, so that each read needs a quorum round. In half of these
-     * seeds it is longer than a real node allows, so that a new leader is often elected during a lease. In the others
-     * it is so short that confirmations are often late. Without link changes it is 0, because no read could be stale.
+     * The duration of the leader's read lease; 0 if each read needs a quorum round. Every eighth seed has a lease,
+     * unless it has no link changes, without which no read could be stale. In half of these seeds the lease is longer
+     * than a real node allows, so that a new leader is often elected before it expires. In the other half it is so
+     * short that the quorum often confirms it too late.
      */
     public long leaseNs()
     {

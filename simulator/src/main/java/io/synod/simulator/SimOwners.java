@@ -10,7 +10,7 @@ import io.synod.replica.Replica;
 import io.synod.session.Claimant;
 import io.synod.simulator.check.OwnerChecker;
 
-/** Clients with credentials compete for one named subscription, while an administrator reassigns it. */
+/** Simulates clients with credentials that compete for one named subscription, while an administrator reassigns it. */
 final class SimOwners extends SimRoutine
 {
     private static final int SEEDS_PER_RUN_WITH_OWNERS = 8;
@@ -19,7 +19,7 @@ final class SimOwners extends SimRoutine
 
     private final OwnerChecker checker;
     private final UnsafeBuffer name = new UnsafeBuffer(OwnerChecker.NAME.getBytes(StandardCharsets.US_ASCII));
-    /** Each assignment is to a new client, and the newest clients are the ones that compete. */
+    /** The number of the newest client. Each reassignment adds a client, and the newest {@link #RIVALS} compete. */
     private int newestClient = RIVALS;
 
     SimOwners(final SimCluster cluster)

@@ -6,7 +6,7 @@ import java.util.List;
 /** A client, as the fault injector sees it. */
 interface SimParticipant
 {
-    /** The links to a member that the next fault affects. */
+    /** The client's links to a member, on which a link fault is injected. */
     List<SimLink> linksTo(int memberId);
 
     /** Crashes the client, and starts a new one in its place. */

@@ -17,12 +17,12 @@ import io.synod.transport.BulkPacer;
 import io.synod.transport.PeerAdapter;
 
 /**
- * Links between members as the transport provides them on a wide-area network. Each direction is a reliable, ordered
- * stream with a bandwidth, a delay and a bounded queue. A lost packet is repaired after a round trip and a half, and
- * delays all later frames meanwhile. Frames are only lost when a member dies.
+ * Simulates the links between members on a wide-area network. Each direction is a reliable, ordered stream with a
+ * bandwidth, a delay and a bounded queue. A lost packet arrives one and a half round trips late, and delays all later
+ * frames. Frames are only lost when a member dies.
  * <p>
- * Heartbeats bypass the stream, and are not repaired. If commands are short and nothing is lost, some seeds queue
- * heartbeats in the stream instead, as older releases do.
+ * Heartbeats bypass the stream, and are not resent if they are lost. If commands are short and nothing is lost, some
+ * seeds queue heartbeats in the stream instead, as older releases do.
  */
 final class SimPipes extends SimPart
 {
@@ -45,7 +45,7 @@ final class SimPipes extends SimPart
     private final List<ByteLedger> ledgers;
     private final double loss;
     private final boolean hasBypass;
-    /** The highest ballot of any accept. */
+    /** The highest ballot of any accept message sent so far. */
     private long topBallot;
 
     /** One direction of a link. */
@@ -54,7 +54,7 @@ final class SimPipes extends SimPart
         private final BulkPacer pacer = new BulkPacer();
         private final long oneWayNs;
         private final long nsPerByte;
-        /** When the last frame in the stream leaves the sender, and when it arrives. */
+        /** When the last frame in the stream leaves the sender. It reaches the receiver at {@link #arrivesNs}. */
         private long sentNs;
         private long arrivesNs;
         private boolean hasCarriedAccepts;
@@ -133,7 +133,7 @@ final class SimPipes extends SimPart
         return true;
     }
 
-    /** Returns null unless the frame is the first copy of an entry. */
+    /** Counts a frame in the ledgers. Returns null unless the frame is the first copy of an entry. */
     private ByteLedger.Copy count(final int from, final int to, final UnsafeBuffer frame, final long arrivesNs)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
@@ -160,7 +160,8 @@ final class SimPipes extends SimPart
                 final UnsafeBuffer buffer = new UnsafeBuffer(frame);
                 if (copy != null && copy.isFill() && isCandidate.test(to))
                 {
-                    // If the campaign fails, the member must fetch the entry again to learn that it is decided.
+                    // Allow a second copy of an entry that a candidate has fetched. If its campaign fails, it must
+                    // fetch the entry again to learn that the entry is decided.
                     ledger(to).forget(copy);
                 }
                 if (!hasBypass && PeerAdapter.templateId(buffer, 0, frame.length) == HeartbeatDecoder.TEMPLATE_ID)

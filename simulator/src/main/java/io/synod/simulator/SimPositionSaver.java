@@ -6,8 +6,8 @@ import io.synod.client.PositionSaver;
 import io.synod.simulator.check.Violation;
 
 /**
- * Looks up and saves the position of a named subscriber, with the production {@link ClientCore} on a separate
- * connection. Checks that a position reported by one leader stays valid under later leaders.
+ * Looks up and saves the position of a named subscription, using the production {@link ClientCore} on a separate
+ * connection. Checks that a position that one leader reports as saved stays saved under later leaders.
  */
 final class SimPositionSaver
 {

@@ -5,7 +5,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.SubscriptionDescriptor;
 
-/** Moves and removes positions of named subscriptions directly at the leader, as any client could. */
+/**
+ * Moves and removes the saved positions of named subscriptions, as any client could, by calling the leader directly.
+ */
 final class SimPositions extends SimRoutine
 {
     private static final int NAMES = 3;

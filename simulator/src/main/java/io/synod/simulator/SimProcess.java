@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.annotation.Internal;
 
 /**
- * One execution of a program: a log, an executor and a clock, which pause and crash together. All of the program's code
- * runs here.
+ * A simulated process that runs a user's program once, until it finishes or crashes. It gives the program a log, an
+ * executor and a clock. All of the program's code runs here, and pauses and crashes with the process.
  */
 @Internal
 public final class SimProcess implements SimExecutor.Owner
@@ -122,7 +122,10 @@ public final class SimProcess implements SimExecutor.Owner
         program.trace("has a task that throws " + thrown);
     }
 
-    /** Runs an action after a delay on the process's clock, or when the process resumes if it is paused then. */
+    /**
+     * Runs an action after a delay on the process's clock. If the process is paused by then, the action runs when it
+     * resumes.
+     */
     @Override
     public void after(final long delayNs, final Runnable action)
     {

@@ -22,12 +22,13 @@ import io.synod.simulator.check.ProducerChecker;
 import io.synod.simulator.check.Violation;
 
 /**
- * An application that appends single commands and atomic groups with the production client, as a producer or without a
- * name. After a crash it opens the name again, and resends some of the earlier numbers.
+ * A simulated application that appends single commands and atomic groups with the production client. It is either an
+ * anonymous appender or a named producer, which numbers its commands so that the log can drop duplicates. After a
+ * crash, a producer reopens its name and resends some commands under their earlier numbers.
  */
 final class SimProducer extends SimPolled implements AckHandler
 {
-    /** The most commands in one atomic append. That exceeds the requests that some runs allow in flight. */
+    /** The most commands in one atomic append. In some runs, this exceeds the limit on requests in flight. */
     static final int MAX_GROUP = 10;
 
     private static final int WINDOW_REQUESTS = 32;
@@ -39,12 +40,12 @@ final class SimProducer extends SimPolled implements AckHandler
     private final String name;
     private final boolean choosesEpochs;
     private final ProducerChecker checker;
-    /** The numbers that have no outcome yet. */
+    /** The numbers of the commands that have no outcome yet. */
     private final Deque<Long> pending = new ArrayDeque<>();
     private ClientCore core;
     private ProducerCore producer;
     private long instance;
-    /** The number of the next command; 0 until the producer's name is open. */
+    /** The number of the next command; 0 until the producer has opened its name. */
     private long nextNumber;
     private boolean hasLeft;
 
@@ -216,7 +217,8 @@ final class SimProducer extends SimPolled implements AckHandler
     @Override
     public void onRefused(final long requestId, final long reason)
     {
-        // An instance with the same epoch may have appended a part of a group's numbers meanwhile.
+        // OUT_OF_ORDER is valid if instances choose their epochs: another instance with the same epoch may meanwhile
+        // have used some of the numbers of an atomic group.
         Violation.check(reason == ProducerCore.FAILED || reason == ProducerCore.OUT_OF_ORDER && choosesEpochs, "I22",
             "a command in flight is rejected", instance, requestId, reason);
         pending.remove();

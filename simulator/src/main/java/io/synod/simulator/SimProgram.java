@@ -44,7 +44,7 @@ final class SimProgram implements SimParticipant
         });
     }
 
-    /** Numbers the requests of all of this program's processes, from 1. */
+    /** Returns the next request number. Numbers start at 1, and continue across restarts of the program. */
     int nextNumber()
     {
         return ++lastNumber;

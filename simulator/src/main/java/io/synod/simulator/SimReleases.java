@@ -30,7 +30,10 @@ final class SimReleases extends SimRoutine
         member.input(() -> release(member, member.replica().decidedSequence() - unread));
     }
 
-    /** Releases commands. A release is never withdrawn, even if the application's position is lower after a restart. */
+    /**
+     * Releases the commands through {@code sequence}. Earlier releases stay valid, even if the application's position
+     * is lower after a restart.
+     */
     private void release(final SimMember member, final long sequence)
     {
         if (sequence > 0)

@@ -26,8 +26,8 @@ final class SimRestores
     }
 
     /**
-     * Incremented when a backup is taken, and again when the cluster is restored from it. Commands decided while it is
-     * odd are lost at the next increment.
+     * A counter that is incremented when a backup is taken, and again when the cluster is restored from that backup.
+     * The restore loses the commands that were decided while the counter was odd.
      */
     int phase()
     {
@@ -35,7 +35,8 @@ final class SimRestores
     }
 
     /**
-     * Takes a backup of all decided slots and schedules the restore, unless one is pending or no member has them all.
+     * Takes a backup of all decided slots, and schedules a restore from it. Does nothing if a restore is already
+     * pending, or if no member has all decided slots.
      */
     void begin(final long delayNs)
     {

@@ -3,7 +3,10 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** Acts directly on a cluster's members at random times, bypassing the client links, until the fault phase ends. */
+/**
+ * The base of workloads that call a cluster's members directly, bypassing the client links. They act at random times
+ * until the fault phase ends.
+ */
 abstract class SimRoutine extends SimPart
 {
     final List<SimMember> members;

@@ -12,9 +12,9 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * One run, in two phases. In the safety phase anything may fail, but no invariant may break. In the liveness phase a
- * set of members that forms a quorum, the core, is healed while the others stay broken. The core must then elect a
- * leader, converge, and answer every client.
+ * One simulation run of a cluster, in two phases. In the safety phase anything may fail, but no invariant may break. In
+ * the liveness phase a quorum of members, called the core, is healed while the other members stay broken. The core must
+ * then elect a leader, converge, and answer every client.
  */
 @Internal
 public final class SimRun
@@ -23,7 +23,7 @@ public final class SimRun
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_STABILITY = 10;
-    /** Even without faults, a leader may discover a higher promise late, and then campaigns again. */
+    /** Allows one election without a fault: a leader that learns late of a higher promise campaigns again. */
     static final int MAX_ELECTIONS_WHEN_STABLE = 1;
     /** The expected recovery speed. A candidate with a gap in its log needs many round trips to fill it. */
     private static final double SLOTS_RECOVERED_IN_A_TIMEOUT = 4;
@@ -37,7 +37,7 @@ public final class SimRun
      */
     private boolean isLeaderLate;
 
-    /** Creates a run that only waits and checks, for a cluster whose faults another class plans. */
+    /** Creates a run that injects no faults, and only waits and checks. The caller plans the cluster's faults. */
     SimRun(final SimCluster cluster)
     {
         options = cluster.options;
@@ -61,8 +61,8 @@ public final class SimRun
     }
 
     /**
-     * Runs with the given options, and only the planned faults whose numbers {@code isKept} selects. {@code lines} may
-     * be null.
+     * Runs with the given options, and injects only the planned faults whose numbers {@code isKept} selects. {@code
+     * lines} receives the trace, and may be null.
      */
     public static SimReport run(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
     {
@@ -75,7 +75,7 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
     }
 
-    /** Runs a seed with one more client, which looks up start positions. */
+    /** Runs a seed with one more client, which looks up where subscriptions start. */
     public static SimReport runWithSeeker(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null,
@@ -142,7 +142,7 @@ public final class SimRun
         checkStability(core);
         freeSpace(core);
         cluster.clients.checkEnd();
-        // Full disks and pauses belong to otherFaults, which some runs leave out.
+        // The final phases fill disks and pause members, so skip them in runs that omit those kinds of fault.
         if (options.otherFaults() > 0)
         {
             final FinalPhases phases = new FinalPhases(cluster, core, random);
@@ -246,7 +246,10 @@ public final class SimRun
         return Math.max(0, last - leastDecided);
     }
 
-    /** Waits for convergence. Any progress restarts the timeout, so a member may take long to fill a large gap. */
+    /**
+     * Waits for convergence. Any progress restarts the timeout, because a member may need a long time to fill a large
+     * gap.
+     */
     void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();
@@ -272,10 +275,10 @@ public final class SimRun
     private void checkStability(final long core)
     {
         final long timeoutNs = options.timing().leaderTimeoutNs();
-        // A link may still flap, and a member with a higher promise may still be discovered.
+        // Let the cluster settle first: a link may still flap, or a member with a higher promise may turn up.
         cluster.events.runFor(LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
         final boolean isLedByCore = cluster.membersOf(core).anyMatch(SimMember::leads);
-        // A leader does not track session timeouts until it has decided an entry of its own.
+        // A leader does not track session timeouts until it has decided an entry in its own ballot.
         final boolean knowsSessions =
             cluster.membersOf(core).anyMatch(member -> member.leads() && member.replica().view().hasDecidedOwn());
         final long decidedBefore = cluster.membersOf(core)
@@ -295,7 +298,7 @@ public final class SimRun
         cluster.clients.checkForgotten(cluster.membersOf(core).map(member -> member.clientSide).toList());
         if (knowsSessions && elections == 0)
         {
-            // A member that was admitted late may still be replaying sessions that have since been closed.
+            // Skip lagging members: one that was admitted late may still be replaying sessions that are already closed.
             cluster.membersOf(core).filter(member -> member.replica().decidedThrough() >= decidedBefore)
                 .forEach(member -> cluster.clients.checkSessions(member.replica().sessions().openSessions()));
         }

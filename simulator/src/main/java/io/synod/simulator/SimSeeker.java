@@ -10,7 +10,10 @@ import io.synod.client.StartFinder;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.client.StartFound;
 
-/** A client that looks up start positions, one after the other, and checks them against the decided log (I21). */
+/**
+ * A client that repeatedly asks where a subscription would start: at the end of the log, or at a given time. It checks
+ * each answer against the decided log (invariant I21).
+ */
 final class SimSeeker extends SimPolled
 {
     private static final String NAME = "subscriber0";
@@ -70,8 +73,8 @@ final class SimSeeker extends SimPolled
         links.pollReplies();
         if (finder.isDone())
         {
-            // If links lose single messages, a member can appear to run a release without this request, and the result
-            // is null.
+            // The result is null if the member seemed too old to know this request. Links that lose single messages can
+            // give that impression.
             if (finder.result() != null)
             {
                 check(finder.result());

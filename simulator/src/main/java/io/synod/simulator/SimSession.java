@@ -126,7 +126,7 @@ final class SimSession implements AckHandler
         return add(core.offer(new UnsafeBuffer(command), 0, command.length), new Request(number, false));
     }
 
-    /** As {@link #append}, but waits for the answer of the state machine. */
+    /** As {@link #append}, but also asks for the state machine's answer. */
     boolean submit(final int number, final byte[] command)
     {
         return add(core.submit(new UnsafeBuffer(command), 0, command.length), new Request(number, true));
@@ -169,7 +169,7 @@ final class SimSession implements AckHandler
         return !queries.isEmpty();
     }
 
-    /** Fails all pending requests, after the client has crashed or closed. Commands have an unknown outcome. */
+    /** Fails all pending requests, after the client has crashed or closed. Pending commands get an unknown outcome. */
     void loseAll(final String reason)
     {
         final RuntimeException unknown = new UnknownOutcomeException(reason);

@@ -57,7 +57,7 @@ final class SimSnapshots extends SimPart
     private SnapshotStore store;
     private SnapshotMailbox mailbox;
 
-    /** The limits that an operator has set while the member ran; null if there are none. */
+    /** The retention limits that an operator has set while the member ran; null if there are none. */
     private RetentionSteps.Limits altered;
 
     SimSnapshots(final SimCluster cluster, final int memberId, final CrashPoint crashPoint)
@@ -128,7 +128,7 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    /** Changes the limits of the running member. They also apply after restarts. */
+    /** Changes the retention limits of the running member. The new limits also apply after restarts. */
     void alter(final RetentionSteps.Limits limits)
     {
         altered = limits;
@@ -335,8 +335,8 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // Unless limits were altered, padding counts as log data, because the fixed seeds of some tests depend on
-            // that.
+            // Count the journal's padding as log data unless the retention limits were altered. The fixed seeds of some
+            // tests depend on that.
             return isAltered() ? journal.mapped.positionKeeping(bytes) : tailPosition() - bytes;
         }
 
@@ -444,8 +444,8 @@ final class SimSnapshots extends SimPart
         }
 
         /**
-         * Whether two snapshots cover the truncated slots. With a full disk or altered limits, one intact one is
-         * enough.
+         * Whether two snapshots cover the truncated slots. With a full disk or altered retention limits, one intact
+         * snapshot is enough.
          */
         private boolean isCovered(final boolean wasFull)
         {

@@ -45,7 +45,7 @@ final class SimSubmitter extends SimUser
         session.core.flush();
         if (isBurst && offered > before)
         {
-            // Whichever member leads when the client resumes must still have the answers.
+            // Pause with answers outstanding, to test that whichever member leads afterward still has them.
             pause(random.exponential(2 * options.timing().leaderTimeoutNs()));
         }
     }

@@ -12,9 +12,9 @@ import io.synod.client.SubscriberCore;
 import io.synod.simulator.check.Violation;
 
 /**
- * A subscribing client: the production subscriber core, polled at intervals with varying limits. It begins at the start
- * of the log or later, and may pause, or crash and be replaced. If it has a name, the replacement resumes at the saved
- * position.
+ * A client that subscribes to the log. It polls the production {@code SubscriberCore} at intervals, with a random limit
+ * on the commands per poll. It begins at the start of the log or later, and may pause, or crash and be replaced. The
+ * replacement of a named subscriber resumes at the saved position.
  */
 final class SimSubscriber extends SimPolled implements CommandHandler
 {
@@ -33,7 +33,7 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         super(clients, random);
         this.subscriberId = subscriberId;
         maxPollLimit = random.pick(1, 4, 100);
-        // A named subscriber needs a second connection.
+        // A named subscriber needs a second connection, on which it saves its position.
         final ClientOptions all = options.clients();
         final boolean hasSpareConnections = all.maxConnections() >= all.appenders() + 2 * all.subscribers();
         saver = hasSpareConnections && random.chance(0.5) ?

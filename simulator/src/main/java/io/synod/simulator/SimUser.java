@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-/** A client of the members' state machine, which polls its production {@code ClientCore} at random intervals. */
+/**
+ * The base of clients that send commands or queries to the members' state machine. Each polls its production {@code
+ * ClientCore} at random intervals.
+ */
 abstract class SimUser extends SimPolled
 {
     final int client;

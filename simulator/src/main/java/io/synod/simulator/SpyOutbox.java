@@ -8,7 +8,10 @@ import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 import io.synod.simulator.check.MemberChecker;
 
-/** An outbox that may crash the member at each send, and that checks promises and accepts against durable state. */
+/**
+ * Wraps a member's outbox. It may crash the member at each send, and checks promises and accepts against the member's
+ * durable state.
+ */
 record SpyOutbox(
     int memberId,
     Outbox outbox,

@@ -14,13 +14,14 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
 /**
- * Records a run as a digest, which is equal for equal runs, and optionally as one JSON line per step. {@code "t"} is
- * virtual time in nanoseconds, {@code "m"} the member, and {@code "a"} the action.
+ * Records a simulation run. It always computes a digest, which shows whether two runs were identical, and optionally
+ * writes one JSON line per step. In each line, {@code "t"} is virtual time in nanoseconds, {@code "m"} the member, and
+ * {@code "a"} the action.
  * <p>
- * Campaign, Promise, Lead, Propose, Accept, Decide, Learn, Fill and Crash are the actions of the model in
- * {@code docs/internals/spec}. Durable, SendPromise, SendAccepted, Mark and Start show when state is durable and when
- * it is reported. Names in capitals are faults. The first line, Options, lists members and quorums. The fields are
- * described in {@code docs/internals/simulator.md}.
+ * Campaign, Promise, Lead, Propose, Accept, Decide, Learn, Fill and Crash are the actions of the TLA+ model in {@code
+ * docs/internals/spec}. Durable, SendPromise, SendAccepted, Mark and Start show when state is durable and when it is
+ * reported. Names in capitals are faults. The first line, Options, lists members and quorums. The fields are described
+ * in {@code docs/internals/simulator.md}.
  */
 final class Trace
 {
@@ -84,7 +85,7 @@ final class Trace
         write(memberId, "Durable", "records", records);
     }
 
-    /** Traces an appended record, which corresponds to an action of the acceptor in the model. */
+    /** Traces an appended record, which corresponds to an action of the acceptor in the TLA+ model. */
     void appended(final int memberId, final MemoryRecord record)
     {
         mix(record.ballot() * 31 + record.slot());

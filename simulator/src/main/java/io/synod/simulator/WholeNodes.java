@@ -23,9 +23,10 @@ import io.synod.quorum.Membership;
 import io.synod.simulator.check.Violation;
 
 /**
- * The simulation of whole nodes. Each node runs a member of the main log, the catalog with its agent, and the named
- * logs that the catalog places on it. All of them share the node's scheduler, heartbeats and disk, and crash together.
- * Callers add the clients and the state machines, and choose when faults happen.
+ * Simulates a cluster of whole nodes. Each node runs a member of the main log, a replica of the catalog (the log that
+ * lists the named logs), an agent that acts on the catalog, and the named logs placed on the node. All of these share
+ * the node's scheduler, heartbeats and disk, and crash together. Callers add the clients and the state machines, and
+ * choose when faults happen.
  */
 @Internal
 public final class WholeNodes
@@ -45,7 +46,7 @@ public final class WholeNodes
     final List<CatalogNode> machines = new ArrayList<>();
     final CatalogOperator operator = new CatalogOperator(this);
     boolean isHealed;
-    /** Whether replicas are damaged, and logs that have lost their majority are recovered. */
+    /** Whether this run damages replicas, and recovers logs that have lost their majority. */
     boolean hasRepairs;
 
     private final SimOptions options;
@@ -85,8 +86,8 @@ public final class WholeNodes
     }
 
     /**
-     * Creates a log whose initial members have found each other. The caller then adds them. {@code entry} is null for
-     * the main log.
+     * Creates the cluster of a log whose initial members have found each other. The caller then adds these members to
+     * it. {@code entry} is null for the main log.
      */
     SimCluster form(final int logId, final CatalogEntry entry, final Group founders)
     {
@@ -97,7 +98,10 @@ public final class WholeNodes
         return log;
     }
 
-    /** Recovers a log up to {@code lastSlot}. The old cluster keeps running until its replicas are retired. */
+    /**
+     * Creates a new cluster for a recovered log, with the old cluster's entries through {@code lastSlot}. The old
+     * cluster keeps running until its replicas are retired.
+     */
     SimCluster continueLog(final CatalogEntry entry, final SimCluster old, final long lastSlot, final Group founder)
     {
         final SimCluster log = addLog(entry.id(), entry);
@@ -124,13 +128,13 @@ public final class WholeNodes
         }
         else if (logId != MAIN_LOG)
         {
-            // Saved positions that change all the time would keep the log awake.
+            // Stop the log's built-in clients, which keep saving positions and so would never let the log sleep.
             log.clients.finish();
         }
         return log;
     }
 
-    /** Returns null until the log has been formed. */
+    /** Returns the current cluster of a log; null until the log has been formed. */
     SimCluster log(final int logId)
     {
         return logs.get(logId);
@@ -142,7 +146,10 @@ public final class WholeNodes
         return logs.containsKey(MAIN_LOG) ? log(MAIN_LOG).chosen.membership() : Membership.ofVoters(settings.nodes());
     }
 
-    /** Returns a node's directory of a log; null if it has none, is down, or cannot be reached. */
+    /**
+     * Returns the directory of a log on node {@code to}; null if that node has none, is down, or cannot be reached from
+     * node {@code from}.
+     */
     CatalogReplica reach(final int from, final int to, final int logId)
     {
         return nodes.all.get(to).isAlive() && isLinked(from, to) ? machines.get(to).directories.get(logId) : null;
@@ -229,7 +236,7 @@ public final class WholeNodes
         log(MAIN_LOG).clients.checkEnd();
     }
 
-    /** Creates a client of a log that runs outside the nodes, and never pauses or crashes. */
+    /** Creates a client of a log. The client runs outside the nodes, and never pauses or crashes. */
     LogClient connect(final int logId)
     {
         return new LogClient(this, logId, OUTSIDE, events::after);

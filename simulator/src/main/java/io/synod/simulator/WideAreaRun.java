@@ -15,12 +15,12 @@ import io.synod.simulator.check.Violation;
 
 /**
  * A run with the default timing on slow, distant links ({@link SimPipes}), and with more load than they can carry. The
- * links never fail. One member is restarted, and at the end an operator transfers leadership. Beyond the safety checks
- * of every run:
+ * links never fail. One member is restarted, and at the end an operator transfers leadership. In addition to the usual
+ * safety checks, it checks these rules:
  * <ul>
- * <li>V7: a leader on working links stays leader under any load, unless it hands over to a better priority.
+ * <li>V7: a leader on working links stays leader under any load, unless it hands over to a preferred member.
  * <li>V8: leadership returns to the member with the best priority, unless an operator has transferred it.
- * <li>V9: a member catches up in little more time than the links need.
+ * <li>V9: a member catches up in little more time than the links need to carry the data.
  * <li>V13: a prepare does not wait behind the response to a fetch.
  * <li>V14: new leaders do not keep deposing each other.
  * <li>B4: members and clients send little more than the bytes of the commands.
@@ -32,7 +32,10 @@ public final class WideAreaRun
     private static final long MS = 1_000_000L;
     private static final long SECOND = 1000 * MS;
     private static final Timing TIMING = Timing.defaults();
-    /** The overhead of a slot: the headers of an accept and a probe, and the responses from four peers. */
+    /**
+     * The overhead of a slot: the headers of an accept and of a probe (a resent accept without its body), and the
+     * responses from four peers.
+     */
     private static final int BYTES_PER_SLOT = 512;
     private static final int MAX_ELECTIONS = 8;
     private static final double MAX_MEMBER_RATIO = 1.2;
@@ -98,8 +101,8 @@ public final class WideAreaRun
     }
 
     /**
-     * Transfers leadership, and checks that it does not return. Two lost packets can make the successor's campaign time
-     * out; such a failed transfer is no violation.
+     * Transfers leadership, and checks that the successor keeps it. Two lost packets can make the successor's campaign
+     * time out; such a failed transfer is no violation.
      */
     private void transfer()
     {
@@ -213,7 +216,8 @@ public final class WideAreaRun
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
-        // Clients resend their windows to each new leader, and until they have measured the delay.
+        // Allow for clients resending their unacknowledged commands. They do so to each new leader, and also while they
+        // have not yet measured the delay.
         final long windows = (long)options.clients().appenders() * options.clients().window() *
             options.limits().maxCommandLength() * (1 + cluster.trace.elections());
         final boolean areLong = options.limits().maxCommandLength() >= 30_000;

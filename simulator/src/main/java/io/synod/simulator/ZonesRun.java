@@ -24,9 +24,9 @@ import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 
 /**
- * A run of five or six {@link WholeNodes} in three zones. Clients alter their logs while nodes fail. Once all replicas
- * are placed as planned, a whole zone fails, and every log must continue under a leader with the best priority that is
- * left.
+ * A run of five or six {@link WholeNodes} in three zones. Operators alter the options of logs while nodes fail. Once
+ * all replicas are placed as planned, a whole zone fails, and every log must continue, led by a surviving node with the
+ * best priority.
  */
 @Internal
 public final class ZonesRun
@@ -63,7 +63,10 @@ public final class ZonesRun
         return whole.nodes.report(seed, SimRun.failureOf(() -> new ZonesRun(whole, random).play(seed % 2 == 0)));
     }
 
-    /** With {@code isFixed}, the zones are known before the first log is created, and the nodes stay the same. */
+    /**
+     * Runs the scenario. With {@code isFixed}, the zones are known before the first log is created, and no node is
+     * added or removed.
+     */
     private void play(final boolean isFixed)
     {
         for (final CatalogNode node : whole.machines)
@@ -211,7 +214,10 @@ public final class ZonesRun
         return 2 * mostInOneZone(voters) < MemberSet.size(voters);
     }
 
-    /** Whether any placement survives each zone's loss. Tries them all, to be independent of the planner. */
+    /**
+     * Whether some placement of the replicas survives the loss of any one zone. Tries every placement, so as not to
+     * rely on the production planner.
+     */
     private boolean hasSafePlacement(final long nodes, final int replicas)
     {
         return LongStream.rangeClosed(1, nodes)

@@ -5,10 +5,13 @@ import java.util.Objects;
 
 import io.synod.support.Names;
 
-/** The store keys under which one application records its XA transactions. */
+/**
+ * The store keys under which one application records its XA transactions. A branch is one database's part of a
+ * transaction, and its owner is the process that began it. See {@code docs/internals/xa.md}.
+ */
 public record BranchKeys(String application)
 {
-    /** The prefix of all applications. */
+    /** The key prefix that all applications share. */
     public static final String ROOT = "xa/";
 
     public BranchKeys
@@ -33,25 +36,31 @@ public record BranchKeys(String application)
         return name;
     }
 
-    /** The key of a random id that every Xid includes, so that recovery skips other applications and clusters. */
+    /**
+     * The key that stores the application's random id. Every Xid includes the id, so that recovery can skip the
+     * branches of other applications and clusters.
+     */
     public String id()
     {
         return ROOT + application + "/id";
     }
 
-    /** The key of the highest creation revision of the finished records that were purged. */
+    /** The key that stores the highest creation revision of any finished branch record that was purged. */
     public String purged()
     {
         return table() + "purged";
     }
 
-    /** The key of a consumer's next sequence. */
+    /** The key that stores the next sequence that a consumer reads. */
     public String offset(final String consumer)
     {
         return ROOT + application + "/offsets/" + consumer;
     }
 
-    /** The key of the log position of a consumer's {@link #offset}; valid while both keys have the same revision. */
+    /**
+     * The key that stores a consumer's {@link #offset} as a {@code LogPosition}. Its value is valid only while both
+     * keys have the same revision.
+     */
     public String position(final String consumer)
     {
         return ROOT + application + "/positions/" + consumer;
@@ -63,7 +72,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/committed/" + id;
     }
 
-    /** The prefix of the commands that wait to be appended to a log. */
+    /** The key prefix of the committed commands that wait to be appended to a log. */
     public String outbox(final String log)
     {
         return ROOT + application + "/outbox/" + log + "/";
@@ -81,7 +90,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/tx/";
     }
 
-    /** The leased key that exists while the named process may log decisions. It is never created twice. */
+    /** The leased key that exists while the named process may record commit decisions. It is never created twice. */
     public String owner(final String name)
     {
         return table() + "owner/" + name;
@@ -93,8 +102,8 @@ public record BranchKeys(String application)
     }
 
     /**
-     * The key for a branch that another application or cluster began. It differs from {@link #branch}, because release
-     * 0.1.0 would consider such a branch finished.
+     * The key for a branch that another application or cluster began. It has a different prefix from {@link #branch},
+     * where release 0.1.0 would mistake the branch for a finished one.
      */
     public String foreign(final String id)
     {

@@ -4,10 +4,11 @@ package io.synod.branches;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * What is known about one branch of an XA transaction. A commit decision consists of one record for each branch, all
- * written at one revision. Other records only report a branch that recovery cannot finish.
+ * The stored record of one branch of an XA transaction, that is, of one database's part in it. A commit decision
+ * consists of one record for each branch, all written at one revision. Any other record exists only to report a branch
+ * that recovery cannot finish.
  *
- * @param id        the name of the process that began the branch, a dot, the transaction, a dot, and the branch.
+ * @param id        {@code <process>.<transaction>.<branch>}, where the process is the one that began the branch.
  * @param resource  the name of its database.
  * @param xid       the format id, and the global id and branch qualifier in hexadecimal, separated by colons.
  * @param database  identifies the database that has prepared the branch, in one line; empty if that is unknown.
@@ -35,7 +36,7 @@ public record BranchRecord(
     {
         COMMIT,
         ROLLBACK,
-        /** The decision may have been lost in a restore, or is in another store, so an operator must make it. */
+        /** An operator must decide, because a restore may have lost the decision, or because it is in another store. */
         UNKNOWN
     }
 
@@ -52,9 +53,12 @@ public record BranchRecord(
         FAILED,
         /** The database, or its administrator, has ended the branch, possibly against the verdict. */
         HEURISTIC,
-        /** An operator has given up on the database. The verdict stays, in case it returns. */
+        /** An operator has given up on the database. The verdict is kept in case the database returns. */
         DISMISSED,
-        /** Kept for a while, because a stalled owner may still ask whether its decision was logged. */
+        /**
+         * The branch has ended. The record is kept for a while, because the process that began the branch may have
+         * stalled, and may still ask whether its decision was logged.
+         */
         FINISHED
     }
 
@@ -79,13 +83,16 @@ public record BranchRecord(
         return new BranchRecord(id, verdict, State.FINISHED, resource, xid, database, isForeign, nowMs, detail);
     }
 
-    /** Whether {@link #parse} has understood the record. If not, it must not be changed. */
+    /** Whether {@link #parse} has understood the record. An unreadable record must not be changed. */
     public boolean isReadable()
     {
         return !resource.isEmpty();
     }
 
-    /** Encodes the record. The database goes into the Xid's field, which release 0.1.0 preserves as it is. */
+    /**
+     * Encodes the record. {@code database} is appended to the Xid field, because release 0.1.0 preserves that field
+     * unchanged.
+     */
     public byte[] toBytes()
     {
         return String.join("\n", FORMAT, verdict.name(), state.name(), resource,

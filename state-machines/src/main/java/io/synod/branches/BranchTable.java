@@ -21,7 +21,10 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 
-/** An application's live processes and branch records, as of one revision. */
+/**
+ * An application's live processes and the records of its XA transaction branches, as read from the store at one
+ * revision.
+ */
 public final class BranchTable
 {
     /** The results of {@link #reason} for branches that need attention. */
@@ -111,14 +114,20 @@ public final class BranchTable
         return Condition.isUnchanged(key, value == null ? 0 : value.revision());
     }
 
-    /** Writes a record, unless another process has changed it since this table was read. */
+    /**
+     * Returns a store transaction that writes a record, unless another process has changed it since this table was
+     * read.
+     */
     public Txn replace(final BranchRecord record)
     {
         final String key = keys.of(record);
         return Txn.when(isUnchanged(key)).then(Op.put(key, record.toBytes()));
     }
 
-    /** Deletes an existing record, unless another process has changed it since this table was read. */
+    /**
+     * Returns a store transaction that deletes an existing record, unless another process has changed it since this
+     * table was read.
+     */
     public Txn remove(final String id)
     {
         final String key = keys.of(record(id));

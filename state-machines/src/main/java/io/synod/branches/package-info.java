@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The records that {@code synod-xa} keeps in a store. They are here so that {@code synod xa} can read them without
- * Narayana.
+ * The records that the XA module {@code synod-xa} keeps in a store. They are in this module so that the command {@code
+ * synod xa} can read them without Narayana, the transaction manager.
  *
  * <pre>
  *   BranchTable ---&gt; BranchRecord, BranchKeys

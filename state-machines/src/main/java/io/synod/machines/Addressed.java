@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** A flyweight over a command or query that hides the state machine's name at its start. */
+/** A reusable view of a command or query without its prefix, which names the state machine that it is for. */
 final class Addressed implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query
 {
     private long sequence;

@@ -18,7 +18,10 @@ final class AddressedText
         name.putPrefix(buffer, 0);
     }
 
-    /** Copies the bytes after the name. The result is {@link MachineName#PREFIX_LENGTH} bytes longer. */
+    /**
+     * Returns the reused buffer, filled with the name and then a copy of the bytes. The contents are {@link
+     * MachineName#PREFIX_LENGTH} bytes longer than {@code length}.
+     */
     DirectBuffer of(final DirectBuffer text, final int offset, final int length)
     {
         final int totalLength = MachineName.PREFIX_LENGTH + length;

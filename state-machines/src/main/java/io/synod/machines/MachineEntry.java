@@ -10,7 +10,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 
-/** A named state machine with its timers and bookkeeping. */
+/** One of the named state machines in a {@link StateMachines}, with its timers and bookkeeping. */
 final class MachineEntry
 {
     private static final long HASH = 0x9E3779B97F4A7C15L;
@@ -25,9 +25,9 @@ final class MachineEntry
     private volatile boolean isUsed;
     /** Whether the log's last command was for this machine, or one of its timers fired just before that command. */
     private boolean isChangedLast;
-    /** Whether one of its timers fired after the log's last command. */
+    /** Whether a timer of this machine has fired, or it was notified of a restore, since the log's last command. */
     private boolean isChangedSince;
-    /** The replicated time of a restore from a backup that this machine has yet to be notified of; 0 if none. */
+    /** The replicated time of a restore from a backup, until this machine has been notified of it; otherwise 0. */
     private long restoredNs;
 
     MachineEntry(final MachineName name, final ReplicatedStateMachine machine)
@@ -64,7 +64,7 @@ final class MachineEntry
 
     /**
      * Called after a restore from a backup. An unused machine is notified only just before its first command, because
-     * some members may not have it yet.
+     * until then some members may not run that machine.
      */
     void onRestored(final long timeNs)
     {
@@ -139,7 +139,10 @@ final class MachineEntry
         return new MachinePart(name.key, flags, timers.copy(), snapshot);
     }
 
-    /** Rejects a machine that cannot restore its snapshots, because the log would be truncated up to them. */
+    /**
+     * Throws if the machine does not implement {@code restore}. Its snapshots would let the log be truncated, but could
+     * never be loaded.
+     */
     void checkRestores()
     {
         try
@@ -159,8 +162,8 @@ final class MachineEntry
     }
 
     /**
-     * Reads what a {@link MachinePart} has written after its name. {@code lastRestoredNs} is when the whole log was
-     * last restored from a backup; 0 if never.
+     * Restores this machine from its {@link MachinePart} of a snapshot. The caller has already read the part's name.
+     * {@code lastRestoredNs} is when the whole log was last restored from a backup; 0 if never.
      */
     void restore(final DataInputStream in, final long lastRestoredNs) throws IOException
     {
@@ -179,7 +182,9 @@ final class MachineEntry
         isChangedSince = (flags & CHANGED_SINCE) != 0;
     }
 
-    /** Handles a snapshot that has no part for this machine, because it comes from a release without it. */
+    /**
+     * Handles a snapshot that has no part for this machine, because the member that wrote it did not run this machine.
+     */
     void restoreNothing(final long lastRestoredNs) throws IOException
     {
         if (isUsed)

@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The name of one of several state machines on a log. Its commands and queries start with the name, as 8 bytes of ASCII
- * padded with zeros. {@link MachineLog} adds this prefix.
+ * The name of one of several state machines on a log. Each command and query for that machine starts with the name, as
+ * 8 bytes of ASCII padded with zeros. {@link MachineLog} adds this prefix.
  */
 public final class MachineName
 {

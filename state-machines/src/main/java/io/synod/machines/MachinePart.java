@@ -7,7 +7,7 @@ import java.io.IOException;
 
 import io.synod.ReplicatedStateMachine;
 
-/** One machine's part of a snapshot. */
+/** One named state machine's part of a {@link MachinesSnapshot}. */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record MachinePart(long key, int flags, long[] timers, ReplicatedStateMachine.Snapshot snapshot)
 {

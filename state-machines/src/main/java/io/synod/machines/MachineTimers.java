@@ -11,16 +11,16 @@ import io.synod.ReplicatedStateMachine;
 
 /**
  * Maps one machine's timer ids to the log's timer ids, because machines may use the same ids. A log timer id has the
- * machine's number in its upper half, and the lowest free index of this table in its lower half. The ids depend on this
- * machine alone, so they are the same on members that run more or fewer machines. Allocates only when more timers are
- * set than ever before.
+ * machine's number in its upper half, and an index into this class's table in its lower half. A new timer takes the
+ * lowest free index. The log timer ids thus depend on this machine alone, so they are the same on members that run more
+ * or fewer machines. Allocates only when more timers are set than ever before.
  */
 final class MachineTimers implements ReplicatedStateMachine.Timers
 {
     private static final int NONE = -1;
     private static final int PAGE_LENGTH = Long.SIZE;
 
-    /** The timers at consecutive indexes. */
+    /** A piece of the table, with the timers at consecutive indexes. */
     private static final class Page
     {
         private final long[] ids = new long[PAGE_LENGTH];
@@ -149,7 +149,10 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return copy;
     }
 
-    /** Forgets all timers. Synod replaces the log's timers itself. */
+    /**
+     * Forgets all timers before a snapshot is loaded. The log's timers are not cancelled, because Synod replaces them
+     * with those of the snapshot.
+     */
     void clear()
     {
         indexById.clear();

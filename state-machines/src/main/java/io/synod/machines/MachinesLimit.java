@@ -11,7 +11,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.Caller;
 import io.synod.StateLimit;
 
-/** Combines the limits of several state machines that share the heap. Each checks its own machine's commands. */
+/**
+ * Combines the {@link StateLimit}s of several state machines that share the heap. Each limit checks only the commands
+ * of its own machine.
+ */
 final class MachinesLimit implements StateLimit
 {
     private static final long NOT_NESTED = -1;
@@ -23,7 +26,7 @@ final class MachinesLimit implements StateLimit
     /** Whether each machine may use the heap that the others leave. Otherwise each gets an equal part. */
     private boolean isHeapShared;
 
-    /** If this group is itself nested among other machines, the heap that those machines use. */
+    /** The heap used by state machines outside this group, if the group is nested in a larger one. */
     private volatile long outsideBytes = NOT_NESTED;
 
     MachinesLimit(final StateLimit main, final MachineEntry... machines)
@@ -91,7 +94,7 @@ final class MachinesLimit implements StateLimit
         }
     }
 
-    /** Updates a limit with the heap that the other machines use, and returns it. */
+    /** Informs a limit of how much heap the other machines use, and returns that limit. */
     private StateLimit upToDate(final StateLimit limit)
     {
         if (isHeapShared && (all.length > 1 || outsideBytes != NOT_NESTED))

@@ -13,7 +13,7 @@ import org.agrona.CloseHelper;
 
 import io.synod.ReplicatedStateMachine;
 
-/** The concatenated snapshots of all machines. */
+/** The snapshot of a {@link StateMachines}: the concatenated snapshots of all its machines. */
 final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSM" and the version. */
@@ -36,7 +36,10 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
         return ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(FIRST_FORMAT).putInt(0).array();
     }
 
-    /** Returns null if any machine does not support snapshots. All machines then depend on the log. */
+    /**
+     * Takes a snapshot of all machines. Returns null if any of them does not support snapshots, in which case all of
+     * them must be rebuilt from the log.
+     */
     static MachinesSnapshot take(final MachineEntry[] machines, final long restoredNs)
     {
         final MachinesSnapshot taken = new MachinesSnapshot(restoredNs);

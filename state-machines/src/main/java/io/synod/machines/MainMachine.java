@@ -37,7 +37,10 @@ public final class MainMachine implements ReplicatedStateMachine
 
     private final ReplicatedStateMachine main;
     private final StateMachines others = new StateMachines();
-    /** Whether a named machine has had a command, or may have had one that a restore lost. */
+    /**
+     * Whether a named machine has had a command. Also set by a restore from a backup, which may have lost such a
+     * command.
+     */
     private boolean hasOthers;
 
     public MainMachine(final ReplicatedStateMachine main)

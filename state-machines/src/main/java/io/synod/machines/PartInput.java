@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/** Reads one part that a {@link PartOutput} wrote, and reports end of stream at its end. */
+/**
+ * Reads one state machine's part of a snapshot, as {@link PartOutput} wrote it. The stream ends where the part ends.
+ */
 final class PartInput extends InputStream
 {
     /** The smallest read buffer that the JDK's streams use. */

@@ -7,7 +7,9 @@ import java.util.List;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** Checks Chronicle Map's prerequisites, because its own errors for missing ones are misleading. */
+/**
+ * Checks Chronicle Map's prerequisites, because Chronicle Map reports a missing prerequisite with a misleading error.
+ */
 final class ChroniclePrerequisites
 {
     private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";
@@ -24,8 +26,8 @@ final class ChroniclePrerequisites
     }
 
     /**
-     * Checks the class path and the flags. Disables Chronicle Map's startup banner, and its usage reports in case
-     * another library depends on {@code chronicle-analytics}.
+     * Checks the class path and the JVM flags. Also disables Chronicle Map's startup banner and its usage reports. It
+     * would send those reports if another library put {@code chronicle-analytics} on the class path.
      *
      * @throws IllegalStateException if something is missing; the message names what to add.
      */

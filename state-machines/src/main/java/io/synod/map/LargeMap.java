@@ -28,18 +28,18 @@ import io.synod.machines.refusal.NoMachine;
  * }</pre>
  * This class is thread-safe, and copies keys and values.
  * <p>
- * <b>Errors.</b> If a key or value is too long, nothing is sent and the future fails with
- * {@link IllegalArgumentException}. If the map is full, it fails with {@link MapFullException}. Otherwise futures fail
+ * <b>Errors.</b> If a key or value is too long, nothing is sent and the future fails with {@link
+ * IllegalArgumentException}. If the map is full, the future fails with {@link MapFullException}. Otherwise futures fail
  * as for {@link OrderedLog#submit} and {@link OrderedLog#query}.
  */
 public final class LargeMap
 {
     /** Maximum length of a key in bytes. */
     public static final int MAX_KEY_LENGTH = 4 << 10;
-    /** Maximum length of a value in bytes, which follows from the maximum length of a result. */
+    /** Maximum length of a value in bytes, slightly less than the maximum length of a state machine's result. */
     public static final int MAX_VALUE_LENGTH =
         ReplicatedStateMachine.Reply.MAX_LENGTH - ReplicatedStateMachine.Reply.MAX_LENGTH / 64;
-    /** Maximum size limit of a map: 1 TiB. */
+    /** The highest size limit that {@link #resize} accepts: 1 TiB. */
     public static final long MAX_LIMIT = 1L << 40;
 
     private final OrderedLog log;

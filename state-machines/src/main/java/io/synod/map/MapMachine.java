@@ -48,7 +48,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
 {
     /** The overhead in bytes that is counted for each entry, in addition to its key and value. */
     public static final int ENTRY_COST = 32;
-    /** The limit of a new map. */
+    /** The size limit of a new map, in bytes. */
     static final long FIRST_LIMIT = 1L << 30;
     private static final long PRIME = 0x9E3779B97F4A7C15L;
 
@@ -151,7 +151,9 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return Message.ofNumbers(Message.DONE, found);
     }
 
-    /** Whether a change fits the limit. It always does if no entry grows, so that a full map can be emptied. */
+    /**
+     * Whether a change fits the limit. A change in which no entry grows always fits, so that a full map can be emptied.
+     */
     private boolean fits(final List<byte[]> fields)
     {
         long upperBound = 0;

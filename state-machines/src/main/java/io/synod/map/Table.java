@@ -13,10 +13,10 @@ import net.openhft.chronicle.map.MapEntry;
 import net.openhft.chronicle.map.MapSegmentContext;
 
 /**
- * The entries, in a Chronicle Map. Keys are hashed to segments. A segment starts as one tier of memory; when that is
- * full it gets another tier, and becomes slightly slower.
+ * Stores the entries of a {@link MapMachine} in a Chronicle Map. Keys are hashed to segments. A segment starts with one
+ * block of memory, called a tier. When that is full, the segment gets another tier and becomes slightly slower.
  * <p>
- * A snapshot is written segment by segment while the machine keeps running. A change to a segment that is not yet
+ * A snapshot is written segment by segment while the state machine keeps running. A change to a segment that is not yet
  * written stores the old value next to the new one ({@link Versions}). Old values are thus off the heap too, and a
  * command waits for at most one segment to be copied, about 2 ms. Blocking commands for the whole snapshot would be
  * simpler, but takes a second per million entries.
@@ -27,7 +27,9 @@ final class Table implements AutoCloseable
     private static final int SEGMENT_SHARE = 2 << 20;
     private static final int MIN_SEGMENTS = 4;
     private static final int MAX_SEGMENTS = 1 << 16;
-    /** The bytes of a tier: enough for the longest key and two longest values. The OS commits only used pages. */
+    /**
+     * The length of a tier in bytes: enough for the longest key and two longest values. The OS commits only used pages.
+     */
     private static final int TIER_LENGTH = 9 << 18;
     private static final int TIER_ENTRIES = 2 << 10;
     private static final int CHUNK_LENGTH = 32;
@@ -41,7 +43,7 @@ final class Table implements AutoCloseable
 
     private final ChronicleMap<byte[], byte[]> map;
     final int segments;
-    /** The snapshot still needs the segments from this one on. */
+    /** The first segment that the current snapshot has not yet written; {@link #segments} if there is no snapshot. */
     private int firstFrozen;
     private boolean isClosed;
 
@@ -213,7 +215,7 @@ final class Table implements AutoCloseable
         }
     }
 
-    /** Frees the memory. If a snapshot is being written, that happens when it ends. */
+    /** Frees the memory. If a snapshot is being written, the memory is freed when the snapshot ends. */
     @Override
     public synchronized void close()
     {

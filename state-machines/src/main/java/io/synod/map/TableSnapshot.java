@@ -10,7 +10,7 @@ import java.util.Map;
 
 import io.synod.ReplicatedStateMachine;
 
-/** The map as it was between two commands. */
+/** A snapshot of the map as it was between two commands. Later commands can be applied while it is written. */
 record TableSnapshot(Table table, long limit, long entries) implements ReplicatedStateMachine.Snapshot
 {
     static final int FORMAT = 1;

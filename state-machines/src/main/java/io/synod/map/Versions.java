@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Encodes a key's value in the table. While a snapshot still needs the key's earlier (frozen) value, both are stored.
- * Null means a missing key.
+ * Encodes a key's value for storage in the {@link Table}. While a snapshot still needs the key's earlier (frozen)
+ * value, both are stored. Null means a missing key.
  * <pre>
  *   SINGLE  value
  *   CHANGED length of the frozen value, or -1; frozen value; value

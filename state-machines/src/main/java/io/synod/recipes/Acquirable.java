@@ -33,8 +33,8 @@ public class Acquirable extends StoreUser
     private final UnaryOperator<List<KeyValue>> awaited;
 
     /**
-     * Creates an exclusive lock. Each waiter puts a key under the prefix. The value begins with the kind and a space,
-     * and ends with the label, which is for operators and other processes to read.
+     * Creates an exclusive lock. Each waiter puts a key under the prefix. The key's value begins with {@code kind} and
+     * a space, and ends with {@code label}, a text for operators and other processes to read.
      */
     Acquirable(final Store store, final String prefix, final String kind, final String label)
     {
@@ -42,8 +42,9 @@ public class Acquirable extends StoreUser
     }
 
     /**
-     * Creates a lock with a custom admission rule. From the keys ahead of a waiter, {@code awaited} selects those that
-     * block it; the waiter checks again when one of them is deleted. If it selects none, the waiter has the lock.
+     * Creates a lock with a custom admission rule. Given the keys ahead of a waiter in the queue, {@code awaited}
+     * returns those that block the waiter. If there are none, the waiter has the lock. Otherwise it checks again when
+     * one of them is deleted.
      */
     Acquirable(
         final Store store,
@@ -137,7 +138,7 @@ public class Acquirable extends StoreUser
 
     void begin(final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
-        // tryAcquire must not wait until the cluster is back.
+        // Retry through an outage only if the caller may wait, which tryAcquire() may not.
         Outcomes.then(mayWait ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(),
             lease -> join(lease, held, mayWait), held::completeExceptionally);
     }

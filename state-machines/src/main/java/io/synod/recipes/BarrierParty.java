@@ -50,7 +50,7 @@ final class BarrierParty extends StoreUser implements WatchListener
     {
         Outcomes.then(passed, (revision, thrown) -> leave());
         keys.start();
-        // A party that joins before it has read the keys could miss that the barrier has opened.
+        // Read the keys before joining, or this party could miss that the barrier has opened.
         Outcomes.then(keys.started(), nothing -> join(), passed::completeExceptionally);
         return passed;
     }
@@ -186,12 +186,12 @@ final class BarrierParty extends StoreUser implements WatchListener
         }
         else if (thrown != null || !done.succeeded())
         {
-            // The parties may have changed meanwhile, and this one may be the last again.
+            // Check again: the parties may have changed meanwhile, and this party may still be the last.
             openIfLast();
         }
     }
 
-    /** The store was closed. */
+    /** Fails the wait when the keys can no longer be watched, for example because the store was closed. */
     @Override
     public void onEnd(final Throwable why)
     {

@@ -4,7 +4,10 @@ package io.synod.recipes;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Tracks the threads that are running a recipe's callbacks, which must not wait for those callbacks to return. */
+/**
+ * Tracks which threads are inside a recipe's callbacks. Such a thread must not wait for the callbacks to return, for
+ * example in {@code close}, because it would wait for itself.
+ */
 final class Callers
 {
     private final Set<Thread> inside = ConcurrentHashMap.newKeySet();

@@ -33,7 +33,10 @@ public final class Candidate implements AutoCloseable
     private boolean isClosed;
     /** How many attempts in a row have failed with {@link Reason#CLUSTER_REPLACED}. */
     private int replacements;
-    /** The delay before rejoining. It doubles after each failure to lead, so that retries do not fill the disk. */
+    /**
+     * The delay before rejoining. It doubles with each {@link #onFailure}, so that rapid retries do not fill the
+     * members' disks.
+     */
     private long pauseMs = MIN_PAUSE_MS;
 
     Candidate(final Store store, final Acquirable lock, final ElectionListener listener)
@@ -78,8 +81,9 @@ public final class Candidate implements AutoCloseable
     }
 
     /**
-     * Whether the store's log is gone for good. After a restore from a backup, the cluster's main log fails only the
-     * requests in flight, whereas a named log fails all later ones too.
+     * Whether the store's log is permanently gone. A few {@code CLUSTER_REPLACED} failures in a row are tolerated.
+     * After a restore from a backup, the main log fails only the requests in flight that way, whereas a named log fails
+     * all later requests too.
      */
     private synchronized boolean isLogGone(final Throwable thrown)
     {
@@ -191,7 +195,7 @@ public final class Candidate implements AutoCloseable
         return lossReported;
     }
 
-    /** As {@link #leave}, but waits for it to complete, unless it is called from the listener. */
+    /** Calls {@link #leave} and waits for it to complete. Does not wait if called from the listener. */
     @Override
     public void close()
     {

@@ -9,8 +9,8 @@ import io.synod.store.Op;
 
 /**
  * An element of a {@link DistributedQueue} that this process is working on. Call {@link #done} when the work is
- * finished: that removes it from the queue. If it is closed without that call, or this process dies, the element
- * becomes available again.
+ * finished: that removes the element from the queue. If this object is closed without that call, or this process dies,
+ * the element becomes available again.
  */
 public final class ClaimedElement implements AutoCloseable
 {
@@ -65,7 +65,7 @@ public final class ClaimedElement implements AutoCloseable
         return Outcomes.await(doneAsync());
     }
 
-    /** As {@link #done}, without blocking. {@link #close} waits for it. */
+    /** As {@link #done}, without blocking. A later {@link #close} waits for the removal to complete. */
     public CompletableFuture<Boolean> doneAsync()
     {
         return end(true).thenApply(wasThere -> wasThere && isDone.get());
@@ -82,13 +82,13 @@ public final class ClaimedElement implements AutoCloseable
     /**
      * Puts the element back at its old position in the queue, unless {@link #done} was called.
      *
-     * @return a future that completes when others can get it.
+     * @return a future that completes when other consumers can get the element.
      */
     public CompletableFuture<Void> release()
     {
         return end(false).thenAccept(wasThere ->
         {
-            // If the claim was already lost, others can get the element too.
+            // Ignore the result: others can also get the element if the claim was already lost.
         });
     }
 

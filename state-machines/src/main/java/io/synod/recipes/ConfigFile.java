@@ -70,7 +70,7 @@ final class ConfigFile
         Files.setLastModifiedTime(file, FileTime.fromMillis(System.currentTimeMillis() - age.toMillis()));
     }
 
-    /** Replaces the file atomically, also across a crash. */
+    /** Replaces the file atomically, so that a crash leaves either the old or the new contents. */
     void write(final Map<String, String> texts, final Duration age) throws IOException
     {
         final StringBuilder lines = new StringBuilder(

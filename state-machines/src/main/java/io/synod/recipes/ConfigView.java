@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The configuration as this process sees it: the latest values from the cluster, overlaid with its own changes that the
- * watch has not yet delivered.
+ * The values of a {@link LiveConfig} as this process sees them. They are the latest values from the cluster, overlaid
+ * with this process's own changes that the watch has not yet delivered.
  */
 final class ConfigView
 {

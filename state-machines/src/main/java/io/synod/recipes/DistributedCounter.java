@@ -42,7 +42,7 @@ public final class DistributedCounter
      * Adds to the counter.
      *
      * @param delta may be negative.
-     * @return the new value. As long as all processes only count up, no other call returns it.
+     * @return the new value. As long as all processes only count up, no other call returns the same value.
      * @throws InterruptedException    if this thread is interrupted while it waits. The number may have been added.
      * @throws UnknownOutcomeException if it is unknown whether the number was added. Retry only if counting twice does
      *                                 no harm.

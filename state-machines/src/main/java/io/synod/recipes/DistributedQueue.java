@@ -10,7 +10,7 @@ import io.synod.store.KeyValue;
 import io.synod.store.Store;
 
 /**
- * A first-in, first-out queue of work for processes on different machines. Each element goes to one of them.
+ * A first-in, first-out queue of work for processes on different machines. Each element goes to one process.
  * <pre>{@code
  * DistributedQueue mails = DistributedQueue.of(store, "mails");
  * mails.put("to anna".getBytes(UTF_8));
@@ -37,7 +37,7 @@ public final class DistributedQueue
 
     /**
      * Returns the queue with the given name. Any thread may use it. Reuse the object: threads that wait on the same
-     * instance share their requests.
+     * instance share their requests to the cluster.
      *
      * @param store contains the queue, in the keys {@code queues/NAME//...}.
      */
@@ -70,7 +70,7 @@ public final class DistributedQueue
      *
      * @throws InterruptedException    if this thread is interrupted while it waits. An element that arrived at the same
      *                                 moment is put back.
-     * @throws UnknownOutcomeException if it is unknown whether an element was removed. If so, it is lost.
+     * @throws UnknownOutcomeException if it is unknown whether an element was removed. A removed element is lost.
      */
     public KeyValue take() throws InterruptedException
     {
@@ -102,8 +102,8 @@ public final class DistributedQueue
     }
 
     /**
-     * Claims the first element that is not claimed, and waits for one if there is none. It stays in the queue
-     * until {@link ClaimedElement#done}, and becomes free again if this process dies.
+     * Claims the first unclaimed element, and waits for one if there is none. The element stays in the queue until
+     * {@link ClaimedElement#done}, and becomes free again if this process dies.
      *
      * @return the element; close it after use.
      * @throws InterruptedException if this thread is interrupted while it waits. It has then claimed nothing.

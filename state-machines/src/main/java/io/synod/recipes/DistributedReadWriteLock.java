@@ -12,7 +12,7 @@ import io.synod.store.Store;
  *     search();
  * }
  * }</pre>
- * It is fair: readers that come after a waiting writer wait for it.
+ * It is fair: a reader that arrives while a writer is waiting queues after that writer.
  */
 public final class DistributedReadWriteLock
 {

@@ -87,7 +87,7 @@ public final class DistributedRegister
      * @return whether the value was set.
      * @throws InterruptedException    if this thread is interrupted while it waits. The value may have been set.
      * @throws UnknownOutcomeException if it is unknown whether the value was set. If no other process sets the same
-     *     value, {@link #get} shows which.
+     *     value, {@link #get} reveals the outcome.
      */
     public boolean compareAndSet(final byte[] expected, final byte[] value) throws InterruptedException
     {

@@ -8,16 +8,16 @@ package io.synod.recipes;
 public interface ElectionListener
 {
     /**
-     * This process is the leader now. If this method throws, the process gives up the leadership and rejoins the
-     * election after a pause, which grows up to 10 seconds.
+     * Called when this process becomes the leader. If this method throws, the process gives up the leadership and
+     * rejoins the election after a pause, which grows up to 10 seconds.
      *
      * @param leadership reports whether the process still leads, and has the fencing token of this leadership.
      */
     void onElected(HeldLock leadership);
 
     /**
-     * This process is no longer the leader. It automatically rejoins the election. Called after {@link #onElected} has
-     * returned, so a long {@code onElected} should check {@link HeldLock#isHeld}.
+     * Called when this process is no longer the leader. The process automatically rejoins the election. This call waits
+     * until {@link #onElected} has returned, so a long-running {@code onElected} should check {@link HeldLock#isHeld}.
      */
     void onLost();
 }

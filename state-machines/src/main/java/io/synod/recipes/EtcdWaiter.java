@@ -18,8 +18,8 @@ import io.synod.store.Txn;
 import io.synod.store.Watch;
 
 /**
- * Waits for a lock as etcd clients do, with a key that ends with its lease id. The oldest key holds the lock. Only the
- * lease distinguishes waiters, so each has a dedicated lease, which it revokes when it leaves.
+ * Waits for a lock as etcd clients do, by putting a key whose name ends with the waiter's lease id. The oldest key
+ * holds the lock. Only the lease distinguishes waiters, so each has a dedicated lease, which it revokes when it leaves.
  */
 final class EtcdWaiter extends StoreUser implements LockWaiter
 {
@@ -31,7 +31,7 @@ final class EtcdWaiter extends StoreUser implements LockWaiter
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private volatile long created;
 
-    /** The keys of all waiters begin with the prefix. Waiting begins with {@link #join}. */
+    /** Creates a waiter, which does nothing until {@link #join}. The keys of all waiters begin with {@code prefix}. */
     EtcdWaiter(final Store store, final String prefix, final HeldLease lease)
     {
         super(store, prefix);

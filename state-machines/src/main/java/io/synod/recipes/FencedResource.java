@@ -6,11 +6,12 @@ import java.util.function.Supplier;
 
 /**
  * Protects a resource from processes that have lost their lock and do not know it yet. A process may be paused for a
- * minute in the middle of its work, while another one acquires the lock; when it wakes up, this class rejects it.
+ * minute in the middle of its work, while another one acquires the lock; when the first process resumes, this class
+ * rejects its requests.
  * <p>
- * It remembers the highest {@link HeldLock#fencingToken} it has seen, and rejects lower ones. Use it where the resource
- * is, for instance in the server that writes the files, not in the process that holds the lock. Store {@link #greatest}
- * with the data, and pass it to the constructor after a restart.
+ * This class remembers the highest {@link HeldLock#fencingToken} it has seen, and rejects lower ones. Use it where the
+ * resource is, for instance in the server that writes the files, not in the process that holds the lock. Store {@link
+ * #greatest} with the data, and pass it to the constructor after a restart.
  */
 public final class FencedResource
 {

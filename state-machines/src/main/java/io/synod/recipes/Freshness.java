@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import io.synod.store.Store;
 import io.synod.store.StoreStatus;
 
-/** Tracks when a copy of some keys was last known to be up to date, by polling the store's revision. */
+/**
+ * Tracks when a local copy of store keys ({@link LiveKeys}) was last known to be up to date, by polling the store's
+ * revision.
+ */
 final class Freshness implements AutoCloseable
 {
     static final long CHECK_MS = 2_000;
@@ -25,8 +28,8 @@ final class Freshness implements AutoCloseable
     private boolean isAsking;
 
     /**
-     * Starts polling. {@code age} is the age of the data in use until the keys arrive. {@code onAnswer} is called after
-     * each reply, and may block.
+     * Starts polling. {@code age} is the age of the data that the caller uses until the keys have been read. {@code
+     * onAnswer} is called after each poll, and may block.
      */
     Freshness(final Store store, final LiveKeys keys, final Duration age, final Runnable onAnswer)
     {
@@ -64,7 +67,7 @@ final class Freshness implements AutoCloseable
         }
         catch (final OutOfMemoryError ex)
         {
-            // An exception would cancel the timer.
+            // Swallow the error, because it would cancel the periodic check.
             synchronized (this)
             {
                 isAsking = false;
@@ -103,7 +106,9 @@ final class Freshness implements AutoCloseable
         onAnswer.run();
     }
 
-    /** Once the copy reaches the polled revision, it is known to be current as of the time of that poll. */
+    /**
+     * Marks the copy as up to date as of the last poll, if the copy has reached the revision that the poll returned.
+     */
     private void confirm()
     {
         if (askedRevision != 0 && keys.revision() >= askedRevision)

@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 /**
  * A lock, permit or leadership that this process holds until it is closed or lost.
  * <p>
- * No other process can acquire it before {@link #lost} completes, unless this whole process was paused: then another
- * process may already hold the lock when this one resumes. So pass the {@link #fencingToken} to whatever the lock
- * protects, and have it reject lower tokens: see {@link FencedResource}.
+ * Normally, no other process can acquire the lock before {@link #lost} completes. But if this whole process is paused,
+ * another process may already hold the lock when this one resumes. So pass the {@link #fencingToken} to the resource
+ * that the lock protects, and have the resource reject lower tokens: see {@link FencedResource}.
  */
 public final class HeldLock implements AutoCloseable
 {
@@ -41,7 +41,7 @@ public final class HeldLock implements AutoCloseable
     /**
      * Releases the lock. If the cluster cannot be reached, the release is retried until the lease expires.
      *
-     * @return a future that completes when the next process can acquire it.
+     * @return a future that completes when the next process can acquire the lock.
      */
     public CompletableFuture<Void> release()
     {

@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.store.Op;
 
-/** A name that this process owns until it is closed or lost: {@link UniqueNames#hold}. */
+/**
+ * A unique name that this process owns until it closes this object or loses the name. Returned by {@link
+ * UniqueNames#hold}.
+ */
 public final class HeldName implements AutoCloseable
 {
     private final String name;
@@ -48,7 +51,7 @@ public final class HeldName implements AutoCloseable
     {
         return leasedKey.release(Op.delete(key)).thenAccept(wasThere ->
         {
-            // If the name was already lost, others can take it too.
+            // Ignore the result: others can also take the name if it was already lost.
         });
     }
 

@@ -9,14 +9,17 @@ import io.synod.store.Store;
 final class KeyPrefixes
 {
     private static final String END = "//";
-    /** Leaves space for the suffixes that recipes add to a key. */
+    /** The maximum length of a name. It leaves space for the suffixes that recipes add to a key. */
     private static final int MAX_BYTES = Store.MAX_KEY_LENGTH - 128;
 
     private KeyPrefixes()
     {
     }
 
-    /** The prefix that etcd clients use for a name. As in etcd, the prefixes of other names may begin with it. */
+    /**
+     * The prefix that etcd clients use for a name. As in etcd, prefixes can overlap: that of {@code a} also covers
+     * {@code a/b}.
+     */
     static String ofEtcd(final String name)
     {
         checkLength(Objects.requireNonNull(name, "name must not be null"));

@@ -12,7 +12,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 
 /**
- * Elects one leader among several processes, and a new one when it is gone:
+ * Elects one leader among several processes, and a new one when that leader is gone:
  * <pre>{@code
  * try (Candidate me = LeaderElection.of(store, "scheduler").run("host-7", new ElectionListener()
  * {
@@ -23,7 +23,7 @@ import io.synod.store.Store;
  */
 public final class LeaderElection extends StoreUser
 {
-    /** The text of a candidate is the third field of its value. */
+    /** The text passed to {@link #run} is the third space-separated field in the value of the candidate's key. */
     private static final int TEXT = 3;
 
     private LeaderElection(final Store store, final String prefix)

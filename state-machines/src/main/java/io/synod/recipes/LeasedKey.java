@@ -14,8 +14,8 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * A key that this process has put with a lease, until it is released or the lease is lost. Its value is unique, so that
- * a release never deletes a key that has since passed to another owner.
+ * A key that this process has put with a lease. The process holds the key until it releases it or loses the lease. The
+ * key's value is unique, so that a release never deletes a key that has since passed to another owner.
  */
 final class LeasedKey
 {
@@ -28,7 +28,9 @@ final class LeasedKey
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final AtomicBoolean isReleasing = new AtomicBoolean();
     private final Runnable onLost = this::onLost;
-    /** Completes when pending re-puts of the key are done; a release waits for it. Guarded by this object. */
+    /**
+     * Completes when the pending writes of {@link #keep} are done. A release waits for them. Guarded by this object.
+     */
     private CompletableFuture<?> putBack = CompletableFuture.completedFuture(null);
 
     /** The key must already have been put, although its lease may have ended since. */
@@ -46,14 +48,19 @@ final class LeasedKey
         return !over.isDone() && lease.isHeld();
     }
 
-    /** From now on, puts the key again whenever another client deletes it, for as long as it is held. */
+    /**
+     * From now on, puts the key again whenever another client deletes it, for as long as this process holds the key.
+     */
     void keep()
     {
         final LiveKeys live = LiveKeys.of(store, KeyRange.of(key), this::onChanges);
         Outcomes.then(over, (nothing, thrown) -> live.close());
     }
 
-    /** An empty list of changes means that the key may be missing, so it is treated like a deletion. */
+    /**
+     * Puts the key again if it was deleted. An empty list of changes counts as a deletion, because the key may be
+     * missing.
+     */
     private synchronized void onChanges(final List<Change> changes)
     {
         final boolean isSeen = !changes.isEmpty() && !changes.get(changes.size() - 1).isDeleted();
@@ -71,8 +78,9 @@ final class LeasedKey
     }
 
     /**
-     * Releases the key once: if it still exists, runs the steps, which must delete it. The future never fails. It
-     * yields whether the steps ran: false if the key was lost, or if that can no longer be known.
+     * Releases the key: if it still exists, runs the steps, which must delete it. Only the first call has an effect.
+     * The future never fails. It yields true if the steps ran, and false if the key was lost or the outcome can no
+     * longer be known.
      */
     CompletableFuture<Boolean> release(final Op... steps)
     {

@@ -47,7 +47,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private final ConfigFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
-    /** The listeners. This list's monitor guards it, and is held while they are called. */
+    /** The listeners. Guarded by the list's own monitor, which is also held while they are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;
@@ -160,7 +160,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
         }
     }
 
-    /** Updates the file's modification time, to record that its texts are still current. */
+    /** Updates the file's modification time, to record that its values are still current. */
     private void touchFile()
     {
         if (file == null || keys.readRevision() == 0)
@@ -249,7 +249,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * Removes a value for all processes. The removal becomes visible as a change by {@link #set} does.
+     * Removes a value for all processes. The removal becomes visible in the same way as a {@link #set}.
      *
      * @throws InterruptedException if this thread is interrupted while it waits. The value may have been removed.
      */
@@ -284,8 +284,8 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     }
 
     /**
-     * The time since the values were last known to be up to date. While the cluster can be reached, it stays below 4
-     * seconds.
+     * The time since the values were last known to be up to date. While the cluster can be reached, this time stays
+     * below 4 seconds.
      *
      * @throws IllegalStateException as {@link #get}.
      */

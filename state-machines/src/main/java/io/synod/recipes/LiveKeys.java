@@ -71,12 +71,12 @@ public final class LiveKeys implements AutoCloseable
     /**
      * Copies a range of keys and follows their changes.
      *
-     * @param listener called first with all existing keys, possibly none, then with each change. If the store no longer
-     *                 has changes that this process missed, the listener gets the differences. Calls are made one at a
-     *                 time, and may block. If the listener throws, the exception is printed and it still gets the next
-     *                 change, unless it implements {@link WatchListener#onEnd}: then that is called, and the copy is
-     *                 closed. {@code onEnd} is also called if the store is closed, or if its named log was dropped or
-     *                 replaced by a restore.
+     * @param listener called first with all existing keys, possibly none, then with each change. If this process has
+     *     missed changes that the store no longer has, the keys are read again and the listener gets the differences.
+     *     Calls are made one at a time, and may block. If the listener throws, the exception is printed and the
+     *     listener still gets the next change. But if it overrides {@link WatchListener#onEnd}, the copy is closed
+     *     instead and {@code onEnd} is called. {@code onEnd} is also called if the store is closed, or if its named log
+     *     was dropped or replaced by a restore.
      * @return the copy; close it to stop following the store.
      */
     public static LiveKeys of(final Store store, final KeyRange range, final WatchListener listener)
@@ -95,8 +95,9 @@ public final class LiveKeys implements AutoCloseable
     }
 
     /**
-     * Reads all keys, and then watches them. After a restore from a backup, the cluster's main log fails one read and
-     * then uses the new cluster, whereas a named log fails every read.
+     * Reads all keys, and then watches them. Retries a failed read, unless the log is gone or two reads in a row fail
+     * with {@code CLUSTER_REPLACED}. After a restore from a backup, the main log fails only one read that way, whereas
+     * a named log fails every read.
      */
     private void start(final boolean wasReplaced)
     {
@@ -195,7 +196,10 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Applies the changes, and returns them with their previous values. Returns none if already applied. */
+    /**
+     * Applies the changes, and returns them with their previous values. Returns an empty list if they were already
+     * applied.
+     */
     private synchronized List<Change> apply(final List<Change> received)
     {
         final List<Change> changes = new ArrayList<>();
@@ -237,7 +241,10 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /** Whether the listener overrides {@code onEnd}. If not, the copy must continue, or it would go stale unnoticed. */
+    /**
+     * Whether the listener overrides {@code onEnd}. If it does not, the copy must survive the listener's exceptions,
+     * because nobody would notice that the copy had closed.
+     */
     private boolean overridesOnEnd()
     {
         try

@@ -4,7 +4,7 @@ package io.synod.recipes;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A place in the queue for a lock, which implements a {@link HeldLock} once the lock is granted. */
+/** One request in the queue for a lock. Once the lock is granted, a {@link HeldLock} delegates to it. */
 interface LockWaiter
 {
     /** The fencing token, which is higher than every earlier holder's. */
@@ -17,13 +17,13 @@ interface LockWaiter
     CompletableFuture<Void> over();
 
     /**
-     * Passes the lock to the next waiter after notifying the application: {@code afterRelease} is called once {@link
-     * #over} has completed, and its future is awaited. Completes when the cluster has the release, or the lease is
-     * lost.
+     * Releases the lock. First completes {@link #over}, then calls {@code afterRelease}, which can notify the
+     * application. The lock passes to the next waiter only after the future from {@code afterRelease} has completed.
+     * The returned future completes when the cluster has recorded the release, or when the lease is lost.
      */
     CompletableFuture<Void> leave(Supplier<? extends CompletableFuture<?>> afterRelease);
 
-    /** Releases the lock, or stops waiting for it, without waiting for a notification. */
+    /** Releases the lock, or stops waiting for it, without an {@code afterRelease} step. */
     default CompletableFuture<Void> leave()
     {
         return leave(() -> CompletableFuture.completedFuture(null));

@@ -25,7 +25,10 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.support.Causes;
 
-/** Waits for futures of a store, and retries after failures that a recipe can recover from. */
+/**
+ * Helpers for the futures that a store returns. They wait for results, and retry after failures that a recipe can
+ * recover from.
+ */
 final class Outcomes
 {
     private static final long PAUSE_MS = 200;
@@ -82,7 +85,7 @@ final class Outcomes
         }
     }
 
-    /** Marks a future whose result is not needed, and which may fail. */
+    /** Does nothing. Calling it documents that a future's result and failure are deliberately ignored. */
     static void ignore(final CompletionStage<?> stage)
     {
         // The stage is already running.
@@ -100,8 +103,8 @@ final class Outcomes
     }
 
     /**
-     * Waits, and cancels the future if this thread is interrupted. {@code giveBack} gets a result that arrived at the
-     * same moment, which the caller will not see.
+     * Waits, and cancels the future if this thread is interrupted. If the result arrives at the same moment, the caller
+     * never sees it, so it is passed to {@code giveBack} for cleanup.
      */
     static <T> T await(final CompletableFuture<T> future, final Consumer<? super T> giveBack)
         throws InterruptedException
@@ -121,7 +124,7 @@ final class Outcomes
         }
     }
 
-    /** Cancels a future, and gives back its result if that has just arrived. */
+    /** Cancels a future. If its result has already arrived, passes the result to {@code giveBack} for cleanup. */
     static <T> void cancel(final CompletableFuture<T> future, final Consumer<? super T> giveBack)
     {
         if (!future.cancel(false))
@@ -161,7 +164,10 @@ final class Outcomes
         }
     }
 
-    /** Converts a failure to an unchecked exception, but rethrows this thread's interrupt while it sent the request. */
+    /**
+     * Converts a failure to an unchecked exception. If this thread was interrupted while it sent the request, throws
+     * that {@link InterruptedException} instead.
+     */
     private static RuntimeException unchecked(final Throwable cause) throws InterruptedException
     {
         if (cause instanceof InterruptedException interrupted && Thread.interrupted())
@@ -179,7 +185,9 @@ final class Outcomes
             isUnknown(thrown) ? untilKnown(task) : CompletableFuture.failedFuture(Causes.unwrap(thrown)));
     }
 
-    /** Runs a task with the store's shared lease, and again with the next lease if that one had already ended. */
+    /**
+     * Runs a task with the store's shared lease, and retries with the next shared lease if the lease had already ended.
+     */
     static <T> CompletableFuture<T> withLease(
         final Store store, final Function<HeldLease, CompletableFuture<T>> task)
     {

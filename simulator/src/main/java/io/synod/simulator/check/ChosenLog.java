@@ -16,9 +16,10 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 
 /**
- * The global view that no member has: which value was accepted at which ballot, and which is chosen because a phase-2
- * quorum of voters has durably accepted it at one ballot. A value is identified by its origin ballot, at which it was
- * first proposed. Checks I1, I4, I5, I7 and I8 of {@code docs/internals/protocol-invariants.md} on every update.
+ * The global view of the log, which no member has. It records which value was accepted at which ballot, and which
+ * values are chosen. A value is chosen once a phase-2 quorum of voters has durably accepted it at one ballot. A value
+ * is identified by its origin ballot: the ballot at which it was first proposed. Checks I1, I4, I5, I7 and I8 of {@code
+ * docs/internals/protocol-invariants.md} on every update.
  */
 public final class ChosenLog
 {
@@ -30,8 +31,8 @@ public final class ChosenLog
     }
 
     /**
-     * A membership, and the slot of the entry that established it. The initial membership has slot 0, and its
-     * incarnations are unknown.
+     * A membership, and the slot of the entry that established it. The initial membership has slot 0, and the
+     * incarnations of its members are unknown.
      */
     private record Change(long slot, Group group)
     {
@@ -141,7 +142,7 @@ public final class ChosenLog
         }
     }
 
-    /** Checks that a slot that a member has learned to be decided is chosen, with the same value. */
+    /** Called when a member learns that a slot is decided. Checks that the slot is chosen, and with the same value. */
     public void onDecided(final int memberId, final long slot, final long originBallot)
     {
         Violation.check(chosenOrigin.get(slot) != Ballot.NONE, "I9", "decided before chosen", memberId, slot);
@@ -156,7 +157,10 @@ public final class ChosenLog
         return decidedThrough;
     }
 
-    /** Checks that a quorum has voted at the leader's ballot for a slot that the leader has decided. */
+    /**
+     * Called when a leader decides a slot. Checks that a quorum has voted for it at the leader's ballot, unless it was
+     * already chosen at a lower ballot.
+     */
     public void onLeaderDecided(final long ballot, final long slot)
     {
         final Membership membership = before(slot).group().membership();

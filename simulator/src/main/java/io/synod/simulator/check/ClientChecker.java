@@ -9,8 +9,8 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
- * Checks clients against the total order (I14): a command is sent under only one session and request id, the order
- * contains only commands that were sent, and a session reported as closed really is closed.
+ * Checks clients against the total order of decided commands (invariant I14): a command is sent under only one session
+ * and request id, the order contains only commands that were sent, and a session reported as closed really is closed.
  */
 public final class ClientChecker
 {
@@ -28,7 +28,7 @@ public final class ClientChecker
     {
         final long command = order.numberOf(sessionId, requestId, buffer, offset);
         final long[] name = nameOf.putIfAbsent(command, new long[]{ sessionId, requestId });
-        // A producer resends in its next session what the previous one has not stored.
+        // Producers are exempt: they resend in a new session the commands that the previous session did not store.
         Violation.check(
             name == null || name[0] == sessionId && name[1] == requestId || ProducerChecker.isTagged(command), "I14",
             "a command is sent under a second name", command, sessionId, requestId);
@@ -47,7 +47,7 @@ public final class ClientChecker
         Violation.check(!sessionsEnded.contains(sessionId), "I14", "a session that has ended begins again", sessionId);
     }
 
-    /** Checks that a session is closed in the log, when its client is notified that it has ended. */
+    /** Called when a client is notified that its session has ended. Checks that the session is closed in the log. */
     public void onSessionEnded(final long sessionId)
     {
         sessionsEnded.add(sessionId);

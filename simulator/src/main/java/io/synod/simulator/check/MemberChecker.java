@@ -41,8 +41,9 @@ public final class MemberChecker
 
     /**
      * Creates a checker for a member that has not started yet. {@code incarnation} is the number of earlier members
-     * with this id, and {@code digest} identifies this one; 0 matches any. All members share {@code runOfBallot}, which
-     * records in which run of its owner (from one start to the next crash) each ballot was used.
+     * with this id. {@code digest} identifies this incarnation, and 0 matches any. All members share {@code
+     * runOfBallot}, which maps each ballot to the run of the member that used it. A run lasts from a start to the next
+     * crash.
      */
     public MemberChecker(
         final int memberId,
@@ -95,7 +96,8 @@ public final class MemberChecker
 
     /**
      * Checks the member's state after a restart. All records on its disk must have been passed to {@link #onDurable}.
-     * {@code installed} is the snapshot whose interrupted installation it completed at startup, or null.
+     * {@code installed} is null unless the member completed an interrupted snapshot installation at startup; then it is
+     * that snapshot's record.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)
     {
@@ -198,8 +200,8 @@ public final class MemberChecker
     }
 
     /**
-     * Whether a previous incarnation used this ballot only to prepare. Nothing was accepted at it then, so a new
-     * incarnation, which may not know of it, can safely reuse it.
+     * Whether a previous incarnation used this ballot only to prepare. If so, nothing was accepted at the ballot, and a
+     * new incarnation that is unaware of the ballot can safely reuse it.
      */
     private boolean wasOnlyPreparedByOther(final long ballot, final long before, final long runId)
     {

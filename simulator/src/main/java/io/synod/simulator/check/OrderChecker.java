@@ -19,7 +19,8 @@ import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
- * The total order as clients see it, built from the first member that decides each slot. Checks that:
+ * The total order of commands, as clients see it. Each slot's entry is taken from the first member that decides it.
+ * Checks that:
  * <ul>
  * <li>sequences are dense, each session's requests appear once and in order, and time never decreases (I12);
  * <li>all members have the same session table at the same slot (I13);
@@ -178,7 +179,10 @@ public final class OrderChecker
         return before == null;
     }
 
-    /** Compares the session table of the first member that reaches a slot with the table derived from the order. */
+    /**
+     * Compares a member's session table with the table derived from the order. Called for the first member that reaches
+     * a slot.
+     */
     private void checkSessions(final int memberId, final long slot, final SessionTable sessions)
     {
         Violation.check(
@@ -224,7 +228,7 @@ public final class OrderChecker
         return sessionId <= slots && !lastRequestOf.containsKey(sessionId);
     }
 
-    /** The command with a sequence, counted from 1. */
+    /** The unique number of the command at a sequence. Sequences start at 1. */
     public long commandAt(final long sequence)
     {
         return commands.get((int)sequence - 1);

@@ -9,8 +9,8 @@ import java.util.Set;
 import io.synod.memory.MemoryRecord;
 
 /**
- * Checks that only its owner moves or removes a named subscription, and that only an administrator reassigns it (I15).
- * In each run, only one subscription has owners.
+ * Checks that a named subscription is moved or removed only by its owner, and that only an administrator reassigns it
+ * (I15). In each run, only one subscription has owners.
  */
 public final class OwnerChecker
 {
@@ -23,8 +23,8 @@ public final class OwnerChecker
 
     private final Map<Proposed, String> clients = new HashMap<>();
     /**
-     * The clients to which an administrator has assigned the subscription. {@code assigned} has those whose assignment
-     * is in the log.
+     * The clients to which an administrator has asked to assign the subscription. Once an assignment is in the log, the
+     * client is also in {@link #assigned}.
      */
     private final Set<String> assignees = new HashSet<>();
     private final Set<String> assigned = new HashSet<>();

@@ -78,7 +78,7 @@ public final class PositionChecker
         }
     }
 
-    /** A subscription's position according to the order; 0 if there is no such name. */
+    /** A subscription's position according to the decided log; 0 if there is no such name. */
     public long positionOf(final String name)
     {
         return positions.getOrDefault(name, 0L);

@@ -15,8 +15,9 @@ import io.synod.protocol.EntryKind;
 import io.synod.session.ProducerState;
 
 /**
- * Checks producers (I22) and atomic appends (I23) in the decided log. It derives each producer's numbers from the
- * contents of the commands, and compares them with what leaders write and what clients receive.
+ * Checks producers (I22) and atomic appends (I23) in the decided log. A producer numbers its commands, and each
+ * simulated command contains its number. The checker compares these numbers with what leaders write and what clients
+ * receive.
  */
 public final class ProducerChecker
 {
@@ -157,7 +158,8 @@ public final class ProducerChecker
     }
 
     /**
-     * Checks that an acknowledged number is in the log. {@code sequence} is 0 if the log no longer knows the sequence.
+     * Checks that the acknowledged command with this number is in the log. {@code sequence} is 0 if the log no longer
+     * knows the command's sequence.
      */
     public void onAcknowledged(final String name, final long number, final long sequence)
     {
@@ -178,7 +180,10 @@ public final class ProducerChecker
         Violation.check(isFenced, "I22", "a producer is fenced, but nobody has replaced it", instance, epoch);
     }
 
-    /** Checks that a producer's name has expired, when the log reports that it does not know the producer's numbers. */
+    /**
+     * Called when the log reports that it does not know a producer's numbers. Checks that the name has expired at some
+     * point.
+     */
     public void onForgotten(final String name)
     {
         Violation.check(names.get(name).hasEverExpired, "I22", "a name is forgotten before it expires");

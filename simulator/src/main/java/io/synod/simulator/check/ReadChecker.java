@@ -5,8 +5,8 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 
 /**
- * Issues one read after another at a member while it believes that it leads. A confirmed read must see every slot that
- * any member knew to be decided when the read began (I18).
+ * Issues one linearizable read after another at a member, for as long as the member believes that it leads. A confirmed
+ * read must see every slot that any member knew to be decided when the read began (I18).
  */
 public final class ReadChecker
 {

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.check;
 
-/** An invariant is violated. */
+/** Thrown when a checker finds that an invariant is violated. It fails the simulation run. */
 public final class Violation extends RuntimeException
 {
     private static final long serialVersionUID = 1L;
 
     private final String invariant;
 
-    /** {@code invariant} is a name from section 9 of {@code docs/internals/protocol-invariants.md}. */
+    /**
+     * Creates a violation. {@code invariant} is a name from section 9 of {@code docs/internals/protocol-invariants.md}.
+     */
     public Violation(final String invariant, final String message)
     {
         super(invariant + ": " + message);

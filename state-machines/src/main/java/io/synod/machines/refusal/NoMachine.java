@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
-/** The response to a request that addresses no state machine: a distinctive marker, followed by a message. */
+/** The response to a request that names no existing state machine: a distinctive marker, followed by a message. */
 public final class NoMachine
 {
     private static final byte[] MARK = "\0synod.no-machine\0".getBytes(StandardCharsets.US_ASCII);
@@ -27,8 +27,8 @@ public final class NoMachine
     }
 
     /**
-     * Advice for a {@code client} class that was given the plain log although the members run several machines; null if
-     * the answer is not such a refusal.
+     * Returns advice for the user of a {@code client} class if the answer is this refusal; otherwise null. The advice
+     * assumes that the client was given the plain log, although the members run several state machines.
      */
     public static String adviceFor(final byte[] answer, final Class<?> client)
     {

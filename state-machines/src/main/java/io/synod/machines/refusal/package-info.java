@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The response to requests that address no state machine, shared by the code that sends it and reads it.
+ * The response to requests that name no existing state machine. Both the code that sends it and the code that reads it
+ * use this package.
  *
  * <pre>
  *   StateMachines --NoMachine--&gt; MachineLog, Store, LargeMap
