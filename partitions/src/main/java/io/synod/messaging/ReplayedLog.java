@@ -15,7 +15,10 @@ import io.synod.messaging.codec.MalformedException;
 import io.synod.recovery.copy.LogCopy;
 import io.synod.recovery.copy.OfflineContext;
 
-/** Replays a copy of a log, and reports the messages that the log applies and the messages that leave its outbox. */
+/**
+ * Replays a surviving copy of a log for {@code synod recover}. It reports the messages that the log applies and the
+ * messages that leave its outbox, so that {@link MessageLinks} can compare each sender with its targets.
+ */
 final class ReplayedLog implements ReplicatedStateMachine
 {
     /** Receives each message that the log applies, with the sequence of the command that delivered it. */
@@ -24,7 +27,7 @@ final class ReplayedLog implements ReplicatedStateMachine
         void onApplied(Batch batch, long number, byte[] message, long sequence);
     }
 
-    /** Replaces the application's state machine, so that only the numbers of messages are replayed. */
+    /** Stands in for the application's state machine when only the messages' sequence numbers are needed. */
     private static final class Ignoring implements MessagingMachine
     {
         @Override
@@ -50,7 +53,10 @@ final class ReplayedLog implements ReplicatedStateMachine
     final Map<Integer, Long> received;
     /** The replayed state machine; null for a target of atomic appends, which has no outbox. */
     final MessagingWrapper wrapper;
-    /** The last acknowledged number by target. A {@link #scan} needs this map, because its outbox stays empty. */
+    /**
+     * The number of the last acknowledged message, by target. After a {@link #scan}, the outbox cannot provide these
+     * numbers, because no application has put messages into it.
+     */
     final Map<String, Long> acknowledged = new HashMap<>();
 
     private final LogCopy copy;
@@ -62,7 +68,7 @@ final class ReplayedLog implements ReplicatedStateMachine
     /**
      * Replays a copy into a state machine.
      *
-     * @param removed    receives the target of each message that an acknowledgement removes, and that message.
+     * @param removed    is called for each message that an acknowledgement removes from the outbox, with its target.
      * @param renumbered receives each target whose messages an earlier recovery has renumbered.
      */
     ReplayedLog(

@@ -11,12 +11,14 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * A {@link LogPosition} stored as three ordinary offsets of an appender, so that release 0.1.0 can store it too.
+ * A {@link LogPosition} as an {@link AtomicAppender} stores it: in three of its offsets (named {@code long} values that
+ * a batch updates atomically). Using ordinary offsets keeps the format compatible with release 0.1.0.
  *
- * @param sequence      the offset with the position's own name, which release 0.1.0 also reads and moves.
+ * @param sequence      the position's sequence. This offset has the same name as the position, and is the only one that
+ *                      release 0.1.0 reads and updates.
  * @param timeNs        the position's time.
  * @param idAndChecksum the log's id, and a checksum of the other two fields. The checksum no longer matches if only the
- *                      sequence was moved.
+ *                      sequence was updated.
  */
 record StoredPosition(long sequence, long timeNs, long idAndChecksum)
 {
@@ -28,7 +30,7 @@ record StoredPosition(long sequence, long timeNs, long idAndChecksum)
             (long)position.logId() << Integer.SIZE | checksum(position.nextSequence(), position.timeNs()));
     }
 
-    /** Never returns 0, which is the value of an offset that was never moved. */
+    /** Never returns 0, which is the value of an offset that was never set. */
     private static long checksum(final long sequence, final long timeNs)
     {
         return (sequence * MIX ^ timeNs) * MIX >>> Integer.SIZE | 1;
@@ -48,7 +50,7 @@ record StoredPosition(long sequence, long timeNs, long idAndChecksum)
 
     /**
      * Reads the three offsets with one query each. A batch may commit between the queries, so if the checksum does not
-     * match, it reads again until it gets the same values twice.
+     * match, the queries are repeated until it matches or they return the same values twice.
      */
     static CompletableFuture<StoredPosition> read(final AppenderLink link, final String name)
     {

@@ -17,13 +17,16 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Looks up the targets of each batch before it is submitted, because the appender's state machine cannot see the
- * catalog. Nothing is cached: a target may be dropped at any time. Batches that arrive during a round of lookups share
- * the next round.
+ * Checks, before an {@link AtomicAppender} submits a batch, that the batch's target logs exist and accept this
+ * appender. The appender's state machine cannot do so, because it cannot see the catalog of logs. Nothing is cached: a
+ * target may be dropped at any time. Batches that arrive during a round of lookups share the next round.
  */
 final class TargetCheck
 {
-    /** One batch. {@code round} completes with the finished lookups of its round, by target. */
+    /**
+     * A batch that is waiting for its check. {@code round} completes when all lookups of the batch's round have
+     * finished, and maps each target's name to its lookup.
+     */
     private record Waiter(Collection<String> targets, CompletableFuture<Map<String, CompletableFuture<Integer>>> round)
     {
     }

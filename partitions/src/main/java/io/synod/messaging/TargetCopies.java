@@ -5,7 +5,8 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * The options for copies of the targets of atomic appenders.
+ * Adjusts the options of a log that is restored under another name, if an {@link AtomicAppender} appends to the
+ * original log.
  *
  * @hidden
  */
@@ -17,7 +18,7 @@ public final class TargetCopies
     {
     }
 
-    /** Returns options with which a copy of a log is readable, but receives nothing from the original's appender. */
+    /** Returns the options for the copy. It remains readable, but receives nothing from the original's appender. */
     public static LogOptions detached(final LogOptions original)
     {
         return AtomicAppender.isTarget(original) ? original.withProperty(TargetMachine.DETACHED, "true") : original;

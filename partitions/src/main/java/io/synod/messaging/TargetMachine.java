@@ -13,16 +13,19 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, a courier may append a
- * command twice, or before an earlier one that was lost. Readers must skip such commands. This machine records their
- * sequences, so that a {@link TargetReader} can start anywhere in the log.
+ * The state machine of a log that an {@link AtomicAppender} appends to. After a failover, the appender's {@link
+ * Courier} may deliver a command twice, or deliver a command whose predecessor was lost. Readers must skip such
+ * commands. This machine records their sequences, so that a {@link TargetReader} can start anywhere in the log.
  */
 final class TargetMachine implements ReplicatedStateMachine
 {
     static final String KIND = "atomic-target";
-    /** The log's property that names the only appender that may write to it. */
+    /** The log's property that names the only appender that may write to the log. */
     static final String APPENDER = "atomic.appender";
-    /** Marks a restored copy. No appender may write to it, but its replay still needs {@link #APPENDER}. */
+    /**
+     * The property that marks a log restored under another name. No appender may write to such a log, but it keeps
+     * {@link #APPENDER}, which is needed to replay its existing commands.
+     */
     static final String DETACHED = "atomic.detached";
 
     private static final int FORMAT = 1;

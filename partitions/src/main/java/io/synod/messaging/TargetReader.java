@@ -21,7 +21,7 @@ import io.synod.support.Causes;
 /**
  * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
  * The reader queries the {@link TargetMachine} about each command until it finds a valid one. From then on, it can
- * decide by the commands' numbers alone.
+ * decide without queries, from the consecutive numbers that the appender gives its commands.
  */
 final class TargetReader implements CommandHandler
 {
@@ -51,8 +51,8 @@ final class TargetReader implements CommandHandler
     {
         if (sequence <= lastSequence)
         {
-            // The handler may now be in another subscription, as after a restore. The old numbers would then make new
-            // commands look like duplicates.
+            // The sequence went back, so this reader may have been reused for another subscription, as after a restore.
+            // Forget the recorded numbers, which would make new commands look like duplicates.
             received.clear();
         }
         lastSequence = sequence;

@@ -7,8 +7,9 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * Keeps all commands of an atomic appender's target, although a log with a state machine is normally truncated after
- * snapshots. If the target's options have no minimum size or age, they are stored with a size that no log reaches.
+ * Makes the target log of an {@link AtomicAppender} keep all its commands by default. A log with a state machine is
+ * normally truncated after snapshots. So if the user has set no retention size or age, the stored options get a
+ * retention size that no log reaches.
  *
  * @hidden
  */
@@ -22,14 +23,17 @@ public final class TargetRetention
     {
     }
 
-    /** Returns the options as the user has chosen them. Options of other logs are unchanged. */
+    /**
+     * Returns the options as the user chose them, without the added retention size. If the log is not an appender's
+     * target, its options are returned unchanged.
+     */
     public static LogOptions chosen(final LogOptions stored)
     {
         return AtomicAppender.isTarget(stored) && stored.retentionBytes().orElse(0) == EVERYTHING ?
             stored.withoutRetentionBytes() : stored;
     }
 
-    /** Applies a change to the chosen options of any log, and returns the options to store. */
+    /** Applies a change to the {@link #chosen} options of any log, and returns the options to store. */
     public static LogOptions apply(final UnaryOperator<LogOptions> change, final LogOptions stored)
     {
         return stored(change.apply(chosen(stored)));

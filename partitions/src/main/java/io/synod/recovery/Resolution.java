@@ -15,8 +15,9 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.transactions.partition.StoreRepair;
 
 /**
- * Replays copies of logs that end at different points in time, and appends the commands that let them work together
- * again. It never removes a command.
+ * Makes the logs of a surviving member consistent with each other, for {@code synod recover}. The member's copies of
+ * the logs may end at different points in time. This class replays them and appends commands that repair the
+ * differences. It never removes a command.
  */
 public final class Resolution
 {
@@ -28,8 +29,8 @@ public final class Resolution
      * Repairs the copies, and returns the findings, most serious first.
      *
      * @param copies must have distinct names and ids.
-     * @param kinds  the kinds of state machine, by name. Links from a log of any other kind are repaired without
-     *               checks.
+     * @param kinds  the kinds of state machine, by name. If a log's kind is missing here, the flow of messages from
+     *               that log is repaired without checks.
      */
     public static List<Finding> resolve(
         final Collection<? extends LogCopy> copies, final Map<String, MachineKind> kinds)

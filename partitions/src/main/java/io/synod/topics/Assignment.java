@@ -43,7 +43,10 @@ public final class Assignment
     private boolean isMoved = true;
     private boolean wasSeekCalled;
 
-    /** A version of the errors. Values alone would not do: they may change back while a later value is being stored. */
+    /**
+     * The errors with a version number, which shows whether they have been stored. Comparing values would not suffice:
+     * the errors may change back to the stored value while a different value is being stored.
+     */
     record Errors(PartitionErrors value, long version)
     {
     }
@@ -68,9 +71,10 @@ public final class Assignment
     }
 
     /**
-     * Returns a number that is higher for each later assignment of this partition in this group. An external system
-     * can reject a stalled consumer by keeping the highest token that it has seen. Tokens start again if the topic is
-     * dropped and created again (see {@link TopicInfo#id}), or if {@link Topics#repair} replaces its log of groups.
+     * Returns a number that is higher for each later assignment of this partition in this group. An external system can
+     * reject a stalled consumer by keeping the highest token that it has seen. Tokens start again if the topic is
+     * dropped and created again (see {@link TopicInfo#id}), or if {@link Topics#repair} replaces the log that stores
+     * its consumer groups.
      *
      * @return at least 1; 0 for a consumer without a group.
      */
@@ -97,12 +101,12 @@ public final class Assignment
     }
 
     /**
-     * Continues at another record. Call it on the polling thread: between polls, from the handler or from the
-     * {@link AssignmentListener}.
+     * Sets the next record to deliver. Call this method on the polling thread: between polls, from the handler or from
+     * the {@link AssignmentListener}.
      *
      * @param sequence the sequence of the next record to deliver; or 0 for the oldest retained record. If it is beyond
-     *                 the end of the partition, the consumer logs a warning and waits for it. To resume at an offset
-     *                 that you have stored, use {@link #seek(LogPosition)}.
+     *                 the end of the partition, the consumer logs a warning and waits for that record. To resume at an
+     *                 offset that you have stored, use {@link #seek(LogPosition)}.
      */
     public void seek(final long sequence)
     {
@@ -177,7 +181,10 @@ public final class Assignment
         return offsets;
     }
 
-    /** Returns an offset with this sequence. Prefers the current one, whose timestamp allows a stricter check. */
+    /**
+     * Returns an offset with this sequence. Reuses the current offset if it matches, because its timestamp lets a later
+     * consumer verify the position more strictly.
+     */
     private GroupOffset offsetAt(final long sequence)
     {
         final GroupOffset current = offset();

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * Notified of the partitions that a consumer gains and loses. Calls are made during {@link TopicConsumer#poll}, before
  * that poll delivers any record, and during {@link TopicConsumer#close}. They never overlap with the handler of
- * records. They may block, for example to wait for a commit. An exception reaches the caller of that method.
+ * records. They may block, for example to wait for a commit. An exception propagates to the caller of {@code poll} or
+ * {@code close}.
  */
 public interface AssignmentListener
 {

@@ -61,8 +61,8 @@ public final class ConsumerGroup
 
     /**
      * Returns the records that the group's consumers are retrying or have stopped at, in the order of their partitions.
-     * Consumers report them within a second. A failure outlasts its listener, until another consumer gets the
-     * partition or the group is reset.
+     * Consumers report them within a second. A failure is still listed after its listener has closed, until another
+     * consumer gets the partition or the group is reset.
      *
      * @throws InterruptedException if this thread is interrupted.
      */
@@ -72,7 +72,8 @@ public final class ConsumerGroup
     }
 
     /**
-     * Sets the offsets of all partitions, and creates the group if it is new. It clears their failures and counts.
+     * Sets the offsets of all partitions, and creates the group if it is new. Also clears the partitions' failures and
+     * error counts.
      *
      * @param start the next record to deliver in each partition. A time in the future means {@link Start#now}.
      * @throws InterruptedException if this thread is interrupted.
@@ -117,9 +118,9 @@ public final class ConsumerGroup
     }
 
     /**
-     * Moves each offset that does not fit its partition to the first record that the group has not seen. Use it after
-     * a {@link PartitionException} with {@link Reason#INVALID_POSITION}. It skips no record, and leaves valid offsets
-     * as they are.
+     * Moves each invalid offset to the first record that the group has not seen. An offset becomes invalid if, for
+     * example, its partition is replaced or restored from a backup. Use this method after a {@link PartitionException}
+     * with {@link Reason#INVALID_POSITION}. It skips no record, and leaves valid offsets as they are.
      *
      * @return the partitions whose offsets were moved, in ascending order.
      * @throws InterruptedException if this thread is interrupted.
@@ -177,7 +178,8 @@ public final class ConsumerGroup
         }
         catch (final LogTruncatedException ex)
         {
-            // The consumer reports this gap, and an operator must accept it explicitly.
+            // Retention has deleted unread records. Keep the offset: the consumer reports the gap, and an operator must
+            // accept it explicitly.
             return Optional.empty();
         }
         catch (final PositionException ex)
@@ -211,8 +213,9 @@ public final class ConsumerGroup
     }
 
     /**
-     * Stores the start offsets of all partitions at once, so that they do not depend on when a consumer claims each
-     * partition. In an existing group, the start does not apply to added partitions.
+     * Creates the group by storing the start offsets of all partitions at once, so that they do not depend on when a
+     * consumer claims each partition. If the group exists, {@code start} does not apply to partitions that were added
+     * after the topic was created.
      */
     void createIfAbsent(final Start start) throws InterruptedException
     {
@@ -238,7 +241,8 @@ public final class ConsumerGroup
             }
             if (!added.isEmpty())
             {
-                // Another consumer may have created the group meanwhile, before these partitions were added.
+                // Store the added partitions' offsets only if the group is still new. Another consumer may have created
+                // it meanwhile, before these partitions were added.
                 steps.add(0, Txn.when(keys.hasNoOffsets()).then(added.toArray(Op[]::new)));
             }
             await("join", store -> store.commit(Txn.of(steps.toArray(Op[]::new))));

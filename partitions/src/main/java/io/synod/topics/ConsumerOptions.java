@@ -87,8 +87,8 @@ public final class ConsumerOptions
     }
 
     /**
-     * Sets how long the partitions of a dead consumer wait before they move. The default is 10 seconds. The lease is
-     * renewed in the background, however long the handler takes.
+     * Sets how long the partitions of a dead consumer wait before they move to other consumers. The default is 10
+     * seconds. The lease is renewed in the background, however long the handler takes.
      *
      * @param newLease from 2 seconds to a year.
      */
@@ -174,7 +174,7 @@ public final class ConsumerOptions
     }
 
     /**
-     * Sets the most records that {@link Topic#listenInBatches} passes to one call. The default is 500.
+     * Sets the maximum number of records that {@link Topic#listenInBatches} passes to one call. The default is 500.
      *
      * @param records from 1 to 100,000.
      */
@@ -184,8 +184,9 @@ public final class ConsumerOptions
     }
 
     /**
-     * Keeps a listener running while the JVM exits. By default, a listener in a group closes itself then, so that it
-     * hands over on SIGTERM. Use this if your own shutdown hook or framework closes the listener at the right moment.
+     * Keeps a listener running while the JVM exits. By default, a listener in a group closes itself then, so that its
+     * partitions move to other consumers on SIGTERM. Use this if your own shutdown hook or framework closes the
+     * listener at the right moment.
      */
     public ConsumerOptions withoutShutdownHook()
     {

@@ -21,7 +21,9 @@ import io.synod.topics.format.GroupOffset;
  */
 final class Consumers
 {
-    /** How long an exit waits for handlers. {@link io.synod.node.AtExit} gives up at about the same time. */
+    /**
+     * How long the JVM's exit waits for running handlers. {@link io.synod.node.AtExit} gives up at about the same time.
+     */
     private static final long EXIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private Consumers()

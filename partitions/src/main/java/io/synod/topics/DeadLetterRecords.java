@@ -17,7 +17,10 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.topics.format.RecordFormat;
 
-/** Stores a dead letter in a topic: the original record, with its origin and the cause in added headers. */
+/**
+ * Appends a dead letter (a record that a consumer could not process) to a topic. The new record is the original one,
+ * with added headers that describe its origin and the cause of the failure.
+ */
 final class DeadLetterRecords
 {
     private static final String PREFIX = "dead-letter.";
@@ -45,8 +48,8 @@ final class DeadLetterRecords
     }
 
     /**
-     * Appends, and retries with less detail if that is too long. Only the log's leader knows the size limit, and it
-     * never stores a command that is too long.
+     * Appends the dead letter, and retries with fewer headers if it is rejected as too long. The length cannot be
+     * checked first, because only the log's leader knows the limit. A rejected command is never stored.
      */
     private static CompletableFuture<Long> append(
         final OrderedLog log, final RecordFormat original, final DeadLetter letter, final Detail detail)

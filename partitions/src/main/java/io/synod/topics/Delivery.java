@@ -11,7 +11,10 @@ import io.synod.SynodException;
 /** How records reach the application. A handler of single records gets batches of one. */
 record Delivery<T>(Codec<T> codec, int maxBatch, Consumer<List<TopicRecord<T>>> handler)
 {
-    /** Ends the poll with its cause, which is not the fault of a record, so the error policy does not apply. */
+    /**
+     * Thrown by a handler to make the poll fail with this exception's cause. No record is at fault, so the error policy
+     * does not apply.
+     */
     static final class Aborted extends RuntimeException
     {
         private static final long serialVersionUID = 1;

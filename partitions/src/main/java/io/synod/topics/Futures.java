@@ -31,7 +31,7 @@ final class Futures
         return new SynodException(Causes.reasonOf(cause), "cannot " + action + ": " + cause.getMessage(), cause);
     }
 
-    /** The results in order. Fails if any fails, but only after all have completed. */
+    /** Returns the futures' results in order. Fails if any future fails, but only after all have completed. */
     static <T> CompletableFuture<List<T>> all(final List<CompletableFuture<T>> futures)
     {
         return CompletableFuture.allOf(futures.toArray(CompletableFuture[]::new))

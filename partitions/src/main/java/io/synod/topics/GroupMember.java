@@ -110,7 +110,10 @@ final class GroupMember
         return offsets.commitPositions(readers.assignments());
     }
 
-    /** Commits what is finished, without waiting, in case the running handler does not return in time. */
+    /**
+     * Starts to commit the offsets of finished records, without waiting. Called when the consumer closes, in case the
+     * running handler does not return in time.
+     */
     void commitEarly()
     {
         if (options.commitInterval().isPresent() && !store.isClosed())
@@ -222,7 +225,7 @@ final class GroupMember
         final long[] owners = new long[partitionCount];
         Arrays.setAll(owners, partition -> Optional.ofNullable(view.get(keys.owner(partition))).map(KeyValue::lease)
             .filter(owner -> owner != self).orElse(Shares.NO_OWNER));
-        // The view may lag behind this member's own requests.
+        // Trust the local assignments, because the view of the store may not yet show this member's own claims.
         final List<Assignment> held = readers.assignments();
         held.forEach(each -> owners[each.partition()] = self);
 
@@ -248,8 +251,8 @@ final class GroupMember
     }
 
     /**
-     * Starts added partitions at their first record. A group that was created while they were being added has no
-     * offsets for them.
+     * Returns the operation that starts partitions at their first record if they were added after the topic's creation
+     * and have no offset. A group that was created while they were being added has no offsets for them.
      */
     private Stream<Op> startAdded(final List<Integer> partitions)
     {
@@ -336,7 +339,10 @@ final class GroupMember
         return readers.assignments().stream().filter(each -> !each.isCommitted() && each.isHeld()).toList();
     }
 
-    /** Stores the errors separately, because a failing partition has no new offset whose commit would include them. */
+    /**
+     * Stores the partitions' changed errors. Errors are also stored with each commit of an offset, but a failing
+     * partition has no new offset to commit.
+     */
     private void reportErrors()
     {
         if (report.isDone())
@@ -368,8 +374,8 @@ final class GroupMember
     /** Commits for the last time, and leaves the group. */
     void close()
     {
-        // End the lease explicitly. Closing the store would end it too, but the caller's next requests could overtake
-        // that.
+        // End the lease explicitly. Closing the store would end it too, but the caller's next requests could then reach
+        // the cluster before the lease ends.
         final HeldLease last = lease;
         try (store; live; last)
         {

@@ -30,7 +30,7 @@ final class GroupStatuses
     }
 
     /**
-     * Reads the groups whose name, followed by a slash, starts with the prefix.
+     * Reads the status of each group for which {@code name + "/"} starts with the prefix.
      *
      * @param ends finds the end of a partition, or reports that it is unknown.
      */

@@ -23,22 +23,26 @@ import io.synod.failure.SynodFailure;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * The partitions of an open topic. While the topic is in use, its callers look up partition 0 in the catalog every few
- * seconds, and so learn of added partitions. This needs no thread, and does not wake the topic's logs. Thread-safe.
+ * The partitions of an open topic. To notice added partitions, calls that use the topic look up partition 0 in the
+ * catalog every few seconds; that log's options contain the partition count. This needs no thread, and does not wake
+ * the topic's logs. Thread-safe.
  */
 final class KnownPartitions
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long MAX_AGE_NS = TimeUnit.SECONDS.toNanos(5);
-    /** The longest wait for one lookup, from its start, so that an unavailable catalog delays a producer only once. */
+    /**
+     * The maximum wait for a lookup. It is measured from the lookup's start, so that an unavailable catalog delays a
+     * producer only once per lookup.
+     */
     private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The catalog's response to a request sent at {@code askedNs}. The list of logs only grows between states. */
+    /** The catalog's response to a request sent at {@code askedNs}. A later state never has fewer logs. */
     private record State(TopicInfo info, List<OrderedLog> logs, long askedNs)
     {
     }
 
-    /** A lookup in the catalog. {@code end} never fails. */
+    /** A lookup in the catalog. {@code end} completes normally when it ends, even if the lookup fails. */
     private record Lookup(long startNs, CompletableFuture<Void> end)
     {
     }
@@ -113,7 +117,7 @@ final class KnownPartitions
         }
     }
 
-    /** Refreshes the list if it lacks this partition, which the caller may have learned of elsewhere. */
+    /** Refreshes the list of partitions if it lacks this one. The caller may have learned of it elsewhere. */
     void lookUp(final int partition)
     {
         if (partition >= logs().size() && partition < TopicLogs.MAX_PARTITIONS)
@@ -152,7 +156,10 @@ final class KnownPartitions
         }
     }
 
-    /** Asks the catalog now. If the topic was dropped, nothing changes: its logs report that. */
+    /**
+     * Starts a lookup immediately. If the topic was dropped, nothing changes here; requests to its logs will fail
+     * instead.
+     */
     CompletableFuture<Void> refresh()
     {
         final long askedNs = clock.nanoTime();
@@ -167,7 +174,10 @@ final class KnownPartitions
         return TopicLogs.partitionsOf(first) > 0 && TopicLogs.topicIdOf(first).equals(Integer.toString(info().id()));
     }
 
-    /** Whether a failure is permanent. A closed client and a restored cluster are left for the logs to report. */
+    /**
+     * Whether a failure is permanent. Excludes a closed client and a restored cluster, because requests to the topic's
+     * logs report those failures anyway.
+     */
     private static boolean isPermanent(final Throwable thrown)
     {
         return SynodException.failureOf(thrown).map(SynodFailure::reason)

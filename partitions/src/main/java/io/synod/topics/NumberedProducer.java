@@ -23,16 +23,18 @@ import io.synod.topics.format.RecordFormat;
  * Open it with {@link Topic#openProducer}.
  * <p>
  * <b>Numbers.</b> The application gives each record a number, such as a line of a file or the id of a row. Numbers must
- * rise, and may have gaps. After a restart, it sends again from its first unacknowledged record, or from any earlier
- * one. Each record is then in the topic once, also if partitions were added meanwhile. A number must always identify
- * the same record. Duplicates are detected until retention deletes the original, and for at most 366 days without use.
+ * rise, and may have gaps. After a restart, the application sends again from its first unacknowledged record, or from
+ * any earlier one. Each record is then in the topic once, also if partitions were added meanwhile. A number must always
+ * identify the same record. A duplicate is detected unless retention has deleted the original, or the name has been
+ * unused for 366 days.
  * <p>
  * <b>Failures.</b> The producer resends automatically after a failover. If the codec fails, the future fails with
  * {@link IllegalArgumentException}, and nothing is sent. Any other failure ends the producer: all later sends fail too.
- * Close it, open the name again, and resend. The reason {@link Reason#PRODUCER_FENCED} means that another instance has
- * opened the name.
+ * Close it, open a new producer with the same name, and resend. The reason {@link Reason#PRODUCER_FENCED} means that
+ * another instance has opened the name.
  * <p>
- * Any thread may call these methods, in the order of the numbers. Timeouts and callbacks are as for {@link Producer}.
+ * Any thread may call these methods, but the calls must be made in ascending order of the numbers. Timeouts and
+ * callbacks are as for {@link Producer}.
  *
  * @param <T> the type of the values.
  */
@@ -60,7 +62,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     static <T> NumberedProducer<T> open(final Topic topic, final String name, final Producer<T> encoder)
         throws InterruptedException
     {
-        // Check the right to read now. Otherwise its absence would be noticed only after the first crash.
+        // Check the permission to read the topic now. A missing permission would otherwise be noticed only after the
+        // first crash.
         topic.await(topic.partitionLog(0)::endSequence, "read the " + topic + " for a numbered producer");
         final PartitionProducers partitions = new PartitionProducers(topic, name);
         try
@@ -76,8 +79,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     }
 
     /**
-     * Sends a record, unless the topic has it. The record gains the header {@code synod.number}. When partitions have
-     * been added, one call waits until all earlier records are acknowledged.
+     * Sends a record, unless the topic already contains it. The record gains the header {@code synod.number}. The first
+     * call that uses newly added partitions blocks until all earlier records are acknowledged.
      *
      * @param number positive, with at most 18 digits, and higher than in the previous call.
      * @return a future that completes when the record is committed; with an empty result if it was a duplicate.
@@ -92,7 +95,7 @@ public final class NumberedProducer<T> implements AutoCloseable
 
     /**
      * Like {@link #send}, for several records that are stored atomically as by {@link Producer#sendAll}. They share one
-     * number, and the result is the place of the first.
+     * number, and the result identifies the first record.
      *
      * @throws InterruptedException if this thread is interrupted while it waits. The records are not sent.
      */
@@ -144,9 +147,10 @@ public final class NumberedProducer<T> implements AutoCloseable
     }
 
     /**
-     * Chooses the partition count for a record. A number that may have been sent before must go to the same partition
-     * again. New numbers start to use added partitions only when all earlier numbers are stored, so the highest mark
-     * determines the partition count of every number that may be resent.
+     * Returns the mark (the {@code synod.number} header) for a record, which includes the partition count to hash with.
+     * A number that may have been sent before must go to the same partition again. New numbers start to use added
+     * partitions only when all earlier numbers are stored. So the mark with the highest number gives the partition
+     * count for every number that may be resent.
      */
     private ProducerMark markOf(final long number) throws InterruptedException
     {

@@ -19,7 +19,9 @@ record Offsets(Store store, GroupKeys keys)
 {
     private record Update(Assignment assignment, Optional<GroupOffset> offset, Optional<Assignment.Errors> errors)
     {
-        /** Reads the errors after the offset was read, so that they include every record before that offset. */
+        /**
+         * Reads the errors after the caller has read the offset, so that they cover every record before that offset.
+         */
         static Update of(final Assignment assignment, final GroupOffset offset)
         {
             return new Update(assignment, Optional.ofNullable(offset), assignment.unstoredErrors());
@@ -32,7 +34,7 @@ record Offsets(Store store, GroupKeys keys)
             Reason.MISUSE, "a consumer without a group has no offsets: use ConsumerOptions.group(name)");
     }
 
-    /** Commits the current offsets. Synchronized, so that a commit with older ones cannot overtake a newer one. */
+    /** Commits the current offsets. Synchronized, so that older offsets cannot overwrite newer ones. */
     synchronized CompletableFuture<Void> commitPositions(final List<Assignment> assignments)
     {
         return store(assignments.stream().map(each -> Update.of(each, each.offset())).toList());
@@ -49,7 +51,7 @@ record Offsets(Store store, GroupKeys keys)
         return store(assignments.stream().map(each -> Update.of(each, null)).toList());
     }
 
-    /** The operation that ends an assignment, and stores its errors. A null offset is not committed. */
+    /** The operation that ends an assignment, and stores its errors. Also commits the offset, unless it is null. */
     Op release(final Assignment assignment, final GroupOffset offset)
     {
         return stepOf(Update.of(assignment, offset), Op.delete(keys.owner(assignment.partition())));

@@ -14,8 +14,9 @@ import io.synod.topics.format.GroupKeys;
  * The consumer stays at that record. To accept the loss, pass {@link #resumeSequence} to {@link Assignment#seek(long)}
  * or reset the group.
  * <p>
- * The reason is {@link Reason#INVALID_POSITION} if the consumer's offset does not fit the partition. The cause is then
- * a {@link PositionException}. Continue with {@link ConsumerGroup#resetToUnread}, or seek as above.
+ * The reason is {@link Reason#INVALID_POSITION} if the consumer's offset is not valid for the partition, as after a
+ * restore. The cause is then a {@link PositionException}. Continue with {@link ConsumerGroup#resetToUnread}, or seek as
+ * above.
  */
 public final class PartitionException extends SynodException
 {

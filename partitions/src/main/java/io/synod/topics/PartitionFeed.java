@@ -27,7 +27,10 @@ import io.synod.support.Causes;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 
-/** Reads the commands of one assignment from its offset on, and buffers them until the offset moves past them. */
+/**
+ * Reads the commands of one assigned partition for its {@link PartitionReader}, starting at the assignment's offset.
+ * Commands stay buffered until the offset moves past them.
+ */
 final class PartitionFeed implements CommandHandler
 {
     /** No log reaches this sequence, so a seek to it or beyond is meant to pause the partition. */
@@ -48,7 +51,10 @@ final class PartitionFeed implements CommandHandler
     private final Runnable wake;
     private final Queue<Command> commands = new ArrayDeque<>();
     private Subscription subscription;
-    /** The lookup of the partition's end, after retention has deleted the next record; otherwise null. */
+    /**
+     * The pending lookup of the partition's end, or null. It is started when retention has deleted the next record and
+     * the consumer is configured to skip to the end.
+     */
     private CompletableFuture<Long> end;
     private long fetchedBytes;
 

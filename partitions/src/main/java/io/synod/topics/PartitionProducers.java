@@ -20,19 +20,22 @@ import io.synod.topics.format.ProducerMark;
 import io.synod.topics.format.RecordFormat;
 
 /**
- * The {@link LogProducer}s of one name in all partitions of a topic. One thread at a time may use it, and any thread
- * may close it.
+ * The {@link LogProducer}s that a {@link NumberedProducer} uses: one for each partition, all with the same name. One
+ * thread at a time may use it, and any thread may close it.
  * <p>
- * Partition 0 arbitrates between instances of the application. Each instance opens partition 0 before it looks up the
- * partitions, and again, with the same epoch, after it has opened the others. So a later instance always knows and
- * fences every partition that an earlier one may use.
+ * Partition 0 arbitrates between instances of the application. Each instance first opens its producer on partition 0,
+ * then looks up and opens the other partitions. Finally it reopens partition 0 with the same epoch, which fails if a
+ * later instance has started. So a later instance always knows and fences every partition that an earlier one may use.
  */
 final class PartitionProducers
 {
     /** A long expiry, so that an idle partition does not forget the name while other partitions are in use. */
     private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
 
-    /** One partition. Its log numbers the producer's commands without gaps, unlike the application. */
+    /**
+     * The producer of one partition. The log requires consecutive command numbers, so this class counts the commands
+     * itself. The application's numbers, which may have gaps, are stored in a header.
+     */
     static final class Partition
     {
         private LogProducer producer;
@@ -40,7 +43,7 @@ final class PartitionProducers
         private ProducerMark found = ProducerMark.NONE;
         private CompletableFuture<Long> last = CompletableFuture.completedFuture(0L);
 
-        /** The mark of the last record that an earlier instance has stored here. */
+        /** The {@code synod.number} header of the last record that an earlier instance stored in this partition. */
         ProducerMark found()
         {
             return found;
@@ -129,7 +132,10 @@ final class PartitionProducers
         first.producer = await(open(0, OPTIONS.withEpoch(first.producer.epoch())));
     }
 
-    /** Reads the mark of this name's last record; {@link ProducerMark#NONE} if retention has left no such record. */
+    /**
+     * Reads the {@code synod.number} header of the last record that was sent to the partition under this producer's
+     * name. Returns {@link ProducerMark#NONE} if there is no such record, or retention has deleted it.
+     */
     private ProducerMark readLastMark(final int partition) throws InterruptedException
     {
         final Partition state = partitions.get(partition);
@@ -137,7 +143,8 @@ final class PartitionProducers
         {
             return ProducerMark.NONE;
         }
-        // A duplicate appends nothing, and returns the sequence of the original.
+        // Find the last record by resending its number: a duplicate appends nothing, and returns the sequence of the
+        // original.
         final long sequence = await(state.producer.append(state.commands, new byte[0]));
         final List<RecordFormat> records = new ArrayList<>();
         try (Subscription reader = topic.partitionLog(partition).subscribe(sequence,

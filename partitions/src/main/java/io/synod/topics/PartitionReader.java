@@ -40,7 +40,7 @@ final class PartitionReader<T>
     private final UnsafeBuffer buffer = new UnsafeBuffer();
     /** The records up to this sequence were in a batch that failed, and are delivered one at a time. */
     private long singlyThrough;
-    /** Whether the last poll has thrown the failure, so that the next one tries again. */
+    /** Whether the last poll threw a record's failure to its caller. If so, the next poll retries the record. */
     private boolean hasThrown;
 
     PartitionReader(
@@ -249,7 +249,7 @@ final class PartitionReader<T>
         }
     }
 
-    /** The dead letter that is in flight. The future never fails. */
+    /** The pending send of a dead letter, if any. The future never fails. */
     Optional<CompletableFuture<?>> deadLetter()
     {
         return attempts.sending();

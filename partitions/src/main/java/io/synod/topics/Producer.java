@@ -21,8 +21,8 @@ import io.synod.topics.format.RecordFormat;
  * for their futures.
  * <p>
  * <b>Order.</b> Records with the same key go to the same partition, in the order of the calls. Records without a key
- * go to the partitions in turn. A record is stored once, even if a failover makes the client resend it. When
- * {@linkplain Topics#increasePartitions partitions are added}, most keys move to another partition.
+ * are distributed round-robin. A record is stored once, even if a failover makes the client resend it. When {@linkplain
+ * Topics#increasePartitions partitions are added}, most keys move to another partition.
  * <p>
  * <b>Failures, timeouts and callbacks</b> are as for {@link OrderedLog#append(byte[])}. A failed record does not
  * cancel later ones. If the codec fails, nothing is sent, and the future fails with {@link IllegalArgumentException}.
@@ -118,7 +118,7 @@ public final class Producer<T>
      * needs members of release 0.2.0 or later, and has the limits of {@link OrderedLog#appendAll}.
      *
      * @param records at least one. They must have the same key, which may be null, or the same chosen partition.
-     * @return a future that completes with the place of the first record.
+     * @return a future that completes with the partition and sequence of the first record.
      * @throws IllegalArgumentException if the records could belong to different partitions.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */

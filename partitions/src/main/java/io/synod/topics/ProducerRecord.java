@@ -134,7 +134,10 @@ public final class ProducerRecord<T>
         return new ProducerRecord<>(key, value, all, timestampMs, partition);
     }
 
-    /** Checks that the records share a partition. It compares keys, not hashes, so any partition count works. */
+    /**
+     * Checks that the records go to the same partition. It compares keys, not their partitions, so that the result does
+     * not depend on the partition count.
+     */
     static <T> void requireOnePartition(final List<ProducerRecord<T>> records)
     {
         if (Objects.requireNonNull(records, "records must not be null").isEmpty())

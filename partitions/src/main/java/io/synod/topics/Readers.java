@@ -19,7 +19,10 @@ import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.topics.format.GroupOffset;
 
-/** The partitions that a consumer reads, and the calls to its application. The polling thread drives it. */
+/**
+ * Manages the {@link PartitionReader}s of one consumer: polls them round-robin, and notifies the application of gained
+ * and lost partitions. Only the polling thread may call a method, unless its comment states otherwise.
+ */
 final class Readers<T>
 {
     private final Topic topic;
@@ -39,7 +42,10 @@ final class Readers<T>
     /** Whether an application callback is running. It stays true until the next poll if the callback throws. */
     private boolean isInCallback;
     private int lastPolled;
-    /** Without a group: the lowest partition of this consumer's share that it does not read yet. */
+    /**
+     * The next partition that this consumer takes on, once it exists. Used only without a group, where the partitions
+     * are assigned to a listener's threads round-robin.
+     */
     private int nextPartition;
 
     Readers(final Topic topic, final ConsumerOptions options, final Delivery<T> delivery, final ErrorReports reports)
@@ -75,14 +81,14 @@ final class Readers<T>
             .sorted(Comparator.comparingInt(Assignment::partition)).toList();
     }
 
-    /** For a consumer without a group: starts the partitions of one of the listener's threads at these offsets. */
+    /** Assigns this thread's share of the partitions, starting at these offsets. Used only without a group. */
     void assignShare(final int thread, final List<GroupOffset> offsets)
     {
         nextPartition = thread;
         assignBelow(offsets.size(), offsets::get);
     }
 
-    /** For a consumer without a group: starts the partitions that were added since it was opened. */
+    /** Assigns this consumer's share of the partitions added since it was opened. Used only without a group. */
     void assignAdded()
     {
         final List<OrderedLog> logs = topic.known().logs();
@@ -129,7 +135,7 @@ final class Readers<T>
         }
     }
 
-    /** Begins a poll: a later {@link #wake} prevents the next sleep. */
+    /** Begins a poll. Clears any earlier {@link #wake}, so that only a later one prevents the next sleep. */
     void onPoll()
     {
         isInCallback = false;
@@ -181,7 +187,7 @@ final class Readers<T>
         return open;
     }
 
-    /** The time until a record that was already read is due. */
+    /** The time until a buffered record is due for delivery or for a retry. */
     long waitNs()
     {
         long waitNs = Long.MAX_VALUE;
@@ -198,7 +204,10 @@ final class Readers<T>
         readers.forEach(PartitionReader::settle);
     }
 
-    /** The assignments that have a dead letter in flight, which their next owner would send again. */
+    /**
+     * The assignments that have a dead letter in flight. If one were released now, its next owner would send the dead
+     * letter again.
+     */
     Set<Assignment> unsettled()
     {
         return readers.stream().filter(reader -> reader.deadLetter().isPresent()).map(PartitionReader::assignment)
@@ -237,7 +246,7 @@ final class Readers<T>
         progress.setOpaque(progress.getPlain() + 1);
     }
 
-    /** Records that the exception that ends this poll comes from the application, and not from a request. */
+    /** Marks the exception that ends this poll as coming from the application, and not from a request. */
     void onCallbackFailed()
     {
         isInCallback = true;

@@ -2,7 +2,7 @@
 package io.synod.topics;
 
 /**
- * The place of a record in its topic.
+ * Identifies a record within its topic.
  *
  * @param partition the partition, from 0.
  * @param sequence  the record's position in the partition, from 1.

@@ -15,13 +15,13 @@ import io.synod.topics.format.GroupKeys;
  * Divides the partitions among the consumers of a group. Each consumer computes this from its own view of the group.
  * Views may be stale, which costs only a retry, because the store admits one owner for a partition.
  * <p>
- * Shares differ by at most one, and the consumers that {@link #ranked rank} first get the larger ones. A consumer keeps
- * what it owns up to its share. So when a consumer leaves, only its partitions move, and when one joins, only the
- * partitions that it gets.
+ * The consumers' shares differ by at most one partition, and the consumers that {@link #ranked rank} first get the
+ * larger ones. A consumer keeps what it owns up to its share. So when a consumer leaves, only its partitions move. When
+ * a consumer joins, only the partitions that it gets move.
  */
 final class Shares
 {
-    /** The owner of a partition that has none. */
+    /** The value that stands for the owner of an unowned partition. */
     static final long NO_OWNER = 0;
 
     private Shares()
@@ -29,13 +29,14 @@ final class Shares
     }
 
     /**
-     * Returns the leases of a group's consumers, in an order that differs for each topic and group (rendezvous
-     * hashing). So an application with many small topics does not get them all on one instance.
+     * Returns the lease ids that identify a group's consumers, in an order that differs for each topic and group
+     * (rendezvous hashing). So an application with many small topics does not have all of them assigned to the same
+     * instance.
      * <p>
      * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
      * all consumers rank by age while the group includes a consumer of that release.
      *
-     * @param live the group's live keys.
+     * @param live the group's leased keys in the store, which include one for each running consumer.
      */
     static List<Long> ranked(final String topic, final GroupKeys keys, final Collection<KeyValue> live)
     {

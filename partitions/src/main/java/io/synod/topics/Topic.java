@@ -38,8 +38,8 @@ import io.synod.topics.lag.PartitionEnd;
  * is closed, one of its logs is dropped, or the cluster is restored from a backup. Then open it again.
  * <p>
  * It notices {@linkplain Topics#increasePartitions added partitions} within 5 seconds, as long as the catalog is
- * available. If it was not used for that long, the next call that depends on their number waits up to a second for a
- * lookup.
+ * available. If the topic was not used for 5 seconds, the next call that depends on the number of partitions waits up
+ * to a second for a lookup.
  */
 public final class Topic implements DeadLetter.Target
 {
@@ -101,9 +101,9 @@ public final class Topic implements DeadLetter.Target
     }
 
     /**
-     * Opens a producer with a stable name, which drops the records that an application resends after a crash. It
-     * fences the instance that had the name before. It needs the rights to produce and to read, because it reads its
-     * last record in each partition, and members of release 0.2.0 or later.
+     * Opens a producer with a stable name, which drops the records that an application resends after a crash. It fences
+     * the instance that had the name before. It needs the right to read as well as to produce, because it reads its
+     * last record in each partition. The members must run release 0.2.0 or later.
      *
      * @param name  1 to 128 printable ASCII characters without spaces.
      * @param codec encodes the values.
@@ -165,16 +165,17 @@ public final class Topic implements DeadLetter.Target
     }
 
     /**
-     * Turns each record of this topic into records of other topics, exactly once: whichever instances crash or stall,
-     * the outputs of one call of the function are stored for each record, all together and in the partition's order.
+     * Turns each record of this topic into records of other topics, exactly once. For each input record, the outputs of
+     * exactly one call of the function are stored, even if instances crash or stall. They are stored atomically, and in
+     * the order of the input partition.
      * <pre>{@code
      * orders.transform(ConsumerOptions.group("billing"), Codec.utf8(), appender,
      *     order -> List.of(invoices.encode(ProducerRecord.of(order.key(), "bill " + order.value()))));
      * }</pre>
-     * The function may be called more than once for a record, so it should have no other effects. The
-     * {@link ErrorPolicy} applies if it throws, or returns more than 511 KiB. If the cluster rejects the outputs, the
-     * listener stops under every policy. Resetting the group repeats no output; to process records again, use a new
-     * group.
+     * The function may be called more than once for a record, so it should have no other effects. The {@link
+     * ErrorPolicy} applies if it throws, or returns more than 511 KiB. If the cluster rejects the outputs, the listener
+     * stops under every policy. Resetting the group does not produce the outputs again; to process records again, use a
+     * new group.
      *
      * @param options  a group with automatic commits.
      * @param codec    decodes the values.
@@ -348,7 +349,7 @@ public final class Topic implements DeadLetter.Target
         return partition;
     }
 
-    /** Looks up the offset of a start in each of these partitions. */
+    /** Resolves {@code start} to an offset in each of these partitions. */
     List<GroupOffset> offsetsOf(final int[] selected, final Start start) throws InterruptedException
     {
         if (start.kind() == Start.Kind.SEQUENCE)
@@ -371,7 +372,7 @@ public final class Topic implements DeadLetter.Target
         return offsets;
     }
 
-    /** Returns all partition numbers. It asks the catalog, so that it finds all that were added before the call. */
+    /** Returns all partition numbers. Queries the catalog, so as to include every partition added before the call. */
     int[] allPartitions() throws InterruptedException
     {
         await(known::refresh, "look up the partitions of " + this);

@@ -25,8 +25,9 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Creates the logs that a topic lacks: to finish its creation, or because an operator repairs it. A log that is missing
- * after the creation was complete is damage, and is never created implicitly.
+ * Creates the missing logs of a topic, either to finish the topic's creation or when an operator repairs it. A topic
+ * has one log for each partition, and one that stores its consumer groups. A log that is missing after the creation was
+ * complete counts as damage, and is never created implicitly.
  */
 record TopicAssembly(NamedLogs logs, TopicLogs names)
 {
@@ -82,7 +83,10 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
                 isUnfinished ? createMissing(parts).thenCompose(created -> confirmWhole()) : confirmWhole()));
     }
 
-    /** Lists again, because another client may have finished the creation during or after the first listing. */
+    /**
+     * Lists the logs again, and fails if any is missing. Another client may have finished the creation during or after
+     * the first listing.
+     */
     private CompletableFuture<TopicParts> confirmWhole()
     {
         return listExisting().thenApply(parts ->
@@ -96,8 +100,9 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     }
 
     /**
-     * Whether the creation is unfinished. No client can open a topic before its last log exists, so any record in the
-     * topic proves that the last log existed and was dropped.
+     * Whether logs are missing because the topic's creation is unfinished, and not because they were dropped. The log
+     * of the groups is created last, and no client can open the topic without it. So any record in the topic proves
+     * that the creation was finished.
      */
     private CompletableFuture<Boolean> isUnfinished(final TopicParts parts)
     {
@@ -111,7 +116,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
             .thenApply(ends -> ends.stream().allMatch(end -> end == 1));
     }
 
-    /** Creates the partitions, and then the log of the groups. Also waits for logs that others are creating. */
+    /** Creates the partitions, and then the log of the groups. Also waits for logs that other clients are creating. */
     CompletableFuture<?> createMissing(final TopicParts parts)
     {
         final LogInfo template = parts.template().orElseThrow();

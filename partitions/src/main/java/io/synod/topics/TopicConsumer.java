@@ -32,8 +32,9 @@ import io.synod.failure.Reason;
  * }</pre>
  * <b>Guarantees.</b> A group receives each record at least once, and the records of a partition in order. A record
  * counts as processed when its handler has returned. If a consumer dies, the next owner of its partitions repeats the
- * records since the last commit. If a consumer joins or closes, no record is repeated. A consumer that was paused for
- * longer than its lease finishes the record that it was handling, and the cluster rejects its commits.
+ * records since the last commit. If a consumer joins or closes, no record is repeated. If a consumer's process stalls
+ * for longer than its lease, the consumer finishes the record that it was handling, but the cluster rejects its
+ * commits.
  * <p>
  * <b>Added partitions</b> are assigned within 5 seconds, and start at their first record.
  * <p>
@@ -41,9 +42,12 @@ import io.synod.failure.Reason;
  */
 public final class TopicConsumer implements AutoCloseable
 {
-    /** Limits each sleep, because nothing wakes the polling thread when a rejected claim is due for a retry. */
+    /**
+     * Limits each sleep, because nothing wakes the polling thread when a rejected claim of a partition is due for a
+     * retry.
+     */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    /** A close waits this long for dead letters, so that the next owner does not send them again. */
+    /** A close waits this long for dead letters to be acknowledged, so that the next owner does not send them again. */
     private static final long DEAD_LETTERS_MS = 1000;
 
     private final Topic topic;
@@ -63,7 +67,10 @@ public final class TopicConsumer implements AutoCloseable
         this.member = member;
     }
 
-    /** Opens a consumer that its client closes first. {@code member} is null if the consumer has no group. */
+    /**
+     * Opens a consumer, and registers it so that closing the client closes the consumer first. {@code member} is null
+     * if the consumer has no group.
+     */
     static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         final TopicConsumer consumer = new TopicConsumer(topic, readers, member);
@@ -85,18 +92,17 @@ public final class TopicConsumer implements AutoCloseable
     }
 
     /**
-     * Delivers the next records, and sleeps until there is one. Partitions move only at the start of a poll, so choose
-     * a limit that the handler finishes in a few seconds. If the handler throws, the exception reaches the caller, and
-     * a later poll delivers the same record again. An {@link ErrorPolicy} can deal with that and the other
-     * failures of a record instead. A failover or an unreachable cluster is no failure.
+     * Delivers the next records to the handler, waiting if none is available. Partitions move only at the start of a
+     * poll, so choose a limit that the handler finishes in a few seconds. If the handler throws, the exception reaches
+     * the caller, and a later poll delivers the same record again. Set an {@link ErrorPolicy} to handle failed records
+     * differently. A failover or an unreachable cluster does not cause an exception.
      *
      * @param limit   the maximum number of records to deliver, at least 1.
      * @param timeout how long to wait for the first record; zero does not wait.
      * @return the number of records delivered; 0 if the timeout expired.
      * @throws InterruptedException if this thread is interrupted. The consumer stays usable.
-     * @throws PartitionException if the next record of a partition was deleted or cannot be decoded, or its
-     *         offset does not fit the partition. Nothing is skipped, and later polls still deliver the other
-     *         partitions.
+     * @throws PartitionException if the next record of a partition was deleted or cannot be decoded, or its offset is
+     *         not valid for the partition. Nothing is skipped, and later polls still deliver the other partitions.
      * @throws SynodException if the consumer or its client is closed, the topic was dropped, the cluster was restored,
      *         or the credentials lack a right. A consumer in a group needs {@code read} and {@code append}.
      */
@@ -241,7 +247,7 @@ public final class TopicConsumer implements AutoCloseable
     }
 
     /**
-     * Commits the offsets after all records whose handler has returned.
+     * Commits each partition's offset, which covers all records whose handler has returned.
      *
      * @return a future that fails with {@link Reason#LOCK_LOST} if the consumer no longer owns one of its partitions.
      *         The offsets of the others are stored.
@@ -272,8 +278,8 @@ public final class TopicConsumer implements AutoCloseable
 
     /**
      * Delivers no further record of a partition until {@link #resume}. A handler that is running finishes. The consumer
-     * keeps the partition, and stays in its group. The pause applies whenever this consumer has the partition, so it
-     * may precede the assignment; other consumers are not affected.
+     * keeps the partition, and stays in its group. A partition may be paused before it is assigned: the pause applies
+     * whenever this consumer has the partition. Other consumers are not affected.
      *
      * @throws IllegalArgumentException if there is no such partition.
      */
@@ -329,7 +335,7 @@ public final class TopicConsumer implements AutoCloseable
         readers.stop();
     }
 
-    /** Like {@link #close}, for a simulation, between two polls. The future fails if the last commit does. */
+    /** A non-blocking {@link #close} for simulations. Call it between polls. Fails if the last commit fails. */
     @Internal
     public CompletableFuture<Void> closeAsync()
     {
@@ -346,9 +352,9 @@ public final class TopicConsumer implements AutoCloseable
 
     /**
      * Stops after the current record, commits unless commits are manual, and hands the partitions to the other
-     * consumers. It waits for a running handler, and for at most 7 seconds for the cluster. If a callback calls it, the
-     * consumer closes at the end of that poll. Closing the client closes its consumers first, but waits at most 4
-     * seconds for their handlers.
+     * consumers. It waits for a running handler, and for at most 7 seconds for the cluster. If a callback calls this
+     * method, the consumer closes at the end of that poll. Closing the client closes its consumers first, but waits at
+     * most 4 seconds for their handlers.
      */
     @Override
     public void close()

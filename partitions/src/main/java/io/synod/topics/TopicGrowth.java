@@ -19,8 +19,8 @@ import io.synod.topics.format.TopicParts;
 
 /**
  * Adds partitions to a topic. The partition count stored in partition 0 is raised last, and clients use only that many
- * logs. So an interrupted operation leaves unused logs, but no gap. Each step is idempotent, and the count only rises,
- * so concurrent operations end at the higher count.
+ * logs. So an interrupted operation may leave unused logs, but never a partition without a log. Each step is
+ * idempotent, and the count only rises, so concurrent operations end at the higher count.
  */
 record TopicGrowth(TopicAssembly assembly, int wanted)
 {
@@ -36,7 +36,8 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             }
             final CompletableFuture<?> grown =
                 wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
-            // Start the groups again, because more may have been created meanwhile.
+            // Set the groups' offsets for the added partitions again, because more groups may have been created
+            // meanwhile.
             return grown.thenCompose(done -> startGroups(parts));
         }).thenCompose(started -> new TopicSettings(assembly).align());
     }
@@ -46,7 +47,8 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
         final LogInfo first = parts.template().orElseThrow();
         return assembly.withGroups((store, stored) -> CompletableFuture.completedFuture(stored))
             .thenAccept(this::refuseOutdatedConsumers)
-            // This also fails before any log is created if a member is too old to alter logs.
+            // Record the initial partition count. If a member's release is too old to alter logs, this step fails
+            // before any log is created.
             .thenCompose(checked -> new TopicSettings(assembly).alter(first, TopicLogs::readyToGrow))
             .thenCompose(this::createPartitions)
             .thenCompose(created -> startGroups(parts))
@@ -75,7 +77,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             .mapToObj(each -> assembly.create(assembly.names().partition(each), options, first)).toList());
     }
 
-    /** Also stores the count in the other partitions, in case partition 0 is lost. */
+    /** Stores the new count in every partition except 0, so that it survives the loss of partition 0. */
     private CompletableFuture<?> raiseInOthers(final TopicParts listed, final LogInfo first)
     {
         final List<LogInfo> others = IntStream.range(1, wanted).mapToObj(each -> listed.partition(each)
@@ -90,7 +92,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
 
     /**
      * Starts existing groups at the first record of each added partition. Consumers also do this when they claim a
-     * partition, but those of release 0.1.0 would use their configured start instead.
+     * partition, but consumers of release 0.1.0 would use their configured start instead.
      */
     private CompletableFuture<?> startGroups(final TopicParts parts)
     {

@@ -15,8 +15,9 @@ import io.synod.node.AtExit;
 import io.synod.support.ListenerLoop;
 
 /**
- * Dedicated daemon threads, one by default, that each poll a {@link TopicConsumer}, with the same guarantees. Start one
- * with {@link Topic#listen(String, Codec, Consumer)}. The handler may block.
+ * Delivers the records of a topic to a handler on dedicated daemon threads, one by default. Each thread polls a {@link
+ * TopicConsumer}, so the guarantees of that class apply. Start a listener with {@link Topic#listen(String, Codec,
+ * Consumer)}. The handler may block.
  * <p>
  * <b>Failures.</b> By default, a listener never skips a record. If the handler throws anything, or
  * {@link TopicConsumer#poll} fails, the listener logs the cause, leaves its group and fails {@link #completion}. The
@@ -75,7 +76,7 @@ public final class TopicListener implements AutoCloseable
         }
         catch (final IllegalStateException ex)
         {
-            // Another shutdown hook has started this listener, and has to close it.
+            // The JVM is already exiting. The shutdown hook that started this listener must close it.
             hook = null;
         }
     }
@@ -162,7 +163,8 @@ public final class TopicListener implements AutoCloseable
     {
         final boolean isStopped = loop.isStopped();
         final Throwable cause = loop.failure();
-        // Read before failuresAtStop, which is set before a failure closes the consumers.
+        // Read the current failures before failuresAtStop. A failing listener sets that field before it closes the
+        // consumers, so at least one of the two reads finds the failures.
         final List<ListenerStatus.Failure> current = failures();
         return consumers.get(0).reports()
             .status(isStopped, cause, Objects.requireNonNullElse(failuresAtStop.get(), current));

@@ -84,7 +84,8 @@ public final class TopicRecord<T>
 
     /**
      * Returns the headers as {@linkplain Header#text text}, unmodifiable and in the order in which they were sent. A
-     * repeated name has its last value, and is missing if that is null. {@link #headerList} returns them exactly.
+     * repeated name maps to its last value, and is omitted if that value is null. {@link #headerList} returns the
+     * headers exactly as they were sent.
      */
     public Map<String, String> headers()
     {

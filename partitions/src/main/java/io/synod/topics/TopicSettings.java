@@ -13,13 +13,13 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Changes the options of a topic's logs, with requests to the catalog only. The template (normally partition 0) changes
- * first, and the other logs are then aligned with it. So an interrupted change is completed by the next one, and
- * concurrent changes agree.
+ * Changes the options of a topic's logs, with requests to the catalog only. One log, the template (normally partition
+ * 0), is changed first, and its settings are then copied to the other logs. So an interrupted change is completed by
+ * the next one, and concurrent changes leave all logs with the same settings.
  */
 record TopicSettings(TopicAssembly assembly)
 {
-    /** Changes all logs of the topic, even if some are missing. Returns its logs after the change. */
+    /** Changes all existing logs of the topic, even if others are missing. Returns the logs after the change. */
     CompletableFuture<TopicParts> alter(final UnaryOperator<LogOptions> change)
     {
         return assembly.list().thenCompose(parts -> alter(templateOf(parts), options ->

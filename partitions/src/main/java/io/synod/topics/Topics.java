@@ -72,11 +72,11 @@ public final class Topics
      * @param name       the topic's name.
      * @param partitions from 1 to {@link #MAX_PARTITIONS}. A group can use at most this many consumers. A topic that
      *                   has {@linkplain #increasePartitions grown} from this number is opened as it is.
-     * @param options    the replicas and the retention of each partition. A topic that exists keeps its own, which
-     *                   {@link Topic#info} returns; a warning is logged if they differ from options that were set here.
-     * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of
-     *         partitions or is not the target that {@link AtomicAppender#targetOptions} asks for, or if another log has
-     *         one of the names that the topic needs. It fails like {@link #open} if the topic is damaged.
+     * @param options    the replicas and the retention of each partition. An existing topic keeps its options, which
+     *                   {@link Topic#info} returns. A warning is logged if they differ from those set here.
+     * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of partitions,
+     *         if it exists without the {@link AtomicAppender#targetOptions} passed here, or if another log has one of
+     *         the names that the topic needs. It fails like {@link #open} if the topic is damaged.
      */
     public CompletableFuture<Topic> create(final String name, final int partitions, final LogOptions options)
     {
@@ -181,8 +181,8 @@ public final class Topics
     }
 
     /**
-     * Changes the retention, the snapshot interval or the number of replicas of all partitions. The log of the groups
-     * takes only the number of replicas.
+     * Changes the retention, the snapshot interval or the number of replicas of all partitions. For the log that stores
+     * the consumer groups, only the number of replicas changes.
      * <pre>{@code
      * topics.alter("orders", options -> options.withRetentionMaxBytes(1L << 30)).get();
      * }</pre>
@@ -228,10 +228,10 @@ public final class Topics
     }
 
     /**
-     * Replaces the missing logs of a topic with empty ones, and so accepts that their data is lost. Groups stop at a
-     * new partition until {@link ConsumerGroup#resetToUnread} is called. If the log of the groups was missing, all
-     * groups begin again at their {@linkplain ConsumerOptions#withStart start}, and so do fencing tokens. Open the
-     * topic again afterwards. The new logs have the topic's current options.
+     * Replaces the missing logs of a topic with empty ones, and so accepts that their data is lost. Consumer groups
+     * cannot read a replaced partition until {@link ConsumerGroup#resetToUnread} is called. If the log of the groups
+     * was missing, all groups begin again at their {@linkplain ConsumerOptions#withStart start}, and fencing tokens
+     * restart too. Open the topic again afterwards. The new logs have the topic's current options.
      *
      * @param name the topic's name.
      * @return the names of the new logs; empty if none was missing.
@@ -250,8 +250,8 @@ public final class Topics
     }
 
     /**
-     * Looks up a missing log, because a listing also omits logs that are created concurrently, and logs that the
-     * credentials do not cover.
+     * Confirms that a log is really missing, by looking it up and listing the topic again. A single listing also omits
+     * logs that are created concurrently, and logs that the credentials do not cover.
      */
     private CompletableFuture<Optional<TopicGap>> confirmGap(final TopicParts listed)
     {

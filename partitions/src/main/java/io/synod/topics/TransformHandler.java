@@ -18,10 +18,16 @@ import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.support.Causes;
 
-/** Runs a {@link Transformer} as the handler of a listener. It returns when the outputs of a batch are committed. */
+/**
+ * Runs a {@link Transformer} as the handler of a listener. Each call of the handler returns when the outputs of a batch
+ * are committed.
+ */
 final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
 {
-    /** How long a close waits for a request. It is safe to give up, because the position shows what was committed. */
+    /**
+     * How long a close waits for a request. It is safe to give up, because the input position stored with the outputs
+     * shows what was committed.
+     */
     private static final long CLOSE_WAIT_MS = 1000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -110,9 +116,9 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     }
 
     /**
-     * Returns the exception that stops the listener. The appender may belong to another client. If only that client is
-     * closed, the handler must fail, which stops the listener under every policy. An abort would be mistaken for a
-     * normal close of the listener.
+     * Returns the exception that stops the listener. This is normally a {@link Delivery.Aborted}. But the appender may
+     * belong to another client, and if only that client was closed, an abort would be mistaken for a normal close of
+     * the listener. The failure itself is then returned, and stops the listener under every error policy.
      */
     private RuntimeException stopFor(final SynodException failure)
     {

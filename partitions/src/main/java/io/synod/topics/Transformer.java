@@ -14,9 +14,10 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 
 /**
- * The rules of {@link Topic#transform}. An ordinary consumer group delivers each record at least once. The outputs are
- * appended together with a position, on the condition that the position has not changed, and records before that
- * position are left out. The caller repeats {@link #advance} until {@link #isDone}.
+ * Implements the exactly-once guarantee of {@link Topic#transform}. An ordinary consumer group delivers each input
+ * record at least once. An {@link AtomicAppender} appends the outputs and stores the new input position in one batch,
+ * on the condition that the stored position has not changed. Input records before the stored position are skipped. The
+ * caller repeats {@link #advance} until {@link #isDone}.
  * <p>
  * It never blocks, so that simulations can run it, and it is thread-safe.
  *
@@ -28,7 +29,7 @@ import io.synod.messaging.AtomicBatch;
 public final class Transformer<T>
 {
     private static final int MAX_NAME_LENGTH = 255;
-    /** The most bytes of output in one batch, which leaves space for the position. */
+    /** The maximum bytes of output in one batch. It leaves space for the position. */
     private static final int MAX_OUTPUT_LENGTH = AtomicBatch.MAX_LENGTH - 1024;
     /** An upper bound on the bytes that a batch adds to each command and its log's name. */
     private static final int OUTPUT_OVERHEAD = 32;
@@ -80,8 +81,9 @@ public final class Transformer<T>
     }
 
     /**
-     * Reads the position, or calls the function on this thread and appends as many outputs as fit in a batch. It throws
-     * what the function throws. The future fails only if a request does, and the call can then be repeated.
+     * Reads the stored position if it is not known. Otherwise calls the function on this thread, and appends as many
+     * outputs as fit in a batch. An exception from the function propagates to the caller. The future fails only if a
+     * request does, and the call can then be repeated.
      */
     public CompletableFuture<Void> advance(final List<TopicRecord<T>> records)
     {
@@ -103,8 +105,9 @@ public final class Transformer<T>
     }
 
     /**
-     * Reads the position, and then checks that the input's log still works. That check fails after a restore or a drop
-     * of the input, which the appender survives, but after which the buffered records do not match its position.
+     * Reads the stored position, and then checks that the input's log is still usable. The check fails if the input was
+     * restored or dropped. The appender keeps working in those cases, but its position no longer matches the records
+     * that the consumer has buffered.
      */
     private CompletableFuture<Void> readPosition(final int partition)
     {

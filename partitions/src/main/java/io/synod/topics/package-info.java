@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * Topics and consumer groups. A topic is a set of named logs, its partitions. The key of a record selects
- * the partition, so records with the same key keep their order. The consumers of a group share the partitions, and
- * the cluster stores how far the group has got.
+ * Topics and consumer groups. A topic is a set of named logs, its partitions. The key of a record selects the
+ * partition, so records with the same key keep their order. The consumers of a group share the partitions, and the
+ * cluster stores the group's progress.
  *
  * <p>May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.store}, {@code
  * io.synod.recipes}, {@code io.synod.messaging} and the API of {@code node}. It shares the internal {@code Attempts}

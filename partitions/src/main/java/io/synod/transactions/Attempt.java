@@ -31,7 +31,7 @@ final class Attempt extends Reads implements AsyncTransaction
 {
     /** The attempt whose function this thread is running, if any. */
     private static final ThreadLocal<Attempt> CURRENT = new ThreadLocal<>();
-    /** The bytes that a range delete adds for each further partition, not counting the key at which it is divided. */
+    /** The overhead in bytes when a range delete is divided at a partition boundary, not counting the boundary key. */
     private static final int PIECE_LENGTH = 5 * Integer.BYTES;
 
     private final StoreClient client;
@@ -40,7 +40,7 @@ final class Attempt extends Reads implements AsyncTransaction
     private final WriteBuffer buffer = new WriteBuffer();
     private long marksLength;
     private long keysRead;
-    /** A span that stayed locked until a read timed out. */
+    /** The key range of a read that timed out waiting for another transaction's lock; null if there is none. */
     private Span blocked;
 
     Attempt(final StoreClient client)
@@ -56,7 +56,7 @@ final class Attempt extends Reads implements AsyncTransaction
         return current != null && !current.isOver();
     }
 
-    /** Runs the function, or a step that continues it. */
+    /** Runs the function, or a callback that continues it, with this attempt as the thread's current one. */
     <V> V asFunction(final Supplier<V> step)
     {
         final Attempt outer = CURRENT.get();
@@ -71,7 +71,10 @@ final class Attempt extends Reads implements AsyncTransaction
         }
     }
 
-    /** Whether a log was dropped or restored during this attempt. It reuses revisions, so reads cannot be checked. */
+    /**
+     * Whether a partition's log was dropped or restored during this attempt. The new log reuses revisions, so the
+     * attempt's reads cannot be validated.
+     */
     boolean isOutdated()
     {
         return lostLogs != client.lostLogs();
@@ -241,7 +244,10 @@ final class Attempt extends Reads implements AsyncTransaction
             buffer.adds().stream().map(add -> Span.of(add.key())).toList());
     }
 
-    /** Returns the parts in the order of their partitions; null if a split has divided a span since it was read. */
+    /**
+     * Divides the reads and writes into one part per partition, ordered by partition number. Returns null if a split
+     * has divided a key range since it was read.
+     */
     synchronized List<TxnPart> parts()
     {
         final Map<Integer, TxnPart> parts = new TreeMap<>();

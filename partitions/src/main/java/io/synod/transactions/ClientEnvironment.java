@@ -20,10 +20,10 @@ import io.synod.support.Daemon;
 /**
  * The threads, clock and random numbers of a client.
  *
- * @param workers       runs the tasks that follow a delay. They may call a user's callback, which must not block the
- *                      timer.
- * @param callbacks     completes the futures of transactions. A log's callback thread is replaced only after it has
- *                      blocked for 100 to 200 ms, so a callback that blocked there would delay all later responses.
+ * @param workers       runs delayed tasks when they are due. The timer's thread does not run them, because they may
+ *                      call a user's callback, which could block.
+ * @param callbacks     completes the futures of transactions. The log's own callback thread is not used: if a callback
+ *                      blocked it, all later responses would wait 100 to 200 ms until that thread is replaced.
  * @param epochOffsetNs is added to the clock for a first estimate of replicated time.
  */
 record ClientEnvironment(

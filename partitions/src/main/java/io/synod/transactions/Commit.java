@@ -13,7 +13,10 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** Sends one attempt to its coordinating partition, and finds out the outcome. It never sends an id twice. */
+/**
+ * Commits one attempt of a transaction: sends it to the coordinating partition, and finds out the outcome. The commit
+ * command is sent only once. If its reply is lost, the client asks for the outcome by the attempt's id.
+ */
 final class Commit
 {
     private static final Pattern ID = Pattern.compile("(\\p{XDigit}{1,16}-){2}\\p{XDigit}{1,16}@[0-9]{1,4}");
@@ -102,8 +105,8 @@ final class Commit
     }
 
     /**
-     * Like {@link #resolve}, for the application. If the coordinator's log was dropped and created again, it has no
-     * record of the transaction. The outcome is then unknown, and not an abort.
+     * Like {@link #resolve}, but returns the public result type. If the coordinator's log was dropped and created
+     * again, the new log has no record of the transaction. The outcome is then reported as unknown, not as aborted.
      */
     CompletableFuture<TransactionOutcome> outcome(final BooleanSupplier isAbandoned)
     {

@@ -16,14 +16,18 @@ import io.synod.transactions.protocol.Wire;
 
 /**
  * A transaction's place in the queue for contended keys. After a conflict, the transaction claims all keys that it has
- * touched, and waits until they have no locks and no claims with an earlier ticket. A ticket is a timestamp that orders
- * the queue. The transaction keeps its ticket across attempts, so it eventually becomes the first in the queue.
+ * touched, and waits until they have no locks and no claims with an earlier ticket. A claim is a short reservation:
+ * partitions reject later transactions that conflict with it. A ticket is a timestamp that orders the queue. The
+ * transaction keeps its ticket across attempts, so it eventually becomes the first in the queue.
  */
 final class ConflictWait
 {
     private static final int MAX_SPAN_BYTES = 8 << 10;
     private static final long STUCK_PAUSE_NS = 200_000_000L;
-    /** The age at which claims are renewed. They last one second, and a waiting query can delay renewal by 300 ms. */
+    /**
+     * The age at which claims are renewed. Claims last one second, and a query that waits at a partition can delay
+     * their renewal by 300 ms.
+     */
     private static final long RENEW_AFTER_NS = 450_000_000L;
 
     final Stamp ticket;
@@ -54,7 +58,8 @@ final class ConflictWait
             {
                 if (verdicts.contains(Verdict.STUCK))
                 {
-                    // Release the claims, or a partition without a quorum would block keys that it has not locked.
+                    // Release the claims while waiting. Otherwise a partition without a quorum would, through these
+                    // claims, also block keys that it has not locked.
                     release(List.of());
                     return client.environment.after(STUCK_PAUSE_NS).thenApply(due -> null);
                 }
@@ -63,8 +68,9 @@ final class ConflictWait
     }
 
     /**
-     * Claims or queries in each partition. Failures are ignored, because claims affect only fairness, and the next
-     * attempt reports a failure that persists.
+     * Asks each partition whether this transaction may proceed, and sends the claim first if it is new or due for
+     * renewal. Failures are ignored, because claims affect only fairness, and the next attempt reports a failure that
+     * persists.
      */
     private synchronized List<CompletableFuture<Verdict>> askAll(final boolean isFootprintNew)
     {
@@ -120,8 +126,8 @@ final class ConflictWait
     }
 
     /**
-     * Withdraws the claims. A commit has already removed the claims in its partitions, unless a renewal has arrived
-     * after it.
+     * Withdraws the claims. Skips the partitions in {@code committed}, where the commit has already removed them,
+     * unless a renewal may have arrived after the commit.
      */
     @SuppressWarnings("FutureReturnValueIgnored")
     synchronized void release(final List<TxnPart> committed)

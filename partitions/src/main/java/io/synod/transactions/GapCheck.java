@@ -16,7 +16,8 @@ import io.synod.transactions.protocol.Wire;
 
 /**
  * Detects gaps in a store: partitions that were dropped or replaced. Partition 0 must be the store's oldest log. Each
- * other partition must start where its predecessor in key order ends, and that predecessor records its number.
+ * other partition must start where its predecessor in key order ends, and the predecessor stores the number of that
+ * successor.
  */
 record GapCheck(StoreClient client)
 {

@@ -4,7 +4,10 @@ package io.synod.transactions;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/** Signals that a store, or one of its partitions, is gone. Unlike after a restore, no other partition has the keys. */
+/**
+ * Signals that a store, or one of its partitions, is gone. No other partition has its keys, as it would if a restore
+ * had merely undone a split.
+ */
 final class GapException extends SynodException
 {
     private static final long serialVersionUID = 1;

@@ -69,7 +69,9 @@ final class PartitionLink
         return lostLogs.get();
     }
 
-    /** Records that the client knows an outcome. The next commit lets the partition delete its record. */
+    /**
+     * Records that the client knows an outcome. The next commit lets the partition delete its record of the outcome.
+     */
     void onSeen(final Stamp id)
     {
         seen.add(id);
@@ -156,8 +158,8 @@ final class PartitionLink
     }
 
     /**
-     * Opens the log, and then checks in the catalog that it is a partition. In this order, the check covers the log
-     * that was opened or a newer one, and never an older one.
+     * Opens the log, and then checks in the catalog that it is a partition. This order ensures that the check never
+     * sees an older log of the same name than the one that was opened.
      */
     private CompletableFuture<OrderedLog> open()
     {
@@ -198,8 +200,8 @@ final class PartitionLink
     }
 
     /**
-     * Returns whether the failure is a missing log that does not leave a gap. A restore may have undone the split that
-     * created it, and another partition then has its keys.
+     * Returns whether the failure is a missing log that is not known to be a gap (see {@link GapException}). A restore
+     * may have undone the split that created the log, and another partition then has its keys.
      */
     static boolean isStale(final Throwable thrown)
     {

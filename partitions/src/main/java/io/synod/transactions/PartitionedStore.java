@@ -38,24 +38,24 @@ import io.synod.transactions.protocol.Wire;
  * });
  * }</pre>
  * <b>Retries.</b> After a conflict the function runs again, so it must have no other side effects. An attempt that will
- * be retried may read values that never existed together. Its result or exception never reaches the caller. A
- * transaction that is started inside the function, and writes, is aborted with {@link Reason#MISUSE}.
+ * be retried may read values that never existed together. The result or exception of such an attempt never reaches the
+ * caller. A transaction that is started inside the function is aborted with {@link Reason#MISUSE} if it writes.
  * <p>
- * <b>Revisions</b> belong to a partition. Those of one key always increase, even across splits and restores, so they
- * can be fencing tokens; those of two keys cannot be compared. To watch keys, open a {@link Store} on the log of their
- * {@linkplain #partitions partition}. A split ends such watches with {@link io.synod.store.Refusal#COMPACTED}. There
- * are no leases.
+ * <b>Revisions</b> belong to a partition. The revisions of one key always increase, even across splits and restores, so
+ * they can serve as fencing tokens. Revisions of different keys cannot be compared. To watch keys, open a {@link Store}
+ * on the log of their {@linkplain #partitions partition}. A split ends such watches with {@link
+ * io.synod.store.Refusal#COMPACTED}. There are no leases.
  * <p>
- * Every member needs this artifact. Clients need the rights {@code append} and {@code read} for the logs whose names
- * start with the store's name and {@code /}, and {@code administer} to create, split and drop. {@link #readSnapshot}
- * needs only {@code read}. Any thread may use a store. It needs no closing, and works until its client or node is
- * closed, also after a restore from a backup.
+ * Every member needs the artifact {@code synod-partitions}. Clients need the rights {@code append} and {@code read} for
+ * the logs whose names start with the store's name and {@code /}, and {@code administer} to create, split and drop.
+ * {@link #readSnapshot} needs only {@code read}. Any thread may use a store. It needs no closing, and works until its
+ * client or node is closed, also after a restore from a backup.
  */
 public final class PartitionedStore
 {
     /**
-     * The maximum size of a transaction: 256 KiB. The keys and values that it writes count, and the keys that bound its
-     * reads, with up to 28 bytes of overhead each.
+     * The maximum size of a transaction: 256 KiB. The size includes the keys and values that it writes and the bounds
+     * of the ranges that it reads, with up to 28 bytes of overhead each.
      */
     public static final int MAX_TRANSACTION_LENGTH = Wire.MAX_TXN_LENGTH;
 
@@ -100,8 +100,8 @@ public final class PartitionedStore
     }
 
     /**
-     * Returns options for {@link #create} with another time for which partitions keep old values for
-     * {@linkplain #readSnapshot snapshot reads}. The default is one minute. It cannot be changed later.
+     * Returns options for {@link #create} that set how long partitions keep old values for {@linkplain #readSnapshot
+     * snapshot reads}. The default is one minute. It cannot be changed later.
      *
      * @param options the other options of each partition's log.
      * @param history from zero to one day. Partitions keep less if heap is short. After a failover or a restart, they
@@ -185,7 +185,7 @@ public final class PartitionedStore
     /**
      * Runs a function as a transaction, on the calling thread, and repeats it until it commits. If the function throws,
      * nothing is written, and the exception is rethrown once its reads have proved consistent. An interrupt ends the
-     * call like a timeout, and stays set.
+     * call like a timeout, and the thread's interrupt status stays set.
      *
      * @param function may run several times.
      * @param <T>      the type of its result.
@@ -218,18 +218,18 @@ public final class PartitionedStore
      * Runs a function once, on the calling thread, on a consistent snapshot of the whole store. It may read any number
      * of keys, takes no locks, and needs only the right {@code read}. It may have side effects, including transactions.
      * <p>
-     * The snapshot has every transaction that was acknowledged before this call, has each transaction wholly or not at
-     * all, and with each one all that it has read from or overwritten. Of two unrelated transactions that commit during
-     * the round trip in which the snapshot opens, it may have only the later, and another reader only the earlier. Use
-     * {@link #transact} if that matters.
+     * The snapshot contains every transaction that was acknowledged before this call. It contains each transaction
+     * wholly or not at all. If it contains a transaction, it also contains all those whose writes that transaction has
+     * read or overwritten. However, if two unrelated transactions commit while the snapshot is being opened, it may
+     * contain only the later one, while another snapshot contains only the earlier one. Use {@link #transact} if that
+     * matters.
      *
      * @param function runs at most once. Its exception is rethrown.
      * @param <T>      the type of its result.
      * @return the function's result.
-     * @throws TransactionAbortedException with {@link Reason#TRUNCATED} if a partition no longer has the
-     *                                     {@linkplain #withHistory history} for a read, with
-     *                                     {@link Reason#CLUSTER_REPLACED} if one was restored or dropped meanwhile, and
-     *                                     with {@link Reason#TIMED_OUT} after the {@linkplain #withTimeout timeout}.
+     * @throws TransactionAbortedException with {@link Reason#TRUNCATED} if a partition no longer has the {@linkplain
+     *         #withHistory history} for a read, with {@link Reason#CLUSTER_REPLACED} if a partition was restored or
+     *         dropped meanwhile, and with {@link Reason#TIMED_OUT} after the {@linkplain #withTimeout timeout}.
      */
     public <T> T readSnapshot(final Function<? super TransactionReads, T> function)
     {
@@ -268,8 +268,8 @@ public final class PartitionedStore
     }
 
     /**
-     * Splits a partition while it is in use, so that a new one starts at a key. While the keys are copied, they can be
-     * read, and transactions that write them wait. Once begun, a split finishes even if this client dies.
+     * Splits a partition while it is in use, so that a new one starts at a key. While the keys are being copied, they
+     * can be read, but transactions that write them wait. Once begun, a split finishes even if this client dies.
      *
      * @param key the first key of the new partition. Nothing happens if a partition already starts there.
      * @return a future that completes when the new partition serves its keys.

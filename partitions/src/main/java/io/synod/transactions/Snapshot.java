@@ -17,10 +17,13 @@ import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** The reads of an open snapshot. Each key is read from the partition that had it at the start, even after a split. */
+/**
+ * The reads of an open snapshot. Each key is read from the partition that owned it when the snapshot was opened, even
+ * after a split.
+ */
 final class Snapshot extends Reads
 {
-    /** The keys of one partition, and their state. */
+    /** One partition's key range, and the state of the partition that the snapshot sees. */
     record Part(PartitionLink link, int lostLogs, Span span, ReadPoint point)
     {
     }

@@ -14,9 +14,10 @@ import io.synod.transactions.protocol.ReadPoint;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * Chooses the transactions that a snapshot read sees: those that any partition had applied when it was first queried,
- * and those that they depend on. A transaction may depend on anything that a partition had applied when the transaction
- * acquired its locks there. So each chosen transaction was decided before the last partition was first queried.
+ * Chooses the transactions that a snapshot read sees, from the reports that {@link SnapshotOpening} has collected. It
+ * chooses each transaction that some partition had applied when that partition was first queried, and all transactions
+ * that a chosen one depends on. A transaction may depend on anything that a partition had applied when the transaction
+ * acquired its locks there. So each chosen transaction was decided before the first round of queries ended.
  */
 final class SnapshotCut
 {
@@ -25,11 +26,16 @@ final class SnapshotCut
     /** What the partitions have recorded about committed transactions, by transaction and partition. */
     private final Map<Stamp, Map<Integer, Progress.Trace>> commits = new TreeMap<>();
     private final Set<Stamp> chosen = new HashSet<>();
-    /** By partition: the position up to which the snapshot includes everything, and the revision at that position. */
+    /** The position in each partition's log up to which the snapshot includes everything. */
     private final Map<Integer, Long> positions = new HashMap<>();
+    /** Each partition's revision at its entry in {@link #positions}. */
     private final Map<Integer, Long> revisions = new HashMap<>();
 
-    /** {@code last} must list each candidate for every partition that has committed it since its first report. */
+    /**
+     * Computes the cut. The candidates are the transactions that the first reports may have seen in only some of their
+     * partitions. Each partition's {@code last} report must list every candidate that the partition has committed since
+     * its {@code first} report.
+     */
     SnapshotCut(final Map<Integer, Progress> first, final Map<Integer, Progress> last, final Set<Stamp> candidates)
     {
         this.first = first;
@@ -59,7 +65,7 @@ final class SnapshotCut
 
     /**
      * Whether a partition applied this committed transaction before its first report. That is the only case in which an
-     * involved partition has no trace of it.
+     * involved partition has no trace (record) of the transaction.
      */
     private boolean wasAppliedEarlier(final Map<Integer, Progress.Trace> traces)
     {
@@ -69,7 +75,7 @@ final class SnapshotCut
             involved.add(trace.coordinator());
             involved.addAll(trace.participants());
         }
-        // A split that has ended meanwhile may have added a partition, which was not asked.
+        // Ignore partitions without a first report: a split may have added one after the first round.
         return involved.stream().anyMatch(partition -> first.containsKey(partition) && !traces.containsKey(partition));
     }
 

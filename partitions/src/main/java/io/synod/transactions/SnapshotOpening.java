@@ -32,7 +32,7 @@ import io.synod.transactions.protocol.Wire;
 final class SnapshotOpening
 {
     private static final long NO_TRACES = -1;
-    /** Transactions normally finish within this many rounds, so these rounds run without a delay. */
+    /** The number of rounds that run without a delay. Transactions normally finish within them. */
     private static final int QUICK_ROUNDS = 3;
 
     private final StoreClient client;
@@ -49,7 +49,10 @@ final class SnapshotOpening
         this.isAbandoned = isAbandoned;
     }
 
-    /** Retries after a split, a restore or a transient failure. The result is empty if the read is abandoned. */
+    /**
+     * Opens a snapshot, and retries after a split, a restore or a transient failure. The result is empty if the read is
+     * abandoned.
+     */
     static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)
@@ -146,8 +149,8 @@ final class SnapshotOpening
 
     /**
      * Whether the outcomes of all candidates are known. A transaction that an earlier round reported as committed was
-     * prepared everywhere before this round began. So once no candidate is still prepared, this round has all of its
-     * traces.
+     * prepared everywhere before this round began. So once no candidate is still prepared, this round's reports contain
+     * all traces of such a transaction.
      */
     private boolean isSettled(final Map<Integer, Progress> reports)
     {

@@ -12,7 +12,10 @@ import io.synod.support.Causes;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** Creates an empty partition, asks the owner of a key to split, and waits until a partition starts at that key. */
+/**
+ * Splits a partition at a key, from the client's side. It creates an empty partition (the target), and asks the key's
+ * owner to split. The owner then offers its upper keys to the target. The run ends when a partition starts at the key.
+ */
 final class SplitRun
 {
     private final CompletableFuture<Void> result = new CompletableFuture<>();
@@ -71,10 +74,12 @@ final class SplitRun
             }
             if (wasOffered && found.splitTarget() == target)
             {
-                // This fails if a restore or an operator has removed the target, which would never respond.
+                // Check that the target still exists. If a restore or an operator has removed it, the owner would wait
+                // forever for its response.
                 return client.describe(client.link(target), result::isDone).thenApply(waiting -> false);
             }
-            // After a restore, another split may have given the target's number to the owner.
+            // Do not use a target that has the owner's number. After a restore, another split may have reused that
+            // number.
             final boolean hasTarget = target != Wire.NOBODY && target != owner.number && !wasOffered;
             return new GapCheck(client).checkTarget(owner, found, result::isDone)
                 .thenCompose(whole -> (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false));
@@ -83,7 +88,7 @@ final class SplitRun
 
     /**
      * Creates the next partition's log. It does not reuse the number of a missing partition. It waits for the new log's
-     * first response, so that the log has a leader when the source sends its offer.
+     * first response, so that the log has a leader when the owner sends its offer.
      */
     private CompletableFuture<?> createTarget()
     {

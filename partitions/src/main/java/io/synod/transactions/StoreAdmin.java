@@ -61,7 +61,7 @@ record StoreAdmin(StoreClient client)
         return found;
     }
 
-    /** Returns the store's logs, the first partition first. Fails if that partition was dropped or replaced. */
+    /** Returns the store's logs, starting with partition 0. Fails if partition 0 was dropped or replaced. */
     CompletableFuture<List<LogInfo>> logs()
     {
         return list(client.logs, client.prefix).thenApply(found -> withFirst(client.name, found));
@@ -72,7 +72,7 @@ record StoreAdmin(StoreClient client)
         return Wire.partitionOf(client.prefix, log.name());
     }
 
-    /** Learns where the partitions start. */
+    /** Queries all partitions, so that the client caches the first key of each. */
     CompletableFuture<StoreSurvey> discover()
     {
         return logs().thenCompose(found -> StoreSurvey.take(client, found, DISCOVERY_NS, false));

@@ -112,8 +112,8 @@ final class StoreClient
     }
 
     /**
-     * Removes a partition from the cache unless it begins at {@code start}, which is null if it has no keys. This is
-     * needed after a restore has undone a split.
+     * Removes a partition from the cache if its cached first key is wrong, as after a restore has undone a split.
+     * {@code start} is its actual first key, or null if it has no keys.
      */
     synchronized void forget(final PartitionLink link, final byte[] start)
     {
@@ -126,8 +126,8 @@ final class StoreClient
     }
 
     /**
-     * Called when one partition has served a whole span. Any cached partition that starts inside the span is stale,
-     * because a restore has undone its split.
+     * Called when one partition has served a read of this whole key range. Any cached partition that starts inside the
+     * range is stale, because a restore has undone its split.
      */
     void onServed(final Span span)
     {
@@ -160,8 +160,9 @@ final class StoreClient
     }
 
     /**
-     * Fails unless all members support range deletes and adds. Only the client can check this: a 0.1.0 leader would
-     * append a command that only other replicas apply, and a coordinator does not know its participants' releases.
+     * Fails unless all members support range deletes and adds. Only the client can check this. A leader of release
+     * 0.1.0 would append the command although only upgraded replicas can apply it, and a coordinator does not know its
+     * participants' releases.
      */
     CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
     {
@@ -177,7 +178,7 @@ final class StoreClient
         });
     }
 
-    /** For {@link #repeat}: after a transient failure, it waits and returns null, so that the request is repeated. */
+    /** Adapts a request to {@link #repeat}: after a transient failure, backs off and returns null to cause a retry. */
     <T> CompletableFuture<T> retrying(
         final CompletableFuture<T> request, final int tries, final BooleanSupplier isAbandoned)
     {

@@ -19,7 +19,7 @@ import io.synod.support.Causes;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Finds the partitions of stores that were dropped or replaced, for the command-line tool.
+ * Finds gaps in partitioned stores: partitions that were dropped or replaced. The command-line tool uses it.
  *
  * @hidden
  */
@@ -31,7 +31,7 @@ public final class StoreGaps
      * The state of one store.
      *
      * @param partitions as from {@link PartitionedStore#partitions}.
-     * @param gaps       a sentence with the cause and the next step, by the name of each missing partition's log.
+     * @param gaps       maps the log name of each missing partition to a message with the cause and the remedy.
      */
     @Internal
     public record Status(List<StorePartition> partitions, Map<String, String> gaps)
@@ -49,8 +49,8 @@ public final class StoreGaps
     }
 
     /**
-     * Returns a sentence with the next step for each gap in the stores that {@code allLogs} belong to. A gap is not
-     * found if the partition before it does not respond in time, or if the caller may not read that partition.
+     * Returns a message with the cause and the remedy for each gap in the stores that {@code allLogs} belong to. A gap
+     * is not found if the partition before it does not respond in time, or if the caller may not read that partition.
      */
     public static CompletableFuture<List<String>> find(
         final NamedLogs logs, final List<LogInfo> allLogs, final Duration timeout)

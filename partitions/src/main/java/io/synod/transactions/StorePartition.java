@@ -13,7 +13,7 @@ import io.synod.store.KeyRange;
  * @param log          the name of the partition's log.
  * @param isResponding false if the log did not respond in time, because it has no quorum or was dropped. The other
  *                     fields are then empty or 0.
- * @param range        its keys; empty until a split has handed them over.
+ * @param range        its keys; empty for a new partition, until the split has handed the keys over to it.
  * @param keys         the number of keys.
  * @param bytes        the approximate heap that its keys and values take.
  * @param isSplitting  whether it is moving keys to a new partition.

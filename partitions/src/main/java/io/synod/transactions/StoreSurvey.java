@@ -19,7 +19,7 @@ import io.synod.support.Causes;
 import io.synod.transactions.protocol.Description;
 import io.synod.transactions.protocol.Wire;
 
-/** Asks all partitions of a store for their status, once. A partition that fails does not hide the others. */
+/** Asks all partitions of a store for their status, once. If one fails, the others are still reported. */
 final class StoreSurvey
 {
     private final CompletableFuture<StoreSurvey> result = new CompletableFuture<>();
@@ -72,7 +72,7 @@ final class StoreSurvey
             }
             else if (Causes.hasReason(thrown, Reason.NO_SUCH_LOG))
             {
-                // A split drops an unused target, which may have happened after the logs were listed.
+                // A split may have dropped its unused new partition after the logs were listed.
                 remove(link);
             }
             else if (!PartitionLink.isTransient(thrown) && !Causes.hasReason(thrown, Reason.QUERY_FAILED) &&
@@ -104,7 +104,7 @@ final class StoreSurvey
         return List.copyOf(gaps.values());
     }
 
-    /** Returns the highest partition that another refers to, whether or not its log exists. */
+    /** Returns the highest partition number that any partition refers to, even if that log does not exist. */
     synchronized int highestNamed()
     {
         return found.values().stream().flatMap(Optional::stream)

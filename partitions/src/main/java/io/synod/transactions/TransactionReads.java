@@ -37,8 +37,9 @@ public interface TransactionReads
     }
 
     /**
-     * Reads the first keys of a range, in ascending order. A transaction then conflicts with any other that creates,
-     * changes or deletes a key in the part of the range that was read. {@link KeyRange#after} gives the next page.
+     * Reads the first keys of a range, in ascending order. A transaction then conflicts with any other transaction that
+     * creates, changes or deletes a key in the part of the range that was read. {@link KeyRange#after} gives the next
+     * page.
      *
      * @param range    may cover several partitions.
      * @param mostKeys at least 1.

@@ -25,12 +25,13 @@ import io.synod.transactions.protocol.Wire;
 
 /**
  * Runs a transaction's attempts until one commits or the transaction fails. Each stage starts the next, on the thread
- * that completed it. Only {@link #stop} runs concurrently, so the lock guards only whether a commit is in doubt.
+ * that completed it. Only {@link #stop} runs concurrently with the stages, so the lock need only guard whether a commit
+ * is in doubt (sent, but with no known outcome).
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class TransactionRun<T> extends Run<T>
 {
-    /** The maximum length of a read check, which leaves space for the query's header. */
+    /** The maximum length of the reads that one query validates. It leaves space for the query's header. */
     private static final int MAX_CHECK_LENGTH = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
     /** Limits claim renewals, so that an attempt that waits for a partition without a quorum soon loses its claims. */
     private static final int MAX_RENEWALS = 8;
@@ -144,7 +145,10 @@ final class TransactionRun<T> extends Run<T>
         return part.reads().stream().mapToInt(ReadMark::length).sum() <= MAX_CHECK_LENGTH;
     }
 
-    /** Validates the reads without a commit. All reads end before any check begins, so all were valid at once. */
+    /**
+     * Validates a read-only attempt with queries instead of a commit. All reads end before any check begins, so if all
+     * checks pass, there was an instant at which all the reads were valid.
+     */
     private Void check(final List<TxnPart> parts)
     {
         return then(StoreClient.all(parts.stream().map(part ->
@@ -240,8 +244,9 @@ final class TransactionRun<T> extends Run<T>
     }
 
     /**
-     * Waits before the next attempt. A slow function only backs off, because its claims would stall other transactions,
-     * and still expire before it commits.
+     * Waits before the next attempt. Normally the transaction claims its keys, and waits in the queue for them. If its
+     * function is slow, it only backs off: its claims would stall other transactions, and would still expire before it
+     * commits.
      */
     private CompletableFuture<?> awaitAfterConflict()
     {
@@ -306,7 +311,7 @@ final class TransactionRun<T> extends Run<T>
 
     /**
      * Whether a failure allows another attempt. After a drop or a restore, the next attempt finds the keys' current
-     * partition, or reports the gap.
+     * partition, or reports that the partition is missing.
      */
     private synchronized boolean mayStartAgain(final Throwable cause)
     {

@@ -9,8 +9,8 @@ import io.synod.store.Store;
 
 /**
  * The writes of a transaction. They stay in the client until it commits, and its own reads see them. Keys have from 1
- * to {@link Store#MAX_KEY_LENGTH} bytes; other lengths cause an {@link IllegalArgumentException}. A write beyond
- * {@link PartitionedStore#MAX_TRANSACTION_LENGTH} aborts the transaction.
+ * to {@link Store#MAX_KEY_LENGTH} bytes; other lengths cause an {@link IllegalArgumentException}. The transaction
+ * aborts if a write makes it exceed {@link PartitionedStore#MAX_TRANSACTION_LENGTH}.
  */
 public interface TransactionWrites
 {
@@ -74,10 +74,10 @@ public interface TransactionWrites
     }
 
     /**
-     * Adds to a key when the transaction commits. Transactions that only add to a key do not conflict with each other.
-     * The value is a {@code long} in decimal text, a missing key counts as 0, and sums wrap around as in Java. Any
-     * other value aborts the transaction with {@link io.synod.failure.Reason#REJECTED}. This needs release 0.2.0 or
-     * later on all members.
+     * Adds a number to a key's value when the transaction commits. Transactions that only add to a key do not conflict
+     * with each other. The value is a {@code long} in decimal text, a missing key counts as 0, and sums wrap around as
+     * in Java. Any other value aborts the transaction with {@link io.synod.failure.Reason#REJECTED}. This needs release
+     * 0.2.0 or later on all members.
      *
      * @param key   is copied.
      * @param delta may be negative.

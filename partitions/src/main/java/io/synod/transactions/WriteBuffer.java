@@ -22,8 +22,9 @@ import io.synod.transactions.protocol.KeyWrite;
 import io.synod.transactions.protocol.Span;
 
 /**
- * The buffered changes of an attempt. A key has at most one write or add. An add is kept only if the attempt does not
- * know the key's value, so no add lies in a deleted range.
+ * The buffered changes of one attempt at a transaction: writes, range deletes and adds (numeric increments). A key has
+ * at most one write or add. If the attempt's earlier changes determine a key's value, an add is converted to a write.
+ * So no add lies in a deleted range.
  */
 final class WriteBuffer
 {
@@ -31,7 +32,7 @@ final class WriteBuffer
 
     private final NavigableMap<byte[], KeyWrite> writes = new TreeMap<>(ORDER);
     private final NavigableMap<byte[], KeyAdd> adds = new TreeMap<>(ORDER);
-    /** Disjoint spans, by their first key. */
+    /** The deleted key ranges, by their first key. They are disjoint. */
     private final NavigableMap<byte[], Span> clears = new TreeMap<>(ORDER);
     private long length;
 
@@ -182,7 +183,7 @@ final class WriteBuffer
             within(writes, span).values().stream().filter(write -> write.value() == null).count();
     }
 
-    /** Returns a function that applies the present writes and adds to the keys that were read from a span. */
+    /** Returns a function that applies the writes and adds buffered so far to the keys that were read from a span. */
     UnaryOperator<List<KeyValue>> overlay(final Span span, final int mostKeys, final boolean isReverse)
     {
         final List<KeyWrite> written = writes.isEmpty() ? List.of() : List.copyOf(within(writes, span).values());

@@ -62,7 +62,7 @@ public final class FieldReader extends BoundedReader
         return constants.get(index);
     }
 
-    /** Reads the items of {@link FieldWriter#writeAll}, each of which has at least one byte. */
+    /** Reads a list that {@link FieldWriter#writeAll} has written. Each item must occupy at least one byte. */
     public <T> List<T> readAll(final Function<FieldReader, T> reader)
     {
         final int count = readInt();

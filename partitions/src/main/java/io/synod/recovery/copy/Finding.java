@@ -11,12 +11,15 @@ import java.util.Locale;
  */
 public record Finding(Kind kind, String subject, String text)
 {
-    /** The first word of the line. */
+    /** The kind of a finding. Its name is the first word of the line in the report. */
     public enum Kind
     {
         /** A transaction was applied in some partitions, and its writes to others are lost. */
         PARTIAL,
-        /** One log has effects whose cause another log has lost, or the reverse. They cannot be listed individually. */
+        /**
+         * One log contains the effects of commands that another log has lost, or the reverse. The lost changes cannot
+         * be listed individually.
+         */
         GAP,
         /** A check was not possible. */
         UNCHECKED,
@@ -24,9 +27,9 @@ public record Finding(Kind kind, String subject, String text)
         COMMITTED,
         /** A prepared transaction was aborted. */
         ABORTED,
-        /** A split was completed or cancelled. */
+        /** The split of a store's partition was completed or cancelled. */
         SPLIT,
-        /** Messages that only their target had lost were delivered again. */
+        /** Messages that the target log had lost, but the sender still had, were delivered again. */
         RESENT,
         /** An offset beyond the end of its log was moved back. */
         OFFSET;

@@ -4,7 +4,10 @@ package io.synod.recovery.copy;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 
-/** One log on a member that survived the loss of a majority. Its last commands may never have been decided. */
+/**
+ * A surviving member's copy of one log, after the cluster has lost a majority of its members. {@code synod recover}
+ * reads and repairs it. Its last commands may never have been decided.
+ */
 public interface LogCopy
 {
     int id();
@@ -16,9 +19,12 @@ public interface LogCopy
     /** The sequence of the last stored command, not counting those added by {@link #append}; 0 if there is none. */
     long lastSequence();
 
-    /** Applies a snapshot and the later commands to a new state machine, except those added by {@link #append}. */
+    /** Applies a snapshot and the later commands to a new state machine. Omits those added by {@link #append}. */
     void replay(ReplicatedStateMachine machine);
 
-    /** Adds a command to the end of the copy. Every restored replica applies it before the cluster's first entry. */
+    /**
+     * Adds a command to the end of the copy. Every restored replica applies it before any new entry of the recovered
+     * cluster.
+     */
     void append(byte[] command);
 }

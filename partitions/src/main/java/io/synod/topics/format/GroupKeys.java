@@ -22,12 +22,12 @@ import io.synod.support.Names;
  * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
  * offsets/GROUP/PARTITION/errors  the {@link PartitionErrors}, if there have been any
  * offsets/GROUP/PARTITION/metadata  a sequence, a space, and the text that a Kafka client has committed with it
- * live/GROUP/consumers/LEASE+   a consumer's name; has its lease. Release 0.1.0 omits the "+"
- * live/GROUP/owners/PARTITION   the owner's name; has its lease. The revision of its creation is the fencing token
- * live/GROUP/kafka              the {@link KafkaMembers}; has their coordinator's lease, and excludes other consumers
+ * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease. Release 0.1.0 omits the "+"
+ * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
+ * live/GROUP/kafka              the {@link KafkaMembers}; leased by their coordinator. Keeps native consumers out
  * </pre>
- * Release 0.1.0 reads and writes only the offset, so a position is valid only if it has the same revision as its
- * offset.
+ * Release 0.1.0 reads and writes only the offset's own key. So the position in the {@code /at} key is valid only if
+ * both keys have the same revision.
  */
 public record GroupKeys(String group)
 {
@@ -150,8 +150,9 @@ public record GroupKeys(String group)
     }
 
     /**
-     * The operation that starts added partitions at their first record. A group stores the offsets of all partitions
-     * when it begins, so an added partition without an offset is newer than the group.
+     * The operation that starts added partitions at their first record. It does nothing if the group does not exist. A
+     * group stores the offsets of all partitions when it is created, so an added partition without an offset is newer
+     * than the group.
      *
      * @param logIds the ids of the partitions' logs, by partition.
      */
@@ -169,7 +170,7 @@ public record GroupKeys(String group)
     /**
      * Reads an offset.
      *
-     * @param position null if the key is missing.
+     * @param position the offset's {@code /at} key; null if it is missing.
      * @throws SynodException if something else was written to the keys.
      */
     public static GroupOffset offsetOf(final KeyValue offset, final KeyValue position)

@@ -9,11 +9,15 @@ import io.synod.LogPosition;
  * @param logId      the partition's log, or {@link LogPosition#UNKNOWN_LOG} if release 0.1.0 has stored the offset.
  * @param sequence   the next record, or {@link GroupKeys#BEGINNING}.
  * @param timeNs     the time of the record before it, or {@link LogPosition#UNKNOWN_TIME}.
- * @param mayBeAhead whether the application has chosen this sequence as a start, so that the consumer waits for it.
+ * @param mayBeAhead whether the application chose this sequence as a start. It may then lie beyond the end of the
+ *                   partition, and the consumer waits for it.
  */
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
 {
-    /** The log id for a partition that was lost before its id was stored: the main log's, which no partition has. */
+    /**
+     * The log id that invalidates an offset without a log id when its partition is lost. It is the id of the main log,
+     * so it matches no partition.
+     */
     public static final int LOST_LOG = 0;
 
     /** Throws {@link IllegalArgumentException} for a negative sequence. */

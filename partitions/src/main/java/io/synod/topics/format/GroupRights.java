@@ -13,7 +13,10 @@ public final class GroupRights
     {
     }
 
-    /** The folders of the store in a log {@code TOPIC/groups}. Only the keys of live consumers have leases. */
+    /**
+     * Returns the key prefixes that contain a subfolder for each group, in the store of a log {@code TOPIC/groups}.
+     * Only the keys of live consumers have leases.
+     */
     public static KeyFolders foldersOf(final String logName)
     {
         return new KeyFolders(List.of(GroupKeys.LIVE, GroupKeys.OFFSETS),

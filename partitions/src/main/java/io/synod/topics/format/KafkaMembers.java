@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The Kafka clients that consume a topic in one group, as their coordinator announces them. Each is one line of text:
- * its partitions separated by commas, a space, and its name.
+ * The Kafka clients that consume a topic in one group, as their group coordinator in the Kafka gateway has stored them.
+ * Each client is one line of text: its partitions separated by commas, a space, and its name.
  */
 public record KafkaMembers(List<Member> members)
 {

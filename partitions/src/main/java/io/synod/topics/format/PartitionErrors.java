@@ -17,7 +17,7 @@ import io.synod.ListenerStatus;
 public record PartitionErrors(long skipped, long deadLetters, long overtaken, Optional<ListenerStatus.Failure> failure)
 {
     public static final PartitionErrors NONE = new PartitionErrors(0, 0, 0, Optional.empty());
-    /** The most characters of a stored cause. The errors of 1,024 partitions must fit in one command. */
+    /** The maximum length of a stored cause. The errors of 1,024 partitions must fit in one command. */
     public static final int MAX_CAUSE_LENGTH = 200;
 
     private static final String COUNT = "([0-9]{1,18})";
@@ -52,7 +52,7 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
             .getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Decodes stored errors. Any other format means no errors, because a report must never stop a group. */
+    /** Decodes stored errors. A malformed value counts as no errors, because it must never stop the group. */
     public static PartitionErrors decode(final int partition, final byte[] stored)
     {
         final Matcher text = TEXT.matcher(new String(stored, StandardCharsets.UTF_8));
@@ -66,7 +66,7 @@ public record PartitionErrors(long skipped, long deadLetters, long overtaken, Op
             shortened(text.group(7)))));
     }
 
-    /** Reduces a cause to one short line of plain text, because it may quote a record and reaches a terminal. */
+    /** Reduces a cause to one short line of plain text, because it may quote a record and is printed on a terminal. */
     private static String shortened(final String cause)
     {
         final String start =

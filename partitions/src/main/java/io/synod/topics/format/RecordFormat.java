@@ -155,7 +155,7 @@ public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timesta
     }
 
     /**
-     * Encodes a key or header without substituting characters.
+     * Encodes a key or header as UTF-8. Unlike {@link String#getBytes}, it never replaces invalid characters.
      *
      * @throws IllegalArgumentException if the text has an unpaired surrogate.
      */

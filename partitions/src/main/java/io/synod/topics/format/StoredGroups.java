@@ -44,7 +44,7 @@ public final class StoredGroups
         return new StoredGroups(List.of(keys));
     }
 
-    /** Reads the groups whose name, followed by a slash, starts with the prefix. */
+    /** Reads each group for which {@code name + "/"} starts with the prefix. */
     public static CompletableFuture<StoredGroups> read(
         final Store store, final String prefix, final Consistency consistency)
     {
@@ -110,8 +110,8 @@ public final class StoredGroups
     }
 
     /**
-     * The errors of a group in a partition. Ignores a failure before the offset, because release 0.1.0 moves an offset
-     * without clearing the failure.
+     * The errors of a group in a partition. Ignores a failure of a record before the offset, because release 0.1.0
+     * moves an offset without clearing the failure.
      */
     private PartitionErrors errorsOf(final Entry entry)
     {

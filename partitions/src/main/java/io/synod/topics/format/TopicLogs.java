@@ -18,9 +18,9 @@ import io.synod.support.Names;
  * <p>
  * {@code t/0} is created first and dropped first. It has the number of partitions as a property, and its options are
  * the template for the other logs. The other logs have the topic's id as a property, which distinguishes them from the
- * remains of an earlier topic with the same name. The topic's id is the log id of the original {@code t/0}; a
- * replacement of {@code t/0} has the property too. {@code t/groups} is created last, so its existence shows that the
- * creation is complete. A topic that has grown also has its initial number of partitions as a property.
+ * remains of an earlier topic with the same name. The topic's id is the log id of the original {@code t/0}; if a repair
+ * replaces {@code t/0}, the new log has the id as a property too. {@code t/groups} is created last, so its existence
+ * shows that the creation is complete. A topic that has grown also has its initial number of partitions as a property.
  */
 public record TopicLogs(String topic)
 {
@@ -81,13 +81,13 @@ public record TopicLogs(String topic)
             .filter(count -> count <= MAX_PARTITIONS);
     }
 
-    /** The options of a partition, with the initial number recorded, so that the current number can change. */
+    /** Records the initial partition count in a partition's options, so that the current count can change. */
     public static LogOptions readyToGrow(final LogOptions options)
     {
         return options.withProperty(INITIAL_PARTITIONS, Integer.toString(initialPartitionsOf(options)));
     }
 
-    /** The options of a partition whose topic has at least this many partitions. */
+    /** Raises the partition count in a partition's options to this number, unless it is already as high. */
     public static LogOptions grownTo(final LogOptions options, final int partitions)
     {
         return partitions <= count(options, PARTITIONS).orElse(0) ?
@@ -122,7 +122,7 @@ public record TopicLogs(String topic)
         return options.withoutProperty(PARTITIONS).withoutProperty(INITIAL_PARTITIONS);
     }
 
-    /** Whether the log was created for a growth that has not finished, so that its topic does not use it. */
+    /** Whether the log is an added partition that its topic does not use, because the addition has not finished. */
     public static boolean isUnused(final LogInfo log)
     {
         final String number = log.name().substring(log.name().lastIndexOf('/') + 1);
@@ -135,13 +135,13 @@ public record TopicLogs(String topic)
         return log.options().property(TOPIC_ID).orElse(Integer.toString(log.id()));
     }
 
-    /** The options of a further partition of the topic that this partition belongs to. */
+    /** Returns the options for creating another partition of the same topic as the given partition. */
     public static LogOptions partitionOptions(final LogInfo partition)
     {
         return partition.options().withoutLeader().withProperty(TOPIC_ID, topicIdOf(partition));
     }
 
-    /** The options of a partition, with the settings that all partitions share taken from other options. */
+    /** Returns a partition's options, with the topic-wide settings replaced by those in {@code shared}. */
     public static LogOptions withSharedSettings(final LogOptions partition, final LogOptions shared)
     {
         LogOptions options = withConfigs(partition, configsOf(shared)).withReplicas(shared.replicas());
@@ -189,7 +189,7 @@ public record TopicLogs(String topic)
         return options.withProperty(TOPIC_ID, Integer.toString(topicId));
     }
 
-    /** The options of a copy of a log, which belongs to no topic. */
+    /** Removes all topic properties, so that a copy of a partition's log belongs to no topic. */
     public static LogOptions withoutTopic(final LogOptions options)
     {
         LogOptions plain = options;
@@ -214,7 +214,10 @@ public record TopicLogs(String topic)
             Optional.of(new TopicLogs(log.name().substring(0, slash))) : startingWith(log);
     }
 
-    /** Whether the log has a topic id, so that it is part of this topic or of an earlier one with the same name. */
+    /**
+     * Whether the log is under this topic's name and has the topic id property, as all its logs do except the original
+     * partition 0. The log may also remain from an earlier topic with the same name.
+     */
     public boolean isOther(final LogInfo log)
     {
         return log.name().startsWith(prefix()) && log.name().indexOf('/', prefix().length()) < 0 &&
@@ -223,7 +226,7 @@ public record TopicLogs(String topic)
 
     /**
      * Whether two versions of a log's options have the same topic id. The original partition 0 of a topic has no such
-     * property, so this cannot distinguish two of those.
+     * property, so this cannot distinguish the original partitions 0 of two topics.
      */
     public static boolean haveSameTopicId(final LogOptions one, final LogOptions other)
     {

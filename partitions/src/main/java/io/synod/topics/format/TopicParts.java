@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.synod.LogInfo;
 
-/** The logs of one topic that a listing of the catalog has found, and those that it lacks. */
+/** The logs of one topic, as found by a listing of the catalog. It also determines which of its logs are missing. */
 public final class TopicParts
 {
     private final TopicLogs names;
@@ -36,7 +36,7 @@ public final class TopicParts
             .forEach(log -> parts.put(log.name(), log));
     }
 
-    /** The topics of which a listing has any log, in the order of their names. */
+    /** Returns each topic that has at least one log in the listing, in the order of the topics' names. */
     public static List<TopicParts> allIn(final List<LogInfo> listed)
     {
         final Map<String, List<LogInfo>> byTopic = new TreeMap<>();

@@ -8,7 +8,10 @@ import io.synod.store.StoreMachine;
 import io.synod.topics.format.GroupRights;
 import io.synod.topics.format.TopicLogs;
 
-/** The state machine of a topic's groups: a store, whose leader reports the lag of each group. */
+/**
+ * Creates the state machine of the log that holds a topic's consumer groups. It is a key-value store, and the log's
+ * leader also reports the lag of each group.
+ */
 public final class GroupsKind implements MachineKind
 {
     /** The store's history is small, because only the watches of running consumers read old revisions. */

@@ -29,7 +29,10 @@ import io.synod.topics.format.PartitionErrors;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
-/** While its replica leads, reports the lag of a topic's groups, and the partitions in which they have stopped. */
+/**
+ * Periodically reports the lag of a topic's consumer groups, and the number of partitions in which each group has
+ * stopped at a failed record. It runs on each replica of the log {@code TOPIC/groups}, but only the leader reports.
+ */
 final class LagReporter
 {
     private static final long INTERVAL_MS = 3000;
@@ -74,14 +77,17 @@ final class LagReporter
                 .thenCompose(context.logs()::logAsync)
                 .thenComposeAsync(this::readGroups, context.executor())
                 .thenComposeAsync(this::onGroups, context.executor());
-            // Time out on the context's executor, which follows the time of a simulation.
+            // Use the context's executor for the timeout, so that a simulation controls its clock.
             final Future<?> unused = context.executor().schedule(
                 () -> found.cancel(false), INTERVAL_MS + TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             round = found.whenCompleteAsync((lags, ex) -> onMeasured(lags), context.executor());
         }
     }
 
-    /** Reads the groups locally, so that an idle log stays idle. A store without watches or leases needs no close. */
+    /**
+     * Reads the groups locally, so that an idle log stays idle. The store need not be closed, because it has no watches
+     * or leases.
+     */
     private CompletableFuture<StoredGroups> readGroups(final OrderedLog log)
     {
         return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL);
@@ -108,8 +114,9 @@ final class LagReporter
     }
 
     /**
-     * Gives each group an offset for exactly the partitions in use. A group may lack one for an added partition, or
-     * have one from an unfinished growth. The number is looked up in the background, so lag does not need the catalog.
+     * Returns exactly one offset per group for each partition in use. A group may lack an offset for an added
+     * partition, or have one for a partition whose addition is unfinished. The partition count is looked up in the
+     * background, so that measuring the lag never waits for the catalog.
      */
     private List<StoredGroups.Entry> forAllPartitions(final List<StoredGroups.Entry> offsets)
     {

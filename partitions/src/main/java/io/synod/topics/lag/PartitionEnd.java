@@ -34,7 +34,7 @@ public record PartitionEnd(int logId, long nextSequence)
         return logs.logAsync(name).thenCompose(log -> of(log, timeout)).handle((end, ex) -> Optional.ofNullable(end));
     }
 
-    /** The number of records from an offset on; empty if the offset does not fit the partition. */
+    /** The number of records from an offset on; empty if the offset belongs to another log or is beyond the end. */
     public OptionalLong lagOf(final GroupOffset offset)
     {
         final long lag = nextSequence - Math.max(1, offset.sequence());

@@ -8,7 +8,7 @@ import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Wire;
 
-/** The command {@link Wire#COMMIT}. */
+/** A decoded {@link Wire#COMMIT} command, with which a client asks the coordinator to commit a transaction. */
 record CommitRequest(Stamp id, Stamp ticket, List<Stamp> seen, List<TxnPart> parts)
 {
     static CommitRequest read(final FieldReader in)

@@ -10,9 +10,9 @@ import java.util.List;
 import io.synod.transactions.protocol.Progress;
 
 /**
- * The records ({@link Progress.Trace}) of the most recent cross-partition transactions that have committed here. A
- * snapshot read needs them only during the few round trips that it takes to open. They are not part of the replicated
- * state, and only queries use them.
+ * Keeps a trace ({@link Progress.Trace}) of each recent cross-partition transaction that has committed in this
+ * partition. A snapshot read needs the traces only during the few round trips that it takes to open. The traces are not
+ * part of the replicated state, and only queries use them.
  */
 final class CommitTrail
 {
@@ -25,7 +25,10 @@ final class CommitTrail
     private final Deque<Progress.Trace> commits = new ArrayDeque<>();
     private int length;
     private long position;
-    /** The trail has all commits after this position, which is unknown between a snapshot and the next command. */
+    /**
+     * The trail contains all commits after this position. The value is {@link #UNKNOWN} at the start and after a
+     * snapshot is loaded, until the next command.
+     */
     private long completeAfter = UNKNOWN;
 
     void onSequence(final long sequence)
@@ -59,7 +62,7 @@ final class CommitTrail
             txn.revisionBefore, committedAt, revision);
     }
 
-    /** Returns the commits after a sequence, and the prepared transactions; null if it cannot list them all. */
+    /** Returns the commits after a sequence, and the prepared transactions; null if the list would be incomplete. */
     List<Progress.Trace> since(final long sequence, final long lastSequence, final LockTable locks)
     {
         final long after = Progress.positionAfter(sequence);

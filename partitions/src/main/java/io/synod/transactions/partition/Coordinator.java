@@ -156,8 +156,8 @@ final class Coordinator
     }
 
     /**
-     * Returns a transaction's outcome. An unknown transaction may still arrive, so it is recorded as aborted before
-     * that is reported.
+     * Returns a transaction's outcome. An unknown transaction may still arrive, so an abort is recorded before it is
+     * reported. The record prevents a later commit.
      */
     PartitionVerdict resolve(final Stamp id, final long timeNs)
     {

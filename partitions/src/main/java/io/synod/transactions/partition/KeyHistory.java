@@ -16,13 +16,14 @@ import io.synod.transactions.protocol.KeyAdd;
 import io.synod.transactions.protocol.ReadPoint;
 
 /**
- * Retains old versions for snapshot reads, limited by time and by a share of the free heap. A replica starts to do so
- * when it first serves such a read. So a reader needs no command, and a store without readers needs no extra heap.
+ * Retains old versions of keys for snapshot reads, limited by time and by a share of the free heap. A replica starts to
+ * retain them when it first serves such a read. So a reader need not append a command, and a store without snapshot
+ * reads needs no extra heap.
  */
 final class KeyHistory
 {
     private static final int SAMPLES = 64;
-    /** The history may use one part in this many of the heap that the node's state machines leave unused. */
+    /** The history may use {@code 1 / HEAP_PARTS} of the heap that the node's state machines leave unused. */
     private static final int HEAP_PARTS = 8;
     /** The size limit in a recovery or a simulation, which have no heap budget. */
     private static final long BYTES_WITHOUT_MEMBER = 8L << 20;
@@ -78,7 +79,7 @@ final class KeyHistory
         expire(timeNs, share);
     }
 
-    /** Replicated time does not advance in an idle log, so the member's clock expires the history instead. */
+    /** Expires the history by the member's clock, because replicated time does not advance in an idle log. */
     void onIdle(final HeapShare share)
     {
         if (!samples.isEmpty())
@@ -107,8 +108,9 @@ final class KeyHistory
     }
 
     /**
-     * Returns a key as a snapshot read sees it; null if it does not exist there. A visible change can follow a hidden
-     * one only if both are adds, because their transactions held their locks at the same time.
+     * Returns a key as a snapshot read sees it; null if the key does not exist in the snapshot. The snapshot may
+     * include a change to the key but omit an earlier one. The two transactions then held their locks at the same time,
+     * which is possible only if both changes are adds (increments).
      */
     static KeyValue at(final Version newest, final ReadPoint point)
     {

@@ -10,7 +10,10 @@ import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Footprint;
 import io.synod.transactions.protocol.Stamp;
 
-/** The prepared transactions, oldest first. Each lookup scans all of them, so their number is limited. */
+/**
+ * The prepared transactions, which hold locks in this partition, oldest first. Each conflict check scans all of them,
+ * so their number is limited.
+ */
 final class LockTable
 {
     private static final int MAX_PREPARED = 1024;

@@ -10,9 +10,11 @@ import io.synod.transactions.protocol.PartitionVerdict;
 import io.synod.transactions.protocol.Stamp;
 
 /**
- * The outcomes that clients may still ask for. An outcome is kept until its client has seen it, or until
- * {@link #KEEP_NS} after the time in its id. Commits are accepted only within the much shorter {@link #ACCEPT_NS}.
- * Therefore a recent id without a record has not committed, and the record of an abort outlasts any late commit.
+ * The outcomes of transactions that this partition has coordinated, and that clients may still ask for. A transaction's
+ * id contains a timestamp. An outcome is kept until its client has seen it, or until {@link #KEEP_NS} after that
+ * timestamp. A commit command is accepted only within the much shorter {@link #ACCEPT_NS}. Therefore a recent id
+ * without a record has not committed, and an abort is remembered for as long as a delayed commit command could be
+ * accepted.
  */
 final class OutcomeTable
 {

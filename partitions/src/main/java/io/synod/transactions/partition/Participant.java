@@ -12,7 +12,7 @@ import io.synod.transactions.protocol.Wire;
 /** Validates, locks and applies this partition's part of a transaction. It never waits, so it cannot deadlock. */
 final class Participant
 {
-    /** How long a report of a full heap is valid. A member that is still full repeats it sooner. */
+    /** How long a report of a full heap is valid. A member whose heap stays full reports again before then. */
     private static final long FULL_NS = 3 * PartitionLimit.REPORT_INTERVAL_NS;
 
     private final PartitionKeys keys;
@@ -44,7 +44,10 @@ final class Participant
         fullUntilNs = timeNs + FULL_NS;
     }
 
-    /** Returns why a part cannot commit, or OK. All checks are here, because a prepared part must be able to commit. */
+    /**
+     * Returns why a transaction's part cannot commit, or OK. Every check is made here, before the vote, because a
+     * prepared part must be able to commit.
+     */
     Verdict judge(final Stamp ticket, final TxnPart part, final long timeNs)
     {
         if (!keys.owns(part))

@@ -11,13 +11,16 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Stamp;
 
-/** A partition that a recovery has replayed, and what the recovery has decided for it so far. */
+/**
+ * One partition's state, replayed from a surviving copy of its log by {@code synod recover}. It also collects the
+ * repairs that the recovery decides on.
+ */
 final class PartitionCopy
 {
     final LogCopy log;
     final int number;
     final PartitionMachine machine;
-    /** The links from this partition, by the number of the target. */
+    /** The flows of messages from this partition to others, by the number of the receiving partition. */
     final Map<Integer, MessageLink> links = new TreeMap<>();
     final List<Stamp> committed = new ArrayList<>();
 

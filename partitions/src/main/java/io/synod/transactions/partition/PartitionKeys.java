@@ -17,7 +17,7 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** The keys of a partition, and the span that it owns. */
+/** The keys of a partition, and the key range (span) that it owns. */
 final class PartitionKeys
 {
     private static final long HISTORY_BYTES = 4L << 20;
@@ -65,14 +65,14 @@ final class PartitionKeys
         return true;
     }
 
-    /** Returns whether a span that looks unchanged since a read may have changed and then changed back. */
+    /** Returns whether a span that appears unchanged since a read may have changed and then changed back. */
     boolean mayHaveChangedBack(final ReadMark mark)
     {
         return restoredAt > mark.atRevision() ||
             lastDeletion > mark.atRevision() && !(mark.count() == 1 && mark.span().isSingleKey());
     }
 
-    /** Checks that a part's range deletes and adds can be applied. Its locks keep that true until the commit. */
+    /** Checks that a part's range deletes and adds can be applied. The part's locks keep that true until the commit. */
     Verdict judgeChanges(final TxnPart part)
     {
         count = 0;
@@ -145,7 +145,10 @@ final class PartitionKeys
         lastDeletion = keyspace.revision();
     }
 
-    /** Records a restore, because it can reset an overwritten key to the version that a transaction had read. */
+    /**
+     * Records a restore from a backup. Validation must know of it, because a restore can reset an overwritten key to
+     * the version that a transaction had read.
+     */
     void onRestored()
     {
         restoredAt = keyspace.revision();

@@ -30,7 +30,10 @@ public final class PartitionKind implements MachineKind
         return options.withProperty(HISTORY, Long.toString(history.toMillis()));
     }
 
-    /** Reads the history property. Release 0.1.0 accepts any value, so an invalid one must not stop a replica. */
+    /**
+     * Reads the history property, and uses the default if it is invalid. Release 0.1.0 does not validate the property,
+     * so an invalid value must not stop a replica.
+     */
     private static Duration historyOf(final LogOptions options)
     {
         return options.property(HISTORY).filter(MILLIS.asMatchPredicate())

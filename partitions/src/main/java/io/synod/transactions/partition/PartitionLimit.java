@@ -16,8 +16,10 @@ import io.synod.store.engine.ShareLimit;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Checks clients' rights, and reports a full heap through the log. A leader cannot substitute a rejection as the store
- * does, because a prepare arrives inside a batch of messages that must all be applied.
+ * Checks clients' rights for a partition, and enforces its heap limit. A full heap is reported by appending a command
+ * to the log, after which all replicas reject growth for a while. The single-log store instead has its leader replace a
+ * command with a rejection. That is impossible here, because a prepare arrives inside a batch of messages that must all
+ * be applied.
  */
 final class PartitionLimit extends ShareLimit
 {
@@ -70,7 +72,7 @@ final class PartitionLimit extends ShareLimit
         return hasFreed;
     }
 
-    /** Sets the alarm about transactions that wait; null if there is none. */
+    /** Sets the text of the alarm about transactions that are waiting too long; null clears the alarm. */
     void onWaiting(final String text)
     {
         waiting = text;

@@ -27,7 +27,10 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
-/** Decodes the commands, messages and queries of a partition, and keeps its timers and snapshots. */
+/**
+ * The state machine of one partition of a {@code PartitionedStore}. It decodes commands, messages and queries, and
+ * passes them to its components. It also manages the partition's timers and snapshots.
+ */
 final class PartitionMachine implements MessagingMachine
 {
     private static final int FORMAT = 1;
@@ -35,7 +38,10 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /** The most locks and claims with which a command can be short, because it compares its keys with all of them. */
+    /**
+     * The maximum number of locks and claims for {@link #isShort} to consider a command quick to apply. A command
+     * compares its keys with every lock and claim.
+     */
     private static final int MAX_SHORT_SEARCH = 128;
 
     final LockTable locks = new LockTable();
@@ -43,7 +49,7 @@ final class PartitionMachine implements MessagingMachine
     final Splitter splitter;
     final Coordinator coordinator;
 
-    /** Stores the keys, and serves watches. It never gets a command. */
+    /** Stores the keys, and serves watches. No command is ever passed to it. */
     private final StoreMachine store = new StoreMachine();
     private final ClaimTable claims = new ClaimTable();
     private final OutcomeTable outcomes = new OutcomeTable();
@@ -186,7 +192,10 @@ final class PartitionMachine implements MessagingMachine
         endStep(hadLocks, timeNs);
     }
 
-    /** Applies a recovery's order. It first cancels the split, because releasing the last lock would start the copy. */
+    /**
+     * Applies the decisions of a recovery. The split is cancelled first, because releasing the last lock would
+     * otherwise make it start copying keys.
+     */
     private void recover(final RecoveryOrder order)
     {
         splitter.cancel();
@@ -270,7 +279,10 @@ final class PartitionMachine implements MessagingMachine
         return locks.all().size() + claims.size() <= MAX_SHORT_SEARCH;
     }
 
-    /** A vote or decision is not short during a split, because releasing a lock may then start the copy. */
+    /**
+     * Returns whether a message is quick to apply. During a split, a vote or decision is not, because releasing a lock
+     * may make the split start copying keys.
+     */
     @Override
     public boolean isShortMessage(final byte[] message)
     {

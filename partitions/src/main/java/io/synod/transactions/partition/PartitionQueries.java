@@ -28,7 +28,9 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
     /** Writers wait while a page is read, so snapshot reads, which may be long scans, use smaller pages. */
     private static final int SNAPSHOT_PAGE_KEYS = 512;
     private static final int MAX_DESCRIBED = 100;
-    /** The age at which a lock is stuck. Locks are held far more briefly while all their partitions have leaders. */
+    /**
+     * The age at which a lock counts as stuck. Locks are held far more briefly while all their partitions have leaders.
+     */
     private static final long STUCK_NS = 1_000_000_000L;
 
     /** The keys of one reply, and the part of the wanted span that they cover. */
@@ -50,7 +52,10 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
             this.isReverse = isReverse;
         }
 
-        /** Adds a key; {@code value} is null if the key has none. Returns false once the page is full. */
+        /**
+         * Adds a key; {@code value} is null if the key does not exist in the snapshot. Returns false once the page is
+         * full.
+         */
         private boolean add(final byte[] key, final KeyValue value, final int mostVisited)
         {
             if (value != null)
@@ -105,8 +110,8 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
     }
 
     /**
-     * Fills a page as of a read point. The history also has the keys that a split has since moved away, so the current
-     * span does not matter.
+     * Fills a page with the state that a snapshot read sees. The history also has the keys that a split has since moved
+     * away, so the partition's current key range does not matter.
      */
     Verdict readAt(final Page page, final ReadPoint point)
     {
@@ -126,7 +131,8 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
 
     /**
      * Checks the reads of a read-only transaction without locking. The checks of several partitions happen at different
-     * times, so each must show that its keys were the same throughout, and not only that they are the same again.
+     * times, so each must show that its keys stayed unchanged since the read. It is not enough that they have changed
+     * back.
      */
     Verdict check(final boolean isOnlyPart, final TxnPart part)
     {

@@ -26,8 +26,8 @@ final class Prepared
     /** The participants that have not voted yet. */
     final Set<Integer> awaited = new LinkedHashSet<>();
     /**
-     * The position and revision at which the transaction was prepared. Only the {@link CommitTrail} uses them, and
-     * snapshots omit them.
+     * The partition's log position and revision when the transaction was prepared. Only the {@link CommitTrail} uses
+     * them, and snapshots omit them.
      */
     long preparedAt;
     long revisionBefore;

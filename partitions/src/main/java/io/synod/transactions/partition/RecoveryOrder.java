@@ -10,7 +10,8 @@ import io.synod.transactions.protocol.Stamp;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * The message {@link Wire#RECOVER}. The partition cancels its split, and finishes all prepared transactions.
+ * The decisions of {@code synod recover} for one partition, sent as the message {@link Wire#RECOVER}. On receiving it,
+ * the partition cancels any split, and finishes all prepared transactions.
  *
  * @param committed the prepared transactions that commit. All others abort.
  * @param span      the keys that the partition owns from now on; null for none.

@@ -9,7 +9,7 @@ import io.synod.messaging.MessageOutbox;
 import io.synod.support.FieldWriter;
 import io.synod.transactions.protocol.Wire;
 
-/** The partitions of one store, by number, and the outbox to them. */
+/** Lets a partition address the other partitions of its store by number, and send them messages. */
 final class Siblings
 {
     final int self;
@@ -42,7 +42,7 @@ final class Siblings
         return numbers.computeIfAbsent(log, name -> Wire.partitionOf(prefix, name));
     }
 
-    /** Whether a partition is another one, with a valid log name. A high number may make its name too long. */
+    /** Whether the number is that of another partition, and gives a log name within the length limit. */
     boolean canReach(final int partition)
     {
         return partition != self && nameOf(partition).length() <= NamedLogs.MAX_NAME_LENGTH;

@@ -16,8 +16,9 @@ import io.synod.transactions.protocol.Span;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Gives each key of a store one owner after a recovery. A split is completed if its source has sent the hand-over or
- * its target has received it, and is cancelled otherwise.
+ * Gives each key of a store one owner after a recovery. A split ends with a hand-over message, which transfers a key
+ * range from the source partition to the target. The repair completes a split if the source has sent that message or
+ * the target has received it, and cancels the split otherwise.
  */
 final class SplitRepair
 {
@@ -81,11 +82,14 @@ final class SplitRepair
         }
     }
 
-    /** Completes a split. The source has deleted the keys, but its replay has found the messages that carried them. */
+    /**
+     * Completes a split whose last messages the target has lost. The source has already deleted the keys, but replaying
+     * its log has reproduced the messages that carried them.
+     */
     private void handOver(final PartitionCopy source, final PartitionCopy target)
     {
-        // Search all links, because the partition that refers to the target may have inherited that reference from the
-        // source.
+        // Search the messages of all partitions. The target's predecessor may not be the real sender: a later split may
+        // have created it, and passed it the reference to the target.
         final MessageLink link = store.values().stream().map(partition -> partition.links.get(target.number))
             .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
             .findFirst().orElse(null);
@@ -95,7 +99,8 @@ final class SplitRepair
             final int kind = in.readByte();
             if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
             {
-                // The target may have lost the offer too. If not, it ignores this second one.
+                // Resend the offer that opens the split, in case the target has lost it too. A target ignores a second
+                // offer.
                 MessageLinks.inject(target.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
                 MessageLinks.inject(target.log, link.sender().name(), message);
             }
