@@ -22,7 +22,8 @@ import io.synod.store.Txn;
 import io.synod.support.Causes;
 
 /**
- * The elements of a queue, and their claims:
+ * Stores the elements of a {@link DistributedQueue}. A consumer either takes an element, which deletes it, or claims
+ * it, which reserves it while the consumer works on it. The keys are:
  * <pre>
  *   queues/NAME//items/000000000000002a     an element, in the order of these numbers
  *   queues/NAME//claims/000000000000002a    a claim of it, which ends with the lease of the claimer
@@ -31,10 +32,13 @@ import io.synod.support.Causes;
  */
 final class QueueElements extends StoreUser
 {
-    /** How many free elements one transaction tries, in case other consumers are faster: the limit for nested ones. */
+    /**
+     * How many unclaimed elements one transaction tries, in case other consumers get them first. Each try is a nested
+     * transaction, and this is the store's limit on nesting.
+     */
     private static final int MAX_TRIED = 8;
 
-    /** The result of one attempt to get an element: empty if none was free at the revision. */
+    /** The result of one attempt to get an element. If it is empty, no element was unclaimed at {@code revision}. */
     record Attempt<T>(Optional<T> element, long revision)
     {
         private static <T> CompletableFuture<Attempt<T>> done(final Optional<T> element, final long revision)
@@ -83,7 +87,7 @@ final class QueueElements extends StoreUser
         });
     }
 
-    /** Takes the first free element. This needs one round trip if no element is claimed. */
+    /** Takes the first unclaimed element. This needs only one round trip if the queue has no claims. */
     CompletableFuture<Attempt<KeyValue>> take()
     {
         final Condition isNoneClaimed =
@@ -101,7 +105,7 @@ final class QueueElements extends StoreUser
                 results.isEmpty() ? takeUnclaimed() : Attempt.done(results.get(0).key(), 0)));
     }
 
-    /** Claims the first element that is free. */
+    /** Claims the first unclaimed element. */
     CompletableFuture<Attempt<ClaimedElement>> claim()
     {
         return Outcomes.withLease(store, lease -> free().thenCompose(free -> free.names.isEmpty() ?
@@ -149,7 +153,10 @@ final class QueueElements extends StoreUser
             });
     }
 
-    /** Runs steps on the first element that is still free, and returns their results; none if no element is free. */
+    /**
+     * Runs the steps on the first of the given elements that still exists and is unclaimed. Returns their results, or
+     * an empty list if there is no such element.
+     */
     private CompletableFuture<List<OpResult>> withFirst(final Free free, final Function<String, Op[]> steps)
     {
         Txn txn = null;

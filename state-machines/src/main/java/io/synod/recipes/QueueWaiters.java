@@ -21,8 +21,8 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * The callers in this process that wait for an element of a queue. Each new element wakes one of them, so the process
- * requests it only once, however many callers wait.
+ * The callers in this process that wait for an element of a queue. Each new element wakes only one caller, so the
+ * process sends one request per element, however many callers wait.
  */
 final class QueueWaiters implements WatchListener
 {
@@ -32,7 +32,7 @@ final class QueueWaiters implements WatchListener
         private final CompletableFuture<T> wanted = new CompletableFuture<>();
         private final Supplier<CompletableFuture<Attempt<T>>> attempt;
         private final Consumer<T> giveBack;
-        /** The timeout has expired, so only a request in flight is still awaited. */
+        /** Whether the caller's timeout has expired. If so, it awaits only the request in flight, not new elements. */
         private volatile boolean isLastTry;
 
         private Taker(final Supplier<CompletableFuture<Attempt<T>>> attempt, final Consumer<T> giveBack)
@@ -57,7 +57,7 @@ final class QueueWaiters implements WatchListener
         private void onFailure(final Throwable thrown)
         {
             wanted.completeExceptionally(thrown);
-            // The element that woke this caller may still be there.
+            // Wake the next caller, because the element that woke this one may still be in the queue.
             Outcomes.then(Outcomes.pause(store), (nothing, closed) -> wake(1));
         }
     }
@@ -71,7 +71,7 @@ final class QueueWaiters implements WatchListener
     private final Set<Taker<?>> waiting = new LinkedHashSet<>();
     /** Null while there are no waiters. */
     private Watch watch;
-    /** The revision of the latest arrival of an element that this process knows of. */
+    /** The latest revision at which this process saw an element being added or a claim being released. */
     private long lastFreed;
 
     QueueWaiters(final Store store, final QueueElements elements)
@@ -81,8 +81,8 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * Tries to get an element, now and whenever one arrives. Cancel the future to stop waiting. {@code giveBack} gets
-     * an element that arrived when it was no longer wanted.
+     * Tries to get an element, now and whenever one arrives. Cancel the future to stop waiting. If an element is
+     * obtained after the cancellation, it is passed to {@code giveBack}.
      */
     <T> CompletableFuture<T> next(final Supplier<CompletableFuture<Attempt<T>>> attempt, final Consumer<T> giveBack)
     {
@@ -236,7 +236,7 @@ final class QueueWaiters implements WatchListener
         woken.forEach(Taker::run);
     }
 
-    /** The watch has ended. Fails the waiters if the store was closed; otherwise each tries again. */
+    /** Handles the end of the watch. Fails the waiters if the store was closed; otherwise each tries again. */
     private void onEnd(final Watch ended, final Throwable thrown)
     {
         final List<Taker<?>> left;

@@ -17,7 +17,7 @@ public final class Registration implements AutoCloseable
     private final Store store;
     private final String key;
     private final CompletableFuture<Registration> registered = new CompletableFuture<>();
-    /** The most recently put key. Guarded by this object, like the next field. */
+    /** The key from the latest successful registration. Guarded by this object, like the next field. */
     private LeasedKey leasedKey;
     private boolean isClosed;
 
@@ -67,7 +67,8 @@ public final class Registration implements AutoCloseable
             Outcomes.ignore(put.release(Op.delete(key)));
             return;
         }
-        // Another process may have registered the same address, and would delete the key when it leaves.
+        // Put the key again whenever it is deleted. Another process may have registered the same address, and deletes
+        // the key when it leaves.
         put.keep();
         registered.complete(this);
         Outcomes.then(put.over, (nothing, thrown) -> registerAgain());

@@ -45,8 +45,8 @@ public final class ServiceRegistry extends StoreUser
     }
 
     /**
-     * Publishes an address for as long as this process lives. If it dies, the address disappears when its lease expires
-     * ({@link Store#sharedLeaseTtl}).
+     * Publishes an address for as long as this process lives. If the process dies, the address disappears when the
+     * process's lease expires ({@link Store#sharedLeaseTtl}).
      *
      * @param address any text. If several processes register the same one, it stays as long as one of them lives. It
      *                may be missing for a moment when one of them leaves.
@@ -88,7 +88,7 @@ public final class ServiceRegistry extends StoreUser
 
     /**
      * Reports the current addresses, and then each one that is added or removed. Calls are made one at a time, and may
-     * block. Exceptions of a listener are printed.
+     * block. If a listener throws, the exception is printed.
      *
      * @param onCome called with each new address.
      * @param onGo   called with each address that has disappeared.

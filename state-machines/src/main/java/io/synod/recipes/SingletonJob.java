@@ -11,7 +11,7 @@ import io.synod.support.Daemon;
 import io.synod.support.Uncaught;
 
 /**
- * Runs a job on one process of a pool at a time. Another one takes over if that process dies or is cut off from the
+ * Runs a job on one process of a pool at a time. Another process takes over if that one dies or is cut off from the
  * cluster:
  * <pre>{@code
  * SingletonJob job = SingletonJob.start(store, "cleaner", leadership ->
@@ -33,14 +33,14 @@ public final class SingletonJob implements AutoCloseable
     public interface Job
     {
         /**
-         * Runs while this process leads. Called on a dedicated thread, which is interrupted when the leadership is
-         * lost.
+         * Runs while this process is the elected leader of the pool. Called on a dedicated thread, which is interrupted
+         * when the leadership is lost.
          * <p>
          * If it returns, another process may run the job next. If it throws, this process rejoins the election after a
          * pause, which grows up to 10 seconds.
          *
          * @param leadership reports whether this process still leads.
-         * @throws Exception ends this leadership, and is printed.
+         * @throws Exception if the job fails. The exception is printed, and this process gives up the leadership.
          */
         void run(HeldLock leadership) throws Exception;
     }
@@ -75,7 +75,7 @@ public final class SingletonJob implements AutoCloseable
     /**
      * As {@link #start(Store, String, Job)}, with a name by which others can identify this process.
      *
-     * @param runner what {@link #runner} returns while the job runs here, such as a host name.
+     * @param runner the name that {@link #runner} returns while the job runs in this process, such as a host name.
      */
     public static SingletonJob start(final Store store, final String name, final String runner, final Job job)
     {
@@ -169,8 +169,9 @@ public final class SingletonJob implements AutoCloseable
     }
 
     /**
-     * Stops the job here, and waits until another process can run it. If the job itself calls this, it is not
-     * interrupted and the call does not wait: another process takes over when the job has returned, or after 5 seconds.
+     * Stops the job in this process, and waits until another process can run it. If the job itself calls this method,
+     * the job is not interrupted and the call does not wait. Another process then takes over when the job has returned,
+     * or after 5 seconds.
      */
     @Override
     public void close()

@@ -36,7 +36,7 @@ public final class UniqueNames extends StoreUser
      * Returns the names of one kind. Any thread may use them.
      *
      * @param store contains the names, in the keys {@code names/KIND//...}.
-     * @param kind  names are unique within their kind.
+     * @param kind  the namespace within which the names are unique, such as {@code users}.
      */
     public static UniqueNames of(final Store store, final String kind)
     {
@@ -63,7 +63,9 @@ public final class UniqueNames extends StoreUser
         return put(name, owner, 0);
     }
 
-    /** Puts the name if it is free, and returns whether it has this value now. Safe to retry. */
+    /**
+     * Creates the name's key if it is missing. Returns whether the key then has this value and lease. Safe to retry.
+     */
     private CompletableFuture<Boolean> put(final String name, final String value, final long lease)
     {
         final String key = prefix + name;
@@ -98,11 +100,11 @@ public final class UniqueNames extends StoreUser
     }
 
     /**
-     * Takes a name for as long as this process lives and can reach the cluster, or until it is closed.
+     * Takes a name for as long as this process lives and can reach the cluster, or until the result is closed.
      *
-     * @param owner what {@link #ownerOf} returns.
-     * @return empty if the name is taken. Otherwise close it to release the name.
-     * @throws InterruptedException if this thread is interrupted while it waits. It does not have the name then.
+     * @param owner the text that {@link #ownerOf} returns for the name.
+     * @return a handle; close it to release the name. Empty if the name is already taken.
+     * @throws InterruptedException if this thread is interrupted while it waits. The name is not held then.
      */
     public Optional<HeldName> hold(final String name, final String owner) throws InterruptedException
     {

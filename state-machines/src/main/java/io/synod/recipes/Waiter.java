@@ -24,9 +24,9 @@ import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 
 /**
- * Waits for a lock with a leased key that sorts after the keys of all earlier waiters. It watches only its immediate
- * predecessors, so that a release wakes few waiters, and then checks who is still ahead. It holds the lock until it
- * leaves or loses the lease.
+ * One request for a lock. The waiter joins the lock's queue by putting a leased key that sorts after the keys of all
+ * earlier waiters. It watches only its immediate predecessors, so that a release wakes few waiters. When woken, it
+ * checks who is still ahead. Once granted, the lock is held until the waiter leaves or loses the lease.
  */
 final class Waiter extends StoreUser implements WatchListener, LockWaiter
 {
@@ -48,8 +48,8 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
     private boolean isLeaving;
 
     /**
-     * The keys of all waiters begin with the prefix, and the value identifies this waiter. For {@code awaited}, see
-     * {@link Acquirable}. Waiting begins with {@link #join}.
+     * Creates a waiter, which starts waiting on {@link #join}. The keys of all waiters begin with the prefix, and the
+     * value identifies this waiter. From the keys ahead of it, {@code awaited} selects those that block it.
      */
     Waiter(
         final Store store,
@@ -67,7 +67,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         lease.addListener(onLost);
     }
 
-    /** Also completes if the lock will never be granted. */
+    /** Completes when the lock is released or lost, and also if it will never be granted. */
     @Override
     public CompletableFuture<Void> over()
     {
@@ -155,7 +155,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
         if (isNeverSeen && lease.isHeld())
         {
-            // The command to join was lost with its session, and will not arrive later.
+            // Join again. The first command was lost with its client session, and will not arrive later.
             join();
         }
         else
@@ -243,7 +243,7 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
     }
 
-    /** The watch failed, for example because its next changes were compacted. */
+    /** Reads the queue again after the watch has failed, for example because its next changes were compacted. */
     @Override
     public void onEnd(final Throwable why)
     {
@@ -294,7 +294,8 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         }
         else if (isQueued)
         {
-            // The key expires with the lease. A send could block, and delay notifying the lease's other users.
+            // Let the key expire with the lease. Sending a delete could block, which would delay notifying the lease's
+            // other users.
             onLeft();
         }
         return left;

@@ -30,8 +30,8 @@ public final class WorkAllocation implements AutoCloseable
     private final WorkListener listener;
     private final Callers callers = new Callers();
     /**
-     * For each partition, this worker's candidate; null if another worker should own the partition. Guarded by this
-     * object, like the fields below.
+     * For each partition, this worker's candidate in the election of its owner; null if another worker should own the
+     * partition. Guarded by this object, like the fields below.
      */
     private final List<Candidate> candidates;
     /** For each partition, completes when the listener has been notified that this worker no longer owns it. */
@@ -57,8 +57,8 @@ public final class WorkAllocation implements AutoCloseable
      *
      * @param store      contains the allocation, in the keys {@code services/work/NAME//...} and {@code work/NAME/...}.
      * @param partitions number of partitions, the same for all workers. They are numbered from 0.
-     * @param worker     a name that no other worker has, such as a host name. If two have the same name, they get one
-     *                   share between them, and the second waits until the first leaves.
+     * @param worker     a name that no other worker has, such as a host name. If two have the same name, they count as
+     *                   one worker, and the second gets no partitions until the first leaves.
      * @param listener   notified of the partitions this worker gets and loses.
      * @return the allocation; close it to leave.
      * @throws InterruptedException if this thread is interrupted while it joins.
@@ -93,7 +93,7 @@ public final class WorkAllocation implements AutoCloseable
         rebalance();
     }
 
-    /** Waits for each partition that this worker should have, and gives up the others. */
+    /** Requests the lock of each partition that this worker should own, and gives up the other partitions. */
     private void rebalance()
     {
         if (isClosed)
@@ -141,9 +141,9 @@ public final class WorkAllocation implements AutoCloseable
     }
 
     /**
-     * The owner of each partition, by rendezvous hashing, so that all workers agree without asking each other: a
-     * partition goes to the worker with the highest rank for it that does not have its share yet. Few partitions move
-     * when a worker joins or leaves.
+     * Computes the owner of each partition by rendezvous hashing, so that all workers agree without communicating. Each
+     * partition ranks the workers by a hash, and goes to the highest-ranked worker that does not have its full share
+     * yet. Few partitions move when a worker joins or leaves.
      */
     static List<String> ownersOf(final int partitions, final Collection<String> workers)
     {
@@ -176,7 +176,9 @@ public final class WorkAllocation implements AutoCloseable
         return (mixed ^ mixed >>> 32) * 0xd6e8feb86659fd93L >>> 1;
     }
 
-    /** Releases all partitions, and waits until others can take them, unless it is called from the listener. */
+    /**
+     * Releases all partitions, and waits until other workers can take them. Does not wait if called by the listener.
+     */
     @Override
     public void close()
     {

@@ -8,13 +8,13 @@ package io.synod.recipes;
 public interface WorkListener
 {
     /**
-     * This worker is now the only owner of a partition. If this method throws, the worker releases the partition and
-     * waits for it again.
+     * Called when this worker has become the only owner of a partition. If this method throws, the worker releases the
+     * partition and waits for it again.
      *
      * @param lock reports whether the worker still owns the partition, and has a fencing token.
      */
     void onAssigned(int partition, HeldLock lock);
 
-    /** This worker no longer owns a partition. */
+    /** Called when this worker no longer owns a partition. */
     void onRevoked(int partition);
 }

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 import io.synod.support.FieldWriter;
 
-/** Adds to a number: {@link Op#add}. */
+/** A transaction step that adds to the number stored in a key. Created by {@link Op#add}. */
 public final class Add extends Op
 {
     private static final int MAX_DIGITS = 20;
@@ -19,7 +19,10 @@ public final class Add extends Op
         this.delta = delta;
     }
 
-    /** Adds to a decimal text, where null counts as 0. Returns null if it is not a number, or the sum overflows. */
+    /**
+     * Returns the sum of the delta and a decimal number, where a null argument counts as 0. Returns null if the
+     * argument is not a number, or the sum overflows.
+     */
     byte[] addTo(final byte[] number)
     {
         if (number != null && number.length > MAX_DIGITS)

@@ -28,7 +28,7 @@ public final class Change
     /**
      * Creates a change from two reads of a key, for a cache that has missed the changes in between.
      *
-     * @param revision at which the difference was found.
+     * @param revision the revision at which the difference was found.
      * @param before   null if the key did not exist.
      * @param now      null if the key does not exist. At least one of the two must not be null.
      */
@@ -37,7 +37,7 @@ public final class Change
         return new Change(revision, 0, (now == null ? before : now).keyBytes(), now, before);
     }
 
-    /** The revision of the change. All changes of a transaction share one. */
+    /** The revision of the change. All changes of a transaction have the same revision. */
     public long revision()
     {
         return revision;

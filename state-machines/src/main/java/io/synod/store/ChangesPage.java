@@ -4,9 +4,9 @@ package io.synod.store;
 import java.util.List;
 
 /**
- * A page of changes, and the store's revision. {@code nextRevision} and {@code nextPart} (an index within that
- * revision) locate the first change not yet scanned; if there is none, {@code nextRevision} is greater than {@code
- * revision}.
+ * One response to a request for changes, with the store's current {@code revision}. The next page starts at the change
+ * with index {@code nextPart} in revision {@code nextRevision}. If all changes have been scanned, {@code nextRevision}
+ * is greater than {@code revision}.
  */
 record ChangesPage(long revision, List<Change> changes, long nextRevision, int nextPart)
 {

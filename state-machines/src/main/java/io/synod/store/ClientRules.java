@@ -11,21 +11,24 @@ import io.synod.Caller;
 import io.synod.store.engine.Leases;
 
 /**
- * Applies a client's credentials to its requests, before they reach the log: a command that reveals stored data needs
- * the right to read, and a client with a prefix is restricted to its keys ({@link PrefixRule}) and its leases
- * ({@link Tenant}).
+ * Checks a client's requests against its credentials, before they reach the log. A command that reveals stored data
+ * needs the right to read. If the credentials have a key prefix, the client is restricted to the keys with that prefix
+ * ({@link PrefixRule}) and to its own leases ({@link Tenant}).
  */
 final class ClientRules
 {
-    /** The first protocol version between members whose stores know {@link Request#OF_TENANT}. */
+    /** The first version of the protocol between members in which stores understand {@link Request#OF_TENANT}. */
     private static final int OWNERS_VERSION = 3;
 
-    /** Null for an ordinary store. */
+    /** Null unless the store's keys are divided into folders. */
     private final KeyFolders folders;
     private volatile boolean isEveryMemberUpgraded;
     private volatile boolean hasSeenOlderMember;
     private volatile boolean hasOwners;
-    /** Tracked only in a store with folders. Every later lease gets an owner, so once true, this stays true. */
+    /**
+     * Whether every lease has an owner. Tracked only in a store with folders. Once true, it stays true, because every
+     * later lease gets an owner.
+     */
     private volatile boolean areAllOwnersKnown;
 
     ClientRules(final KeyFolders folders)
@@ -42,7 +45,10 @@ final class ClientRules
         }
     }
 
-    /** Once the store records lease owners, every member must support them, including members that are down. */
+    /**
+     * Notes whether the store records lease owners. If it does, every member must support them, including members that
+     * are down.
+     */
     void onState(final Leases leases)
     {
         if (hasOwners != leases.hasOwners())
@@ -91,7 +97,10 @@ final class ClientRules
             confined;
     }
 
-    /** Authorizes a request for a store with folders. Only named logs have those, so all members know lease owners. */
+    /**
+     * Authorizes a request for a store with folders. Such stores run only on named logs, and every release that has
+     * named logs supports lease owners.
+     */
     private DirectBuffer inFolders(
         final Caller caller,
         final DirectBuffer request,
@@ -112,8 +121,9 @@ final class ClientRules
     }
 
     /**
-     * Whether the bytes cannot be, in any release, a command for the store or for another state machine on the log
-     * (whose name is padded with zeros). Such bytes must stay unchanged, because an append cannot report a rejection.
+     * Whether the bytes are plain data for the log's subscribers. That is, no release can read them as a command for
+     * the store, or for another state machine on the log (those start with a zero-padded name). Such bytes must pass
+     * unchanged, because an append cannot report a rejection.
      */
     private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)
     {
@@ -153,12 +163,15 @@ final class ClientRules
         }
         catch (final MalformedMessageException ex)
         {
-            // A member of a later release may understand it.
+            // Treat it as revealing data, because a member of a later release may understand it.
             return "a command that this release cannot check";
         }
     }
 
-    /** Deleting one key is a plain write, although its result shows whether the key existed. */
+    /**
+     * Describes how a step reveals stored data; null if it does not. Deleting one key counts as a plain write, although
+     * its result shows whether the key existed.
+     */
     private static String revealedBy(final Op step)
     {
         if (step instanceof Txn txn)

@@ -10,7 +10,10 @@ final class CommandCost
     {
     }
 
-    /** Whether the command takes microseconds in any state: it concerns leases, or a few keys' current values. */
+    /**
+     * Whether the command takes only microseconds, whatever the store holds. Such a command concerns leases, or the
+     * current values of a few keys.
+     */
     static boolean isShort(final MessageReader in)
     {
         final int kind = Request.readInnerKind(in);
@@ -18,7 +21,7 @@ final class CommandCost
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
 
-    /** Counts the steps and conditions of both branches. One that may be slow puts the count over the limit. */
+    /** Counts the steps and conditions of both branches. Any that may be slow counts as more than {@code MAX_STEPS}. */
     private static int count(final Txn txn)
     {
         int count = 0;
@@ -38,7 +41,8 @@ final class CommandCost
 
     private static boolean isLong(final Op step)
     {
-        // Reading an old revision searches all versions of the key, and keeping a value reads all of it.
+        // Reading an old revision searches all versions of the key, and a put that keeps the old value reads that whole
+        // value.
         return step instanceof Read read && (!read.range.isSingleKey() || read.revision != 0) ||
             step instanceof Delete delete && !delete.range.isSingleKey() ||
             step instanceof Put put && put.keepsValue();

@@ -3,7 +3,7 @@ package io.synod.store;
 
 import io.synod.support.FieldWriter;
 
-/** Deletes keys: {@link Op#delete(KeyRange)}. */
+/** A transaction step that deletes keys. Created by {@link Op#delete(KeyRange)}. */
 public final class Delete extends Op
 {
     final KeyRange range;

@@ -12,12 +12,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.synod.support.Uncaught;
 
 /**
- * A lease that this process holds and keeps alive: {@link Store#sharedLease} and {@link Store#newLease}. Keys that were
- * put with it are deleted when it ends.
+ * A lease that this process holds and keeps alive, obtained from {@link Store#sharedLease} or {@link Store#newLease}.
+ * Keys that were put with it are deleted when it ends.
  * <p>
  * The process considers a lease lost when the cluster has not confirmed it for two thirds of its time to live. The
  * cluster ends it, and deletes its keys, only after the full time. So the holder learns of the loss first, unless the
- * whole process was paused. After a pause check {@link #isHeld}, which looks at the clock.
+ * whole process was paused. After a pause check {@link #isHeld}, which reads the clock.
  */
 public final class HeldLease implements AutoCloseable
 {
@@ -91,13 +91,16 @@ public final class HeldLease implements AutoCloseable
         listeners.remove(listener);
     }
 
-    /** Generates a name that no other call returns, on this lease or any other. Recipes use it for their keys. */
+    /**
+     * Generates a name that no other call returns, on this lease or any other. Locks and other recipes use it to
+     * identify their keys.
+     */
     public String newName()
     {
         return id + "-" + names.incrementAndGet();
     }
 
-    /** The lease lives at least for its time to live, counted from when the renewal was requested. */
+    /** Extends the lease after a renewal. Its time to live counts from when the renewal was requested. */
     synchronized void onRenewed(final long askedNs)
     {
         if (!isOver())

@@ -11,7 +11,8 @@ import io.synod.annotation.Internal;
  * Describes a store whose keys are {@code FOLDER/PREFIX/...}. A client's {@link Caller#prefix} is then a
  * space-separated list of prefixes, and the client may use each of them in each folder.
  *
- * @param folders each ends with a slash. A client can end only leases whose keys are all in the first folder.
+ * @param folders the folder names, each ending with a slash. A client can end only leases whose keys are all in the
+ *     first folder.
  * @param refusal builds the error message for a client and the first key of a range that it may not use.
  * @hidden
  */
@@ -26,9 +27,10 @@ public record KeyFolders(List<String> folders, BiFunction<Caller, String, String
     }
 
     /**
-     * Returns the {@link Tenant} for a client. A tenant has only one prefix, which also entitles it to the leases
-     * without a known owner. So a client with several prefixes gets the whole first folder only when no such lease is
-     * left. Until then, the client cannot end the leases under its other prefixes, and they must expire.
+     * Returns the {@link Tenant} for a client. A tenant has only one prefix, and may claim any ownerless lease whose
+     * keys begin with it. For a client with several prefixes, the whole first folder serves as that prefix, but only
+     * once no ownerless lease is left. Until then, its first prefix is used. The client then cannot end ownerless
+     * leases under its other prefixes, so they must expire.
      */
     Tenant tenantOf(final Caller caller, final boolean areAllOwnersKnown)
     {

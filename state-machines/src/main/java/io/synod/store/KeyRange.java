@@ -130,7 +130,7 @@ public final class KeyRange
         return limit;
     }
 
-    /** The smallest range that covers the given ones, of which there is at least one. */
+    /** The smallest range that covers the given ranges. There must be at least one. */
     static KeyRange covering(final Collection<KeyRange> ranges)
     {
         final byte[] first = ranges.stream().map(range -> range.from).min(Arrays::compareUnsigned).orElseThrow();
@@ -162,7 +162,7 @@ public final class KeyRange
             Arrays.equals(from, 0, from.length, limit, 0, from.length);
     }
 
-    /** Bytes of both ends. */
+    /** The combined length of the two bounds, in bytes. */
     int length()
     {
         return from.length + (limit == null ? 0 : limit.length);

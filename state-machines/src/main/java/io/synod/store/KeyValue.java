@@ -12,7 +12,10 @@ import io.synod.support.FieldWriter;
 /** A key and its value, as of some revision. */
 public final class KeyValue
 {
-    /** Length marker for a value that exceeds one response and is fetched separately. Earlier releases reject it. */
+    /**
+     * Length marker for a value that exceeds one response and is fetched separately. Releases without long values
+     * reject this marker.
+     */
     private static final int FETCH_SEPARATELY = -2;
 
     private final byte[] key;

@@ -38,7 +38,10 @@ final class Keys
         return new String(key, StandardCharsets.UTF_8);
     }
 
-    /** A key that sorts after all earlier ones with the prefix. {@code part} is the change's index in its revision. */
+    /**
+     * Returns a key that sorts after all keys generated earlier for the prefix. {@code part} is the change's index in
+     * its revision.
+     */
     static byte[] inOrder(final byte[] prefix, final long revision, final int part)
     {
         final byte[] key = Arrays.copyOf(prefix, prefix.length + (part == 0 ? 16 : ORDER_LENGTH));

@@ -35,7 +35,7 @@ final class LeaseKeeper
     private final Map<Long, CompletableFuture<?>> revoking = new ConcurrentHashMap<>();
     private ScheduledFuture<?> timer;
     private boolean isClosed;
-    /** The lease that recipes share. This field and the next one are guarded by {@code this}. */
+    /** The lease that locks and other recipes share. This field and the next one are guarded by {@code this}. */
     private CompletableFuture<HeldLease> shared;
     /** Callers waiting for the shared lease, in arrival order. */
     private Queue<CompletableFuture<HeldLease>> waiting = new ArrayDeque<>();
@@ -77,8 +77,8 @@ final class LeaseKeeper
     }
 
     /**
-     * Returns the shared lease. Each caller gets a separate future, and these complete in arrival order, because a
-     * single future would run its callbacks in reverse.
+     * Returns the shared lease. Each caller gets a separate future, and the futures complete in arrival order. A single
+     * future would run the callers' callbacks in reverse order.
      */
     CompletableFuture<HeldLease> shared()
     {
@@ -123,7 +123,7 @@ final class LeaseKeeper
             }
             synchronized (this)
             {
-                // Remove it only now, so that later callers cannot overtake a waiter whose callbacks still run.
+                // Remove the waiter only now, so that later callers cannot overtake it while its callbacks still run.
                 waiters.remove();
             }
         }
@@ -155,7 +155,7 @@ final class LeaseKeeper
         }
         else if (!requested.complete(lease))
         {
-            // The caller no longer waits for the lease, and would never close it.
+            // Close the lease, because the caller has stopped waiting for it.
             lease.close();
         }
     }
@@ -164,7 +164,7 @@ final class LeaseKeeper
     {
         if (isClosed)
         {
-            // The lease was requested just before the store was closed, and would never be ended.
+            // The lease was requested just before the store was closed. Revoke it here, because nothing else will.
             revoke(lease);
             throw new SynodException(Reason.CLOSED, "the store was closed");
         }
@@ -185,7 +185,7 @@ final class LeaseKeeper
         }
         catch (final OutOfMemoryError ex)
         {
-            // An exception would cancel the timer, and leases would no longer be renewed.
+            // Swallow the error. If it escaped, it would cancel the timer, and leases would no longer be renewed.
             isRenewing = false;
         }
     }
@@ -224,7 +224,7 @@ final class LeaseKeeper
         return in.readList(Long.BYTES, item -> item.readLong() != 0);
     }
 
-    /** Handles the response to a renewal. If it failed, it is retried for as long as the leases are held. */
+    /** Handles the response to a renewal. A failed renewal is retried for as long as the leases are held. */
     private void onRenewed(
         final List<HeldLease> renewed, final long askedNs, final List<Boolean> alive, final Throwable ex)
     {

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The state of a lease: {@link LeaseTable#status}.
+ * The state of a lease, as returned by {@link LeaseTable#status}.
  *
  * @param id   of the lease.
  * @param ttl  its full time to live.
- * @param left remaining time, unless it is renewed.
+ * @param left the time until it expires, unless it is renewed.
  * @param keys the keys that are deleted when it ends, in byte order.
  */
 public record LeaseStatus(long id, Duration ttl, Duration left, List<byte[]> keys)

@@ -11,10 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.Consistency;
 
 /**
- * All leases of a cluster by id: {@link Store#leaseTable}. For servers whose own clients hold leases and renew them.
- * Other applications use {@link Store#newLease}, which renews the lease automatically.
+ * Manages any lease of a cluster by its id. Obtain it from {@link Store#leaseTable}. It is meant for servers, such as
+ * gateways, whose clients hold and renew leases themselves. Other applications use {@link Store#newLease}, which renews
+ * the lease automatically.
  * <p>
- * A client whose credentials have a prefix sees and uses only its own leases; others fail with
+ * A client whose credentials have a key prefix sees and uses only its own leases. Requests for other leases fail with
  * {@link Refusal#NO_RIGHT}.
  */
 public final class LeaseTable
@@ -72,7 +73,8 @@ public final class LeaseTable
         return log.query(Request.lease(id, after), Consistency.LINEARIZABLE, (revision, in) ->
         {
             final LeaseStatus lease = LeaseStatus.read(id, in);
-            // A member of an earlier release repeats the first keys, and does not report whether there are more.
+            // Skip keys already seen. A member of an earlier release repeats the first keys, and does not report
+            // whether there are more.
             lease.keys().stream().filter(key -> after == null || Arrays.compareUnsigned(key, after) > 0)
                 .forEach(found::add);
             hasMore[0] = !in.isAtEnd() && in.readBoolean();

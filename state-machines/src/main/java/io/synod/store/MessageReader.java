@@ -41,7 +41,7 @@ final class MessageReader extends BoundedReader
         return readFlags(1) != 0;
     }
 
-    /** Refuses unknown bits, which come from a later release. */
+    /** Reads a byte of flags. Rejects bits that are not in {@code known}, because they come from a later release. */
     int readFlags(final int known)
     {
         final int flags = readByte();
@@ -67,7 +67,7 @@ final class MessageReader extends BoundedReader
         return new String(readBytes(), StandardCharsets.UTF_8);
     }
 
-    /** The number of items that follow, each at least {@code leastLength} bytes long. */
+    /** Reads the number of items that follow, each at least {@code leastLength} bytes long. */
     int readCount(final int leastLength)
     {
         final int count = readInt();

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.Consistency;
 import io.synod.support.Causes;
 
-/** Fetches the previous values for changes whose response had no space for both the old and the new value. */
+/**
+ * Fetches the previous values that are missing from a watch's page of changes. The store omits a previous value if the
+ * old and the new value do not both fit into a response.
+ */
 final class OldValues
 {
     private final StoreLog log;
@@ -69,7 +72,10 @@ final class OldValues
             .thenApply(found -> found.keys().stream().findFirst().orElse(null));
     }
 
-    /** Handles a failed read. It may have gone to a member that lags behind the one that sent the changes. */
+    /**
+     * Handles a failed read. Retries it linearizably if it went to a member that lags behind the one that sent the
+     * changes.
+     */
     private CompletableFuture<ReadPage> again(final Read read, final Throwable ex)
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)

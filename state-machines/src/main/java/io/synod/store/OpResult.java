@@ -31,7 +31,7 @@ public final class OpResult
         return succeeded;
     }
 
-    /** The number of keys that were deleted, or that are in the range. */
+    /** The number of keys that a delete removed, or that a read found. */
     public long count()
     {
         return count;
@@ -43,7 +43,9 @@ public final class OpResult
         return hasMore;
     }
 
-    /** The keys that were read, or the previous ones if the step asked for them. */
+    /**
+     * The keys that a read found. For a put or delete with {@code returningOld()}, the keys with their previous values.
+     */
     public List<KeyValue> keys()
     {
         return keys;

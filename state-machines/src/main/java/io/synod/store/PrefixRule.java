@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Restricts a client to the keys of the store that begin with the prefix that its credentials name. */
+/** Enforces the key prefix in a client's credentials: the client may use only keys that begin with it. */
 final class PrefixRule
 {
     /** How much of a client's request is quoted in a refusal and in the member's log. */
@@ -19,7 +19,10 @@ final class PrefixRule
     {
     }
 
-    /** See {@link io.synod.StateLimit#confined}. The store refuses malformed requests in any case. */
+    /**
+     * Restricts a request to a key prefix; see {@link io.synod.StateLimit#confined}. The store refuses malformed
+     * requests in any case.
+     */
     static DirectBuffer confined(
         final String prefix,
         final DirectBuffer request,
@@ -29,7 +32,7 @@ final class PrefixRule
     {
         if (length > 0 && (request.getByte(offset) == Request.REVOKE || request.getByte(offset) == Request.LEASE))
         {
-            // Only the state knows which keys the lease has.
+            // Wrap the request so that the state machine checks it. Only the state machine knows the lease's keys.
             return new UnsafeBuffer(Request.below(prefix, request, offset, length));
         }
         final String objection = objectionTo(new MessageReader(request, offset, length),
@@ -37,7 +40,7 @@ final class PrefixRule
         return objection == null ? request : refused(objection, refusals);
     }
 
-    /** Returns null if each range of keys that a request names is within one of the allowed ranges. */
+    /** Returns why a request must be refused; null if each key range that it names is within an allowed range. */
     static String objectionTo(
         final MessageReader in, final List<KeyRange> allowed, final Function<KeyRange, String> explanation)
     {

@@ -5,7 +5,7 @@ import java.util.Objects;
 
 import io.synod.support.FieldWriter;
 
-/** Sets a key: {@link Op#put(String, byte[])}. */
+/** A transaction step that sets a key. Created by {@link Op#put(String, byte[])}. */
 public final class Put extends Op
 {
     private static final int IS_IN_ORDER = 1;

@@ -3,7 +3,7 @@ package io.synod.store;
 
 import io.synod.support.FieldWriter;
 
-/** Reads keys: {@link Op#get} and {@link Op#list}. */
+/** A read of keys, alone or as a transaction step. Created by {@link Op#get} and {@link Op#list}. */
 public final class Read extends Op
 {
     private static final int WITHOUT_VALUES = 1;
@@ -45,7 +45,7 @@ public final class Read extends Op
 
     /**
      * Reads the keys as they were at a revision; 0 means the latest. Fails with {@link Refusal#COMPACTED} if the store
-     * no longer has it.
+     * no longer has that revision.
      */
     public Read atRevision(final long newRevision)
     {

@@ -9,16 +9,19 @@ import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.Version;
 import io.synod.support.FieldWriter;
 
-/** Writes keys and changes into responses, as many as fit. */
+/** Serves reads on a member. Scans the keys or their changes, and writes as many as fit into the response. */
 final class Reader
 {
     /** The most keys or changes that one query scans, so that it does not delay commands. */
     static final int MAX_SCANNED = 1 << 12;
     /** Changes are sent in pages of about this length, so that the first ones arrive soon. */
     private static final int PAGE_LENGTH = 64 << 10;
-    /** The page length for a lagging watcher, which might never catch up with writers on short pages. */
+    /** The page length for a lagging watcher. With short pages, it might never catch up with the writers. */
     private static final int LONG_PAGE_LENGTH = 512 << 10;
-    /** How many changes to other keys a waiting watcher may rescan before it gets an empty page to advance it. */
+    /**
+     * The most changes to unwatched keys that a waiting watcher's query scans again on each try. Beyond that, the
+     * watcher gets an empty page, which moves its position past them.
+     */
     private static final int MAX_RESCANNED = 1 << 8;
     /** Space that a query's response reserves for the key from which to continue. */
     private static final int RESERVED = 5 << 10;
@@ -62,14 +65,17 @@ final class Reader
     private static final class Found
     {
         private long count;
-        /** Whether the last value must be fetched separately. That ends the page, to limit the client's memory. */
+        /**
+         * Whether the last value is so long that it must be fetched separately. Such a value ends the page, to limit
+         * the client's memory.
+         */
         private boolean hasLong;
         /** The first key that was not looked at, or did not fit; null if there is none. */
         private byte[] next;
     }
 
     /**
-     * Writes the result of a step, looking at up to {@code maxCount} keys. Returns the key from which to continue; null
+     * Writes the result of a read, scanning up to {@code maxCount} keys. Returns the key from which to continue; null
      * if there are no more.
      */
     byte[] read(final Read read, final int maxCount, final FieldWriter answer)
@@ -146,8 +152,9 @@ final class Reader
     }
 
     /**
-     * Writes the changes to the ranges from a history position on, with previous values if {@code hasOld}, followed by
-     * the position at which to continue. Returns false if these keys have no changes and other keys have few.
+     * Writes a page of changes to keys in the ranges, starting at change {@code fromPart} of {@code fromRevision}.
+     * Includes previous values if {@code hasOld}. The page ends with the position at which to continue. Returns false
+     * if it is not worth sending: the ranges have no changes, and few other changes were scanned.
      */
     boolean changes(
         final long fromRevision,
@@ -185,7 +192,8 @@ final class Reader
         });
         answer.setInt(countAt, counts[1]);
         answer.writeLong(next[0] == null ? Math.max(fromRevision, keyspace.revision() + 1) : next[0].revision());
-        // A client in the middle of a revision may query a lagging member. Keep its position for the next query.
+        // If this member has not reached fromRevision, return fromPart unchanged. The client may have read part of that
+        // revision from another member.
         answer.writeInt(next[0] != null ? next[0].part() : fromRevision > keyspace.revision() ? fromPart : 0);
         return counts[1] > 0 || counts[0] > MAX_RESCANNED;
     }

@@ -4,7 +4,10 @@ package io.synod.store;
 /** Why the store refused a request. Nothing was changed, except with {@link #ANSWER_TOO_LONG}. */
 public enum Refusal
 {
-    /** The request is not from a store of this release or an earlier one, or the members do not run a store. */
+    /**
+     * The request could not be decoded. It comes from a later release or not from a store client, or the members do not
+     * run a store.
+     */
     MALFORMED,
     /** The store no longer has this revision. {@link StoreException#revision} is the oldest one available. */
     COMPACTED,
@@ -26,8 +29,8 @@ public enum Refusal
     /** The members are out of memory for the store. Reads and deletes still work. */
     NO_SPACE,
     /**
-     * The client's credentials do not allow the request: it reveals stored data and they lack the right {@code read},
-     * or they have a prefix and it uses other keys or another client's lease.
+     * The client's credentials do not allow the request. Either it reveals stored data and the client lacks the right
+     * {@code read}, or the client is restricted to a key prefix and uses other keys or another client's lease.
      */
     NO_RIGHT;
 
@@ -39,7 +42,10 @@ public enum Refusal
         return ordinal() + 1;
     }
 
-    /** The code for clients of releases that do not know this refusal. The real {@link #code} then follows the text. */
+    /**
+     * The code for clients of releases that do not know this refusal. In the response, the real {@link #code} then
+     * follows the error message.
+     */
     int oldCode()
     {
         return this == NO_SPACE ? LIMIT.code() : code();

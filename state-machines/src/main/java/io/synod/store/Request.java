@@ -8,12 +8,15 @@ import org.agrona.DirectBuffer;
 import io.synod.support.FieldWriter;
 
 /**
- * Encodes commands and queries. The first byte is the kind; {@link Txn} and {@link Read} each have their own. A release
- * refuses kinds that it does not know, without changing anything.
+ * Encodes commands and queries. The first byte is the kind of request; the kinds of {@link Txn} and {@link Read} are
+ * defined in {@link Op}. A release refuses kinds that it does not know, without changing anything.
  */
 final class Request
 {
-    /** The kinds of commands stay below this in every release, so that the log can also carry text. */
+    /**
+     * Every command's kind is below this value, in every release. The log can thus also carry plain text, which is not
+     * mistaken for a command.
+     */
     static final int COMMAND_LIMIT = 32;
 
     static final int COMPACT = 16;
@@ -31,10 +34,10 @@ final class Request
 
     /** Replaces a request that the client's credentials do not allow. */
     static final int NO_RIGHT = 24;
-    /** Wraps a request about a lease, which runs only if all keys of the lease begin with a prefix. */
+    /** Wraps a request about a lease. The request runs only if all keys of the lease begin with a given prefix. */
     static final int BELOW = 25;
 
-    /** Replaces the stored users with their next version. */
+    /** Replaces the user list that the store keeps for a gateway with its next version. */
     static final int REPLACE_USERS = 26;
 
     /** Wraps a request about leases with the {@link Tenant} that sent it. Only members create this request. */
@@ -66,8 +69,8 @@ final class Request
     }
 
     /**
-     * Asks for a lease and its keys after {@code after}; for all keys if that is null. Releases that do not know this
-     * field send the first keys again.
+     * Asks for a lease and its keys after {@code after}; for all keys if that is null. Members of older releases ignore
+     * {@code after}, and send the first keys again.
      */
     static byte[] lease(final long id, final byte[] after)
     {
@@ -119,7 +122,7 @@ final class Request
         return wrap(out, request, offset, length);
     }
 
-    /** Reads the kind of a request; of a tenant's request, the kind inside the wrapper. */
+    /** Reads the kind of a request. For {@link #OF_TENANT}, returns the kind of the wrapped request. */
     static int readInnerKind(final MessageReader in)
     {
         final int kind = in.readByte();
@@ -157,7 +160,7 @@ final class Request
             .writeAll(ranges, KeyRange::write).toBytes();
     }
 
-    /** Reads the last part of what {@link #changes} has written. */
+    /** Reads the key ranges at the end of a {@link #changes} request. */
     static List<KeyRange> readRanges(final MessageReader in)
     {
         return in.readList(MIN_RANGE_LENGTH, KeyRange::read);

@@ -28,7 +28,7 @@ import io.synod.store.engine.Keyspace;
  *     Watch watch = store.watch(KeyRange.prefix("config/"), revision + 1, changes -> ...);
  * }
  * }</pre>
- * Every change gets a revision, one higher than the change before; all steps of a {@link Txn} share one.
+ * Every change gets a revision, one higher than the change before; all steps of a {@link Txn} share one revision.
  * <p>
  * <b>Errors.</b> If the store refuses a request, its future fails with a {@link StoreException}. Otherwise futures fail
  * as for {@link OrderedLog#submit} and {@link OrderedLog#query}: with {@link io.synod.UnknownOutcomeException} if it is
@@ -226,7 +226,7 @@ public final class Store implements AutoCloseable
         }
         final Read rest = read.withRange(page.rest(), read.maxCount == 0 ? 0 : (int)(read.maxCount - count))
             .atRevision(page.revision());
-        // The query may go to a member that lags behind the one that sent the first page.
+        // Retry linearizably if the query reaches a member that lags behind the one that sent the first page.
         return Futures.recover(log.read(rest, consistency), ex -> Futures.refusalOf(ex) == Refusal.FUTURE_REVISION ?
             log.read(rest, Consistency.LINEARIZABLE) : null)
             .thenCompose(next -> more(read, consistency, next, count, keys));
@@ -281,7 +281,8 @@ public final class Store implements AutoCloseable
 
     /**
      * Runs a transaction without waiting for its result, which is faster than {@link #commit}. You will not learn
-     * whether its conditions held or whether the store refused it. It stays in order with other calls.
+     * whether its conditions held or whether the store refused it. The transaction keeps its order relative to other
+     * calls.
      *
      * @return a future that completes when the transaction is certain to run. Later transactions and linearizable reads
      * see its changes.
@@ -330,8 +331,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * All leases of the cluster by id. For servers whose own clients hold leases; other applications use
-     * {@link #newLease}.
+     * Gives access to any lease of the cluster by its id. This is meant for servers, such as gateways, whose clients
+     * hold leases. Other applications use {@link #newLease}.
      */
     public LeaseTable leaseTable()
     {
@@ -397,7 +398,7 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Deletes the history before a revision. The store also does this itself: {@link #keepHistory}.
+     * Deletes the history before a revision. The store also compacts automatically; see {@link #keepHistory}.
      *
      * @param revision the oldest one to keep readable.
      */
@@ -419,8 +420,8 @@ public final class Store implements AutoCloseable
      * Raises the limit of values to {@link #MAX_LONG_VALUE_LENGTH}, permanently. The option {@code
      * limits.maxCommandLength} of the members must allow commands of that length.
      * <p>
-     * Call it only when all members and clients run a release with this method. An older member would refuse what the
-     * others accept, and stop; an older client cannot read such values.
+     * Call it only when all members and clients run a release with this method. An older member would refuse a value
+     * that the others accept, and then stop. An older client cannot read such values.
      */
     public CompletableFuture<Void> allowLongValues()
     {
@@ -446,12 +447,12 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Replaces what {@link #users} reads. Call it only when all members run a release with this method: an older one
-     * would refuse what the others accept, and stop.
+     * Replaces the user data that {@link #users} reads. Call it only when all members run a release with this method.
+     * An older member would refuse the command that the others accept, and then stop.
      *
      * @param next at most {@link #MAX_VALUE_LENGTH} bytes. The first 8 are a big-endian version: one more than the
      *             current one, or 1 if there is none.
-     * @return false if another client has replaced them first.
+     * @return false if another client has replaced the data first.
      */
     public CompletableFuture<Boolean> replaceUsers(final byte[] next)
     {
@@ -508,8 +509,8 @@ public final class Store implements AutoCloseable
     }
 
     /**
-     * Closes all watches and leases of this store, and waits up to a second for the cluster to confirm it. The log
-     * stays open.
+     * Closes all watches and leases of this store, and waits up to a second for the cluster to revoke the leases. The
+     * log stays open.
      */
     @Override
     public void close()

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.store;
 
-/** How much memory a store takes, and how much it may take: {@link Store#capacity()}. */
+/** How much memory a store takes, and how much it may take, as returned by {@link Store#capacity()}. */
 public final class StoreCapacity
 {
-    /** A restore advances the revision to at least this value. */
+    /** A restore from a backup advances the revision to at least this value. */
     private static final long LEAST_RESTORED_REVISION = 1L << 32;
 
     private final StoreStatus status;
@@ -54,7 +54,7 @@ public final class StoreCapacity
 
     /**
      * The revision that the last restore from a backup jumped to, or 0 if the cluster was never restored. Changes with
-     * lower revisions may have been lost. A member of an earlier release yields an upper bound.
+     * lower revisions may have been lost. If a member of an earlier release has answered, this is only an upper bound.
      */
     public long restoredAt()
     {

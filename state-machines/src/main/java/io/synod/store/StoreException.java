@@ -27,7 +27,7 @@ public final class StoreException extends RuntimeException implements SynodFailu
         return refusal;
     }
 
-    /** The revision that the {@link #refusal} refers to; otherwise the revision of the store. */
+    /** The revision that the {@link #refusal} refers to, if any; otherwise the current revision of the store. */
     public long revision()
     {
         return revision;

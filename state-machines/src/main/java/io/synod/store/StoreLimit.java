@@ -25,10 +25,10 @@ final class StoreLimit extends ShareLimit
     private final long wantedHistory;
     private volatile long mostHistory = Keyspace.DEFAULT_HISTORY_BYTES;
     private volatile boolean exceedsWantedHistory;
-    /** The revision up to which the history exceeds a limit that was lowered; 0 if it does not. */
+    /** The revision to compact to, so that the history fits a limit that was lowered; 0 if it already fits. */
     private volatile long dueCompaction;
 
-    /** Members lower the history limit to {@code wantedHistory} bytes once the history exceeds that size. */
+    /** Creates the limit. Once the history exceeds {@code wantedHistory} bytes, members cap it at that size. */
     StoreLimit(final Keyspace keyspace, final long wantedHistory, final KeyFolders folders)
     {
         rules = new ClientRules(folders);
@@ -107,8 +107,9 @@ final class StoreLimit extends ShareLimit
     }
 
     /**
-     * Returns a command that shrinks the history or reports this member's limit, if one is due. Results depend on the
-     * history, so it shrinks only through replicated commands that all releases know.
+     * Returns a command that shrinks the history or reports this member's heap limit, if either is due. The results of
+     * commands depend on the history, so all members must shrink it alike. That is why it shrinks only through
+     * replicated commands that all releases know.
      */
     @Override
     public byte[] ownCommand()

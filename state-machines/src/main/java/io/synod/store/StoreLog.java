@@ -50,7 +50,10 @@ final class StoreLog
         this.threads = threads;
     }
 
-    /** Returns a variant for watches and leases, whose thread must not block. The sender thread blocks instead. */
+    /**
+     * Returns a non-blocking variant for watches and leases, which run on the store's thread. If the log has no
+     * capacity, a separate sender thread waits for it.
+     */
     StoreLog withoutWaiting(final StoreThreads newThreads)
     {
         return new StoreLog(log, lastRevision, newThreads);
@@ -64,7 +67,10 @@ final class StoreLog
             send(() -> log.submitAsync(command), () -> log.submit(command, next), next);
     }
 
-    /** Decodes a command's result. If a query for one of its long values fails, the command was still applied. */
+    /**
+     * Decodes a command's result. If fetching a long value of the result fails, the exception reports that the command
+     * was still applied.
+     */
     private <T> CompletableFuture<T> readResult(final byte[] bytes, final Answer<T> answer)
     {
         final CompletableFuture<T> result = read(bytes, answer, Refusal.ANSWER_TOO_LONG);
@@ -121,8 +127,8 @@ final class StoreLog
     }
 
     /**
-     * Looks for the cause of an unknown outcome. If the members run no state machine, a command gets no response, and
-     * only a query reports that cause.
+     * After an unknown outcome, sends a query to find out whether the members run a state machine at all. If they do
+     * not, a command just gets no response, whereas a query fails with that reason.
      */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {
@@ -136,7 +142,10 @@ final class StoreLog
             .thenCompose(CompletableFuture::failedFuture);
     }
 
-    /** Unsafe to retry: the command may be in the log, where a state machine added later would apply it. */
+    /**
+     * The error for members without a state machine. It is unsafe to retry: the command may be in the log, where a
+     * state machine added later would apply it.
+     */
     private static SynodException withoutMachine()
     {
         return SynodException.unsafeToRetry(
@@ -227,7 +236,8 @@ final class StoreLog
             key.append(in.readBytes());
             return key.value().length < length;
         };
-        // The query may go to a member that lags behind the one that sent the response.
+        // Retry linearizably if the value is missing. The query may have gone to a member that lags behind the one that
+        // sent the response.
         return Futures.recover(query(query, Consistency.LOCAL, part), ex ->
             Futures.refusalOf(ex) == Refusal.COMPACTED ? query(query, Consistency.LINEARIZABLE, part) : null)
             .exceptionallyCompose(ex -> CompletableFuture.failedFuture(Futures.refusalOf(ex) == Refusal.COMPACTED ?

@@ -58,7 +58,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         return new StoreMachine(bytes, null);
     }
 
-    /** Like {@link #withHistory(long)}, for a store in which a client's prefixes apply within folders. */
+    /** Like {@link #withHistory(long)}, for a store whose keys are divided into {@linkplain KeyFolders folders}. */
     @Internal
     public static StoreMachine withHistory(final long bytes, final KeyFolders folders)
     {
@@ -243,7 +243,10 @@ public final class StoreMachine implements ReplicatedStateMachine
         return number;
     }
 
-    /** Replaces the users. They must fit into one response, or no gateway could read them to check permissions. */
+    /**
+     * Replaces the user data that the store keeps for a gateway. The data must fit into one response, or no gateway
+     * could read it to check permissions.
+     */
     private void replaceUsers(final byte[] next)
     {
         if (next.length > Store.MAX_VALUE_LENGTH)
@@ -270,7 +273,10 @@ public final class StoreMachine implements ReplicatedStateMachine
         return lease;
     }
 
-    /** The lease in a request of a client that is limited to a prefix. All keys of the lease must have that prefix. */
+    /**
+     * Looks up the lease named by a {@link Request#BELOW} request. Refuses the request unless all keys of the lease
+     * begin with the client's prefix.
+     */
     private Lease leaseBelow(final MessageReader in, final int wantedKind)
     {
         final String prefix = in.readText();
@@ -319,7 +325,10 @@ public final class StoreMachine implements ReplicatedStateMachine
         return lease;
     }
 
-    /** Renews leases. Other clients' leases are reported as ended; if there are only such leases, this refuses. */
+    /**
+     * Renews leases. Other clients' leases are reported as ended. If all the leases belong to other clients, the
+     * command is refused.
+     */
     private void renew(final MessageReader in, final Predicate<Lease> isOwn)
     {
         final long[] ids = new long[in.readCount(Long.BYTES)];
@@ -345,7 +354,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Deletes a lease and, at one revision, its keys. Returns the number of keys. */
+    /** Deletes a lease and its keys, all at one revision. Returns the number of keys. */
     private int end(final Lease lease)
     {
         final List<byte[]> keys = new ArrayList<>(lease.keys());

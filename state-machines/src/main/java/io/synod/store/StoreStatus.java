@@ -2,7 +2,8 @@
 package io.synod.store;
 
 /**
- * The size and revisions of a store: {@link Store#status()}. See {@link StoreCapacity} for the remaining capacity.
+ * The size and revisions of a store, as returned by {@link Store#status()}. See {@link StoreCapacity} for the remaining
+ * capacity.
  *
  * @param revision       of the last change.
  * @param oldestRevision the oldest revision that can still be read and watched from.

@@ -20,11 +20,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 /** Builds the status page's table of locks and their holders. */
 final class StoreTables
 {
-    /** Limits the scan, because no command is applied while it runs. */
+    /** The most keys to scan. No command is applied while the scan runs. */
     static final int MAX_KEYS = 2_000;
     static final int MAX_ROWS = 100;
 
-    /** Matches the keys of {@code io.synod.recipes} for which the oldest key is the holder and the others wait. */
+    /**
+     * Matches the keys of the locks and elections in {@code io.synod.recipes}. For each lock, the oldest key belongs to
+     * the holder, and the others to waiters.
+     */
     private static final Pattern LOCK_KEY = Pattern.compile("((?:locks|elections|work)/.+?)//.*");
 
     private StoreTables()
@@ -63,7 +66,10 @@ final class StoreTables
         return tables(keyspace, locks, "other keys with a lease: " + others);
     }
 
-    /** Returns the name of the lock that a key claims, or null. etcd clients append the lease id to the name. */
+    /**
+     * Returns the name of the lock that a key holds or waits for, or null. The key of an etcd client is the lock's name
+     * followed by the lease id.
+     */
     private static String lockOf(final String key, final long lease)
     {
         final String end = "/" + Long.toHexString(lease);

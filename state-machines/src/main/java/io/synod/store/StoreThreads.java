@@ -77,15 +77,15 @@ record StoreThreads(
         return CompletableFuture.completedFuture(request).thenComposeAsync(Supplier::get, sender);
     }
 
-    /** Runs a task on the store's thread. */
+    /** Runs a task on the store's thread after a delay. */
     void later(final long delayMs, final Runnable task)
     {
         final Future<?> unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     /**
-     * Shuts the threads down when {@code last} completes, or after a second. Waits for that even if the caller was
-     * interrupted earlier, but not on a Synod thread that must not block.
+     * Shuts the threads down when {@code last} completes, or after a second. Blocks until then, even if the caller was
+     * interrupted earlier. Returns at once if called on a Synod thread that must not block.
      */
     void closeAfter(final CompletableFuture<?> last)
     {

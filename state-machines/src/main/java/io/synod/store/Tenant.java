@@ -5,10 +5,10 @@ import io.synod.store.engine.Lease;
 import io.synod.support.FieldWriter;
 
 /**
- * A client whose credentials have a prefix. It may use only its own leases.
+ * A client whose credentials restrict it to a key prefix. It may use only its own leases.
  * <p>
- * A lease from before the store recorded owners may be this client's, so the client may claim it if it has keys and all
- * of them begin with the prefix.
+ * A lease that was created before the store recorded owners has no owner. The client may claim such a lease if the
+ * lease has at least one key, and all its keys begin with the prefix.
  *
  * @param claimsEmpty whether the client may also claim such a lease if it has no keys. This is set after a rolling
  *     upgrade, during which clients must keep all their leases.

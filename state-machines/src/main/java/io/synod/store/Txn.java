@@ -82,7 +82,7 @@ public final class Txn extends Op
             .flatMap(step -> step instanceof Txn inside ? inside.everyStep() : Stream.of(step)));
     }
 
-    /** The leases to which it may attach keys. */
+    /** The leases to which this transaction may attach keys. */
     LongStream leases()
     {
         return everyStep().mapToLong(step -> step instanceof Put put ? put.lease : 0).filter(lease -> lease != 0);

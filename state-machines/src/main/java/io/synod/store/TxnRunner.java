@@ -12,7 +12,10 @@ import io.synod.support.FieldWriter;
 /** Runs a transaction in three passes: choose the branches, check that every step can run, and apply the steps. */
 final class TxnRunner
 {
-    /** The most range operations in a transaction. It determines the outcome of commands, so it must never change. */
+    /**
+     * The most range operations in a transaction. This limit affects the outcome of replicated commands, so it must
+     * never change.
+     */
     private static final int MAX_RANGES = 128;
 
     /** The chosen branch of a transaction, with those chosen for its nested transactions. */
@@ -136,7 +139,10 @@ final class TxnRunner
         }
     }
 
-    /** Whether a lease accepts a key. A lease from before a restore accepts only updates of its existing keys. */
+    /**
+     * Whether a key may be put with this lease. A lease that was restored from a backup allows only updates of its
+     * existing keys.
+     */
     private boolean accepts(final Lease lease, final byte[] key)
     {
         final Version old = lease == null || lease.isRenewable() ? null : keyspace.get(key);

@@ -9,7 +9,7 @@ import java.util.concurrent.Executor;
 
 import io.synod.support.Uncaught;
 
-/** Reports changes in a range of keys to a listener until it is closed: {@link Store#watch}. */
+/** Reports changes in a range of keys to a listener until it is closed. Created by {@link Store#watch}. */
 public final class Watch implements AutoCloseable
 {
     /** With this many listener calls queued, a watch leaves its {@link WatchGroup} and later catches up separately. */
@@ -22,7 +22,7 @@ public final class Watch implements AutoCloseable
     {
     }
 
-    /** A queued call. All changes before its revision are delivered before it runs. */
+    /** A queued call to the listener. It runs only after all changes before {@code revision} have been delivered. */
     private record Call(long revision, long bytes, Runnable task)
     {
     }
@@ -33,7 +33,7 @@ public final class Watch implements AutoCloseable
     private final Executor threads;
     private final CompletableFuture<Long> started = new CompletableFuture<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    /** The queued calls. Its monitor guards the watch's mutable state. */
+    /** The queued calls. This queue's monitor guards the watch's mutable state. */
     private final ArrayDeque<Call> waiting = new ArrayDeque<>();
     private final List<Awaited> awaited = new ArrayList<>();
     private long waitingBytes;
@@ -77,7 +77,10 @@ public final class Watch implements AutoCloseable
         started.complete(revision);
     }
 
-    /** Makes this watch advance with a group or, if null, separately from its current revision. */
+    /**
+     * Makes this watch follow a group's shared position. If the argument is null, the watch tracks its own position
+     * again, starting from where the group is.
+     */
     void share(final WatchProgress newShared)
     {
         synchronized (waiting)
@@ -131,7 +134,7 @@ public final class Watch implements AutoCloseable
             done = awaited.stream().filter(each -> each.revision < before).toList();
             awaited.removeAll(done);
         }
-        // Queue them after the changes that the listener has yet to receive.
+        // Complete the futures through the queue, after the changes that the listener has yet to receive.
         done.forEach(each -> put(new Call(each.revision + 1, 0, () -> each.delivered.complete(null))));
     }
 
@@ -155,7 +158,7 @@ public final class Watch implements AutoCloseable
 
     /**
      * Queues changes, given in revision order, and skips any already delivered. {@code revisionLimit} is the first
-     * revision that they do not cover.
+     * revision after those that were searched for these changes.
      */
     void take(final List<Change> changes, final long revisionLimit)
     {

@@ -12,8 +12,8 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * Watches that share one sequence of queries. Each query starts at the lowest revision that any of them needs, and each
- * watch skips what it has already received, so a watch can join at any time.
+ * A set of watches that poll the store with one shared query at a time. Each query starts at the lowest revision that
+ * any of the watches needs. Each watch skips what it has already received, so a watch can join at any time.
  */
 final class WatchGroup
 {
@@ -21,7 +21,10 @@ final class WatchGroup
     private static final int MAX_RANGES = 16;
     private static final int MAX_RANGES_LENGTH = 8 << 10;
     private static final long RETRY_MS = 100;
-    /** An empty response that arrives sooner than this was not a long poll, so the next query must wait. */
+    /**
+     * If an empty response arrives sooner than this, the member did not hold the query as a long poll. The next query
+     * is then delayed, to avoid a busy loop.
+     */
     private static final long DELAY_NS = 20_000_000L;
     private static final long IDLE_MS = 5;
 
@@ -31,18 +34,18 @@ final class WatchGroup
     /** The watches that are caught up with the group. */
     private final WatchIndex watches = new WatchIndex();
     private final WatchProgress reached = new WatchProgress();
-    /** The watches that are at another revision. The next query starts early enough for them. */
+    /** The watches that are not at the group's revision. The next query starts early enough for them. */
     private final Set<Watch> joining = new LinkedHashSet<>();
     /** The joining watches that the last query covered. */
     private Set<Watch> asked = Set.of();
     /** The watches that received changes from the last response. Their queues may be full. */
     private final List<Watch> notified = new ArrayList<>();
-    /** The changes received so far of a revision that continues in the next response. */
+    /** The changes received so far from a revision that is split across responses. */
     private final List<Change> partial = new ArrayList<>();
     private long partialRevision;
     private int nextPart;
     private boolean isAsking;
-    /** Whether the last query has failed because another cluster has taken over the addresses. */
+    /** Whether the last query has failed because another cluster has taken over the members' addresses. */
     private boolean wasReplaced;
 
     WatchGroup(final StoreLog log, final StoreThreads threads, final Watches owner)
@@ -82,7 +85,7 @@ final class WatchGroup
             remove(watch);
             other.add(watch);
         }
-        // Only one group may wait for space in a watch's queue.
+        // Leave full queues to the other group, because only one group may wait for space in a watch's queue.
         notified.clear();
     }
 
@@ -147,8 +150,8 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
-        // After a restore from a backup, the cluster's main log fails one query and then uses the new cluster. A named
-        // log fails every query.
+        // Give up only after two such failures in a row. After a restore from a backup, the cluster's main log fails
+        // one query and then uses the new cluster, whereas a named log fails every query.
         final boolean isReplaced = Causes.hasReason(ex, Reason.CLUSTER_REPLACED);
         final boolean isGone = isReplaced && wasReplaced || Causes.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;
@@ -206,7 +209,7 @@ final class WatchGroup
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)
         {
-            // Watches at later revisions may still be able to continue.
+            // End only the watches that need the compacted revision. Those at later revisions may be able to continue.
             end(all().stream().filter(watch -> watch.next() <= partialRevision).toList(), ex);
             ask();
         }

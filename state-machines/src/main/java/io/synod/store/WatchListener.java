@@ -32,7 +32,7 @@ public interface WatchListener
      *
      * @param why what {@link #onChanges} threw, or a {@link StoreException} with {@link Refusal#COMPACTED} if the store
      *            no longer has the changes that the watch needs. In that case read the keys again, and watch from the
-     *            revision after that.
+     *            revision after that read.
      */
     default void onEnd(final Throwable why)
     {

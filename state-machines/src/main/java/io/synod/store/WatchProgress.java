@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The next revision for all watches that are caught up, kept as one shared number. */
+/**
+ * The position of all watches that are caught up with a {@link WatchGroup}. They share this one number, so that the
+ * group can advance without visiting each watch.
+ */
 final class WatchProgress
 {
     /** Watches with futures that wait for a revision. */

@@ -15,8 +15,8 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * The watches of a store. Watches that are caught up share their queries. A watch that starts in the past, or has a
- * slow listener, queries separately until it has caught up. Everything runs on the store's thread.
+ * The watches of a store. Watches that are caught up poll the store with one shared query. A watch that starts in the
+ * past, or has a slow listener, queries separately until it has caught up. Everything runs on the store's thread.
  */
 final class Watches implements AutoCloseable
 {

@@ -16,12 +16,15 @@ import static io.synod.tree.TreeRefusal.refuseIf;
 public final class AccessRules
 {
     /**
-     * Heap limit for the ACLs of one change. Any request fits, unless the {@code auth} scheme multiplies its entries by
-     * the caller's identities.
+     * Heap limit for the ACLs that one command sets. Only {@code auth} entries can exceed it, because each expands to
+     * one entry per identity of the caller.
      */
     static final long MAX_HEAP_BYTES = 16 << 20;
 
-    /** Finds duplicate entries. Clients choose the entries' hash codes, so a hash table could take quadratic time. */
+    /**
+     * The order of the sorted set that finds duplicate entries. A hash set could take quadratic time, because clients
+     * control the entries' hash codes.
+     */
     private static final Comparator<Acl> ORDER = Comparator.comparingInt(Acl::permissions)
         .thenComparing(entry -> entry.identity().scheme()).thenComparing(entry -> entry.identity().id());
 

@@ -42,7 +42,7 @@ public record Acl(int permissions, Identity identity)
         return acl.equals(OPEN) ? 0 : acl.stream().mapToLong(Acl::heapBytes).sum();
     }
 
-    /** A hash that is the same on every JVM, which a record's hash code need not be. */
+    /** Hashes an ACL. Unlike a record's {@code hashCode}, the result is the same on every JVM. */
     static long digestOf(final List<Acl> acl)
     {
         long digest = 0;

@@ -7,14 +7,15 @@ import io.synod.annotation.Internal;
 import io.synod.tree.TreeRequest.Origin;
 
 /**
- * One step of a {@link TreeMachine}: an applied command, or the expiry of sessions or nodes.
+ * The outcome of one <em>step</em> of a {@link TreeMachine}. A step is an applied command, or the expiry of sessions or
+ * nodes.
  *
  * @param view    the tree after the step.
- * @param origin  the command's origin; null if there was no command.
+ * @param origin  identifies the sender of the command; null if there was no command.
  * @param error   a {@link TreeError} code for the command as a whole.
  * @param results one result per operation of the command; empty for other steps.
  * @param changes the events for watchers.
- * @param session the session that the step opened, moved or ended; null if none.
+ * @param session the session that the step opened, moved to another connection, or ended; null if none.
  * @hidden
  */
 @SuppressWarnings("InvalidBlockTag")
@@ -23,8 +24,9 @@ public record Applied(
     TreeView view, Origin origin, int error, List<OpResult> results, List<NodeChange> changes, SessionState session)
 {
     /**
-     * A session's current state. The <em>attachment</em> identifies the connection that owns the session, so
-     * connections with another attachment have lost it. The attachment is 0 once the session has ended.
+     * A session's current state. The <em>attachment</em> is a number that identifies the connection that owns the
+     * session. A connection with a different attachment has lost the session. The attachment is 0 once the session has
+     * ended.
      *
      * @hidden
      */

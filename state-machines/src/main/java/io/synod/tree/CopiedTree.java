@@ -2,15 +2,15 @@
 package io.synod.tree;
 
 /**
- * A copy of the tree, built from members' responses. Each response carries all steps ({@link Applied} updates) up to
- * some point, followed by nodes as of that point, so the copied nodes are always consistent with each other. Uses no
- * threads and no clock.
+ * A client's copy of the ZooKeeper-style tree, built from members' responses. Each response carries all steps ({@link
+ * Applied} updates) up to some point, followed by nodes as of that point. The copied nodes are therefore always
+ * consistent with each other. This class uses no threads and no clock.
  */
 final class CopiedTree
 {
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
-    /** The cluster version of release 0.0.3, whose responses lack that field. */
+    /** The cluster version to assume if a response does not report one, as with release 0.0.3. */
     private static final int UNREPORTED_VERSION = 2;
 
     private final Tree tree = new Tree();

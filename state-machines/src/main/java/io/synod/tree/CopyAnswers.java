@@ -13,7 +13,8 @@ import io.synod.ReplicatedStateMachine.Reply;
  * Answers the queries of processes that copy the tree. A member keeps no state for them: each query reports what its
  * sender already has, so the next query may go to another member.
  *
- * @param maxBytes a response has up to this many bytes of steps ({@link Applied} updates), and as many bytes of nodes.
+ * @param maxBytes the most bytes of steps ({@link Applied} updates) in a response. The same limit applies separately to
+ *     nodes.
  */
 record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
 {
@@ -48,13 +49,13 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
         {
             return CopyQuery.UPDATES;
         }
-        // A member that is catching up may still lag behind the copy.
+        // Report no change if this member is behind the copy, as it may be while it catches up.
         return query.step() > steps.last() ? CopyQuery.UNCHANGED :
             !steps.canFollow(query.step(), query.digest()) ? CopyQuery.GONE :
             query.isComplete() && query.step() == steps.last() ? CopyQuery.UNCHANGED : CopyQuery.UPDATES;
     }
 
-    /** Returns the last step that the copy will have after this response. */
+    /** Writes as many steps as fit. Returns the last step that the copy will have after this response. */
     private long writeSteps(final RecordWriter out, final CopyQuery query)
     {
         final int start = out.length();
@@ -76,7 +77,7 @@ record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clust
         return step;
     }
 
-    /** Returns whether the last node was written. */
+    /** Writes as many nodes as fit. Returns whether the tree's last node was written. */
     private boolean writeNodes(final RecordWriter out, final CopyQuery query)
     {
         final int start = out.length();

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * An IP address, or a subnet such as 10.0.0.0/8. The JDK's parser falls back to a DNS lookup, which would block the
- * state machine and could give members different results, so it is not used.
+ * An IP address, or a subnet such as 10.0.0.0/8. This class does its own parsing, because the JDK's parser falls back
+ * to a DNS lookup. A lookup would block the state machine, and could give members different results.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record IpNet(byte[] address, int bits)
@@ -80,7 +80,7 @@ record IpNet(byte[] address, int bits)
         return address;
     }
 
-    /** A double colon stands for one or more groups of zeros. */
+    /** Parses an IPv6 address, in which a double colon stands for one or more groups of zeros. */
     private static byte[] parseV6(final String text)
     {
         final int gap = text.indexOf("::");

@@ -13,14 +13,17 @@ import static io.synod.tree.TreeRefusal.refuseIf;
 /** Applies operations to the tree atomically. */
 final class OpRunner
 {
-    /** The sender and time of a command. For {@code allowsAnyDigest}, see {@link TreeRequest#changeWithAnyDigest}. */
+    /**
+     * The sender and time of a command. {@code allowsAnyDigest} relaxes the syntax check of {@code digest} identities
+     * in ACLs; see {@link TreeRequest#changeWithAnyDigest}.
+     */
     record Caller(long session, List<Identity> identities, long timeMs, boolean allowsAnyDigest)
     {
     }
 
     private final Tree tree;
     private List<NodeChange> changes = new ArrayList<>();
-    /** The remaining heap budget for ACLs in the current change. */
+    /** The remaining heap budget for ACLs in the current command. */
     private long aclBytesLeft;
 
     OpRunner(final Tree tree)

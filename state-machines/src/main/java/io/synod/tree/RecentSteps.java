@@ -7,9 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * The most recent steps ({@link Applied} updates) of a {@link TreeMachine}, retained while some process copies the
- * tree. A replicated command turns retention on, so all members retain the steps, and a copy that loses its member can
- * resume at another.
+ * The most recent steps ({@link Applied} updates) of a {@link TreeMachine}, retained while some process keeps a copy of
+ * the tree up to date. A replicated command turns retention on, so all members retain the steps. If the member that
+ * serves a copy fails, the copy can resume at another member.
  */
 final class RecentSteps
 {

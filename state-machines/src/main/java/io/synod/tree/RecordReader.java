@@ -32,14 +32,14 @@ public final class RecordReader extends BoundedReader
         return new MalformedRecordException(length + " bytes are wanted where " + remaining() + " are left");
     }
 
-    /** Returns an empty string for the length -1. */
+    /** Reads a string. The length -1 yields an empty string. */
     public String readText()
     {
         final int length = readInt();
         return length == -1 ? "" : readUtf8(length);
     }
 
-    /** Returns an empty list for the length -1. */
+    /** Reads a list. The length -1 yields an empty list. */
     public <T> List<T> readList(final Function<RecordReader, T> read)
     {
         final int count = readInt();

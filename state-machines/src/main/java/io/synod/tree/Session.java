@@ -4,17 +4,18 @@ package io.synod.tree;
 import java.util.Arrays;
 
 /**
- * A client session, which is independent of any connection. Any client with its id and password may resume it.
+ * A ZooKeeper client's session, which is independent of any connection. Any client with its id and password may resume
+ * it.
  *
  * @param id         never reused.
  * @param timeoutMs  how long the session outlives the last contact with its client.
  * @param attachment identifies the connection that owns the session. Requests from earlier connections are refused.
- * @param logSession the log session in which that connection sends commands. When a log session ends, some of its
- *                   commands may be lost, so commands from the next one are refused: a change is never applied without
- *                   its predecessors.
- * @param deadlineNs the expiry time, on the session clock.
- * @param isLost     whether the session is unusable and only waits to expire, because its client may have seen changes
- *                   that the tree no longer has.
+ * @param logSession the gateway's own session with the replicated log, in which that connection's commands are sent.
+ *                   When a log session ends, some of its commands may be lost. Commands from the next log session are
+ *                   therefore refused, so that a change is never applied without its predecessors.
+ * @param deadlineNs the expiry time, on the clock of {@link Sessions}.
+ * @param isLost     whether the session is unusable and only waits to expire. This happens when its client may have
+ *                   seen changes that the tree no longer has, as after a restore from a backup.
  */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record Session(

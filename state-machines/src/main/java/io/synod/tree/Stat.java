@@ -8,7 +8,7 @@ import io.synod.annotation.Internal;
  *
  * @param czxid    the transaction that created the node.
  * @param mzxid    the last transaction that set its data.
- * @param ctime    milliseconds since 1970, like {@code mtime}.
+ * @param ctime    the creation time. It is in milliseconds since 1970, as is the modification time {@code mtime}.
  * @param version  how many times its data was set.
  * @param cversion how many times children were created or deleted.
  * @param aversion how many times its ACL was set.
@@ -29,7 +29,7 @@ public record Stat(
     int children,
     long pzxid)
 {
-    /** Returns the stat for clients, which see only session ids as owners. */
+    /** Returns the stat as clients see it: an owner that is not a session id becomes 0. */
     public Stat visible()
     {
         return owner >= 0 ? this : new Stat(

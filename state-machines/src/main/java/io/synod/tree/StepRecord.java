@@ -17,7 +17,10 @@ final class StepRecord
     {
     }
 
-    /** Encodes a step, given the tree before it. The keys include those of all nodes that it has changed. */
+    /**
+     * Encodes a step, given the tree before it. {@code keys} must include the key of every node that the step has
+     * changed.
+     */
     static byte[] of(final Applied step, final TreeView before, final List<byte[]> keys)
     {
         final RecordWriter out = new RecordWriter().writeLong(step.view().zxid());
@@ -39,7 +42,10 @@ final class StepRecord
         return out.toBytes();
     }
 
-    /** Omits unchanged data: a node with much data may gain many children. */
+    /**
+     * Writes a node if it has changed. Omits its data if that is unchanged, because otherwise each new child would
+     * resend all of its parent's data.
+     */
     private static void writeNode(final RecordWriter out, final byte[] key, final Znode old, final Znode node)
     {
         if (old == node)
@@ -89,7 +95,10 @@ final class StepRecord
         }
     }
 
-    /** Returns null if the data was omitted and the copy lacks the node. The full node arrives later. */
+    /**
+     * Reads a changed node. Returns null if its data was omitted and the copy does not have the node yet; the full node
+     * arrives later.
+     */
     private static Znode readNode(final RecordReader in, final byte[] key, final Znode old)
     {
         final Stat stat = in.readStat();

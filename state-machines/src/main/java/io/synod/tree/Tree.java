@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 
 import io.synod.store.engine.KeyTree;
 
-/** All nodes. Each change carries its transaction id, the zxid, which only increases. */
+/** The nodes of the ZooKeeper-style tree. Each change has a transaction id, the zxid, which only increases. */
 final class Tree
 {
     /** The nodes that exist from the start. Clients read some of them. */
@@ -60,7 +60,10 @@ final class Tree
         return ++zxid;
     }
 
-    /** Advances the zxid, because clients may have seen higher zxids than this state has. */
+    /**
+     * Raises the zxid to at least the given value. This is needed when clients may have seen higher zxids than this
+     * tree has.
+     */
     void advanceZxid(final long newZxid)
     {
         zxid = Math.max(zxid, newZxid);
@@ -135,7 +138,7 @@ final class Tree
         insert(node);
     }
 
-    /** Adds a child that is already included in its parent's count of creations. */
+    /** Adds a child without incrementing its parent's {@link Znode#creations}, which already counts it. */
     void addCounted(final String path, final Znode node)
     {
         final Znode parent = get(TreePath.parentOf(path));
@@ -180,7 +183,10 @@ final class Tree
         return nodes.get(key);
     }
 
-    /** Replaces a node with its copy from a member; null means no node. The parent is copied separately. */
+    /**
+     * Updates a copy of the tree with a node received from a member. Either argument is null if the node does not exist
+     * on that side. The parent is updated separately.
+     */
     void copy(final Znode old, final Znode next)
     {
         if (old != null && next != null && old.owner() == next.owner())
@@ -198,7 +204,10 @@ final class Tree
         }
     }
 
-    /** Visits nodes in order, from a key on, while the visitor returns true. Returns whether it saw all. */
+    /**
+     * Visits nodes in order, from a key on, while the visitor returns true. Returns false if the visitor stopped the
+     * scan.
+     */
     boolean scan(final byte[] from, final Predicate<Znode> visitor)
     {
         return nodes.scan(from, null, visitor);

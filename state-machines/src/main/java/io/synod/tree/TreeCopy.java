@@ -19,9 +19,10 @@ import io.synod.support.Causes;
 import io.synod.tree.TreeRequest.Position;
 
 /**
- * Keeps a copy of the tree in a process that runs no member. It queries one member at a time, and fails over to the
- * next. Once a second it submits a command that keeps the members retaining steps ({@link Applied} updates), and whose
- * result shows which step the copy should have reached. Everything runs on one thread.
+ * Keeps a copy of the ZooKeeper-style tree in a process that runs no member. It queries one member at a time, and fails
+ * over to the next. Once a second it submits a <em>follow</em> command, which makes the members keep retaining steps
+ * ({@link Applied} updates). The command's result also shows which step the copy should have reached. Everything runs
+ * on one thread, the <em>loop</em>.
  */
 @Internal
 public final class TreeCopy implements AutoCloseable
@@ -29,7 +30,8 @@ public final class TreeCopy implements AutoCloseable
     private static final long RETRY_MS = 100;
     private static final long PAUSE_MS = 5;
     /**
-     * When nothing has changed, members delay their response for longer than this, unless they have too many queries.
+     * An "unchanged" response that arrives sooner than this makes the copy pause before its next query. Members
+     * normally hold such a response for longer, unless they have too many queries.
      */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_AGE_MS = 4_000;
@@ -44,9 +46,12 @@ public final class TreeCopy implements AutoCloseable
     private boolean isFollowing;
     /** The number of the latest query. Responses to earlier queries are ignored. */
     private long asked;
-    /** The queried member must have applied this sequence. */
+    /** The sequence that a member must have applied before it may answer the next query; 0 for any. */
     private long leastSequence;
-    /** The step made by the latest follow command. {@code sentNs} is when that command was sent. */
+    /**
+     * The step that the latest follow command produced. Once the copy reaches it, the copy is current as of {@code
+     * sentNs}, when that command was sent.
+     */
     private long stepToReach = Long.MAX_VALUE;
     private long sentNs;
     /** The copy includes everything that happened before this time. */
@@ -61,7 +66,7 @@ public final class TreeCopy implements AutoCloseable
         this(log, loop, clock, MAX_AGE_MS);
     }
 
-    /** Also sets the age at which the copy counts as stale. */
+    /** As the public constructor, with the age at which the copy counts as stale. */
     TreeCopy(
         final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock, final long maxAgeMs)
     {
@@ -85,7 +90,10 @@ public final class TreeCopy implements AutoCloseable
         });
     }
 
-    /** Completes when a leader has responded. Fails if the members run no tree, or this process lacks the rights. */
+    /**
+     * Completes when a leader has responded. Fails if the members run no tree, or if this process has no right to use
+     * it.
+     */
     public CompletableFuture<Void> found()
     {
         return found;
@@ -191,7 +199,8 @@ public final class TreeCopy implements AutoCloseable
         leastSequence = copy.sequence();
         if (!isFollowing)
         {
-            // Only now is the tree known to exist. Members without one must not receive its commands.
+            // Start sending follow commands only now that the tree is known to exist. Members without a tree must not
+            // receive its commands.
             isFollowing = true;
             follow();
         }
@@ -206,7 +215,10 @@ public final class TreeCopy implements AutoCloseable
         }
     }
 
-    /** Retries a query without a minimum sequence, because a restored cluster may have fewer commands. */
+    /**
+     * Retries a query without a minimum sequence, because a cluster that was restored from a backup may not have
+     * reached that sequence.
+     */
     private void onFailure(final Throwable ex)
     {
         leastSequence = 0;
@@ -240,8 +252,8 @@ public final class TreeCopy implements AutoCloseable
     {
         if (step <= before)
         {
-            // The command always makes a step, so the copy came from another cluster. The pending query may be waiting
-            // for a sequence of that cluster.
+            // The follow command always adds a step, so a copy that was already this far came from another cluster.
+            // Start over with a new query, because the pending one may be waiting for a sequence of that cluster.
             copy.forget();
             leastSequence = 0;
             ask();

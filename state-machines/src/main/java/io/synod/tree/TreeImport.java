@@ -20,12 +20,13 @@ final class TreeImport
     static final String MARK = "/zookeeper/import";
 
     private static final List<Acl> MARK_ACL = List.of(new Acl(Acl.READ, Identity.ANYONE));
-    /** Low enough that zxids never overflow. */
+    /** The highest zxid that an import may have. It is low enough that later zxids never overflow. */
     private static final long MAX_ZXID = 1L << 62;
 
     /**
-     * The result of a part. Nothing has changed unless {@code error}, a {@link TreeError} code, is 0. {@code number} is
-     * the index of the refused node across all parts, or the count that the error refers to.
+     * The result of importing a part. {@code error} is a {@link TreeError} code; unless it is 0, nothing has changed.
+     * {@code number} counts the nodes imported so far. If a node was refused, it is that node's index across all parts.
+     * If the tree was not empty, it counts the existing nodes.
      */
     record Result(int error, int number, List<NodeChange> changes)
     {
@@ -91,7 +92,7 @@ final class TreeImport
         final List<Acl> acl = Acl.shared(node.acl());
         if (old != null && Tree.isReserved(path))
         {
-            // Sequence suffixes that this node has already issued must not be reused either.
+            // Keep the higher count of creations, so that this built-in node never reuses a sequential child's suffix.
             tree.replace(old, Znode.restored(key, node.data(), acl, stat, Math.max(old.creations(), stat.cversion()))
                 .withFirstChildren(old.children()));
             changes.add(new NodeChange(Kind.DATA_CHANGED, path, tree.zxid(), acl, null));

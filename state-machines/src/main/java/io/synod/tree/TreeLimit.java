@@ -40,7 +40,8 @@ final class TreeLimit extends ShareLimit
     {
         if (!caller.prefix().isEmpty())
         {
-            // Not even a refusal is appended: the first command for the tree stops members that run only the store.
+            // Drop the request instead of appending a refusal. The refusal would be a command for the tree, and the
+            // first such command stops members that run only the store.
             refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
             return null;
         }
@@ -54,7 +55,10 @@ final class TreeLimit extends ShareLimit
             clusterVersion >= TreeRequest.CURRENT_CLUSTER_VERSION ? TreeRequest.FORBIDDEN : TreeRequest.UNKNOWN));
     }
 
-    /** Why the caller may not send this kind of command, or null. Queries start with the same byte as a hello. */
+    /**
+     * Returns why the caller may not send this kind of command, or null if it may. Queries are allowed too, because
+     * their first byte equals {@link TreeRequest#HELLO}.
+     */
     private static String objectionTo(final Caller caller, final int kind)
     {
         return switch (kind)
@@ -63,7 +67,7 @@ final class TreeLimit extends ShareLimit
             case TreeRequest.LIMIT -> "only members report their heap limit to the ZooKeeper tree";
             case TreeRequest.IMPORT ->
                 caller.mayAdminister() ? null : "an import into the ZooKeeper tree needs the right administer";
-            // The error code of a change reveals whether a node exists, and its version.
+            // Even changes need the right to read: their error codes reveal whether a node exists, and its version.
             default -> caller.mayRead() ? null : "commands for the ZooKeeper tree need the right read as well";
         };
     }

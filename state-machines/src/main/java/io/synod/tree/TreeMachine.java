@@ -20,7 +20,8 @@ import io.synod.tree.TreeRequest.Origin;
 
 /**
  * The state machine with ZooKeeper's tree of nodes and its sessions. Each member of the cluster runs one. Each applied
- * command or expiry is a numbered <em>step</em>, which is published to a follower and to remote copies.
+ * command or expiry is a numbered <em>step</em>, which is published to a {@link TreeFollower} in this process and to
+ * each {@link TreeCopy} in other processes.
  */
 public final class TreeMachine implements ReplicatedStateMachine
 {
@@ -32,13 +33,22 @@ public final class TreeMachine implements ReplicatedStateMachine
     private static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_ENDED = 1 << 8;
     private static final int MAX_SHORT_LENGTH = 4 << 10;
-    /** Small enough that building a response does not delay commands for long. */
+    /**
+     * The size limit for a response to a copy of the tree. It is small enough that building a response does not delay
+     * commands for long.
+     */
     private static final int MAX_COPIED_BYTES = 1 << 18;
-    /** Retained steps may use the heap size divided by this. */
+    /** The steps that are retained for copies of the tree may use the heap size divided by this number. */
     private static final int HEAP_DIVISOR = 64;
-    /** The epoch for time-based zxids: seconds since then fit into the upper half of a zxid until 2088. */
+    /**
+     * The start of 2020. A restore from a backup puts the seconds since then into the upper half of the zxid, where
+     * they fit until 2088.
+     */
     private static final long SECONDS_FROM = 1_577_836_800L;
-    /** How far a restore advances the zxid at least: more than all transactions since any backup. */
+    /**
+     * The minimum by which a restore from a backup advances the zxid. This exceeds the number of transactions since any
+     * backup.
+     */
     private static final long RESTORED_GAP = 1L << 32;
 
     private final Tree tree = new Tree();
@@ -50,11 +60,11 @@ public final class TreeMachine implements ReplicatedStateMachine
     private final UnsafeBuffer answer = new UnsafeBuffer(new byte[2 * Long.BYTES + 2 * Integer.BYTES]);
     private Timers timers;
     private long step;
-    /** The outcome of the current command, for its response. */
+    /** The error code of the current command, for its response. */
     private int error;
     private int number;
     private boolean hasExpirable;
-    /** The log session in which the current command was sent. */
+    /** The session with the replicated log (not a ZooKeeper session) in which the current command was sent. */
     private long logSession;
     private volatile TreeFollower follower;
 
@@ -63,7 +73,10 @@ public final class TreeMachine implements ReplicatedStateMachine
         this(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR, MAX_COPIED_BYTES);
     }
 
-    /** For copies of the tree, retains at most {@code mostKept} bytes and sends {@code mostSent} per response. */
+    /**
+     * Creates a tree with limits for serving copies. It retains at most {@code mostKept} bytes of steps, and sends at
+     * most {@code mostSent} per response.
+     */
     TreeMachine(final long mostKept, final int mostSent)
     {
         recent = new RecentSteps(mostKept);
@@ -71,9 +84,9 @@ public final class TreeMachine implements ReplicatedStateMachine
     }
 
     /**
-     * A tree that may take about {@code mostBytes} of heap on this member; by default it takes as much as the member
-     * can spare. Above the lowest limit of all members, new nodes and data are refused with
-     * {@link TreeError#QUOTA_EXCEEDED}.
+     * Creates a tree that may take about {@code mostBytes} of heap on this member; by default it takes as much as the
+     * member can spare. Above the lowest limit of all members, new nodes and data are refused with {@link
+     * TreeError#QUOTA_EXCEEDED}.
      */
     public static TreeMachine withLimit(final long mostBytes)
     {
@@ -90,8 +103,8 @@ public final class TreeMachine implements ReplicatedStateMachine
     }
 
     /**
-     * The oldest release among the members, as {@link StateLimit#onClusterVersion} last reported it; 0 if it is not
-     * known. Any thread may call this.
+     * The protocol version of the oldest release among the members, as {@link StateLimit#onClusterVersion} last
+     * reported it; 0 if it is not known. Any thread may call this.
      */
     @Internal
     public int clusterVersion()
@@ -187,7 +200,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Publishes the member list unless it is unchanged, because several members may publish the same one. */
+    /** Publishes the member list. Ignores an unchanged list, because several members may send the same one. */
     private void showMembers(final Origin origin, final String list, final long timeMs)
     {
         if (!TreeRequest.isShown(list, tree.freeze(step)))
@@ -441,7 +454,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         notifyReplaced();
     }
 
-    /** For tests. */
+    /** Returns a view of the current tree, for tests. */
     TreeView view()
     {
         return tree.freeze(step);

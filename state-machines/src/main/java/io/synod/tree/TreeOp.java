@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 
-/** An operation on the tree: a change, or a version check within a multi. */
+/** An operation on the tree: a change, or a version check within a multi (a ZooKeeper transaction). */
 @Internal
 public sealed interface TreeOp
 {
@@ -44,7 +44,7 @@ public sealed interface TreeOp
     {
     }
 
-    /** Changes nothing, and fails if a node has another version. */
+    /** Changes nothing, and fails unless the node has this version. */
     record Check(String path, int version) implements TreeOp
     {
     }

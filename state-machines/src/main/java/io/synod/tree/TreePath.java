@@ -57,7 +57,7 @@ final class TreePath
         return c > 0x1f && (c < 0x7f || c > 0x9f) && (c < 0xd800 || c > 0xf8ff) && c < 0xfff0;
     }
 
-    /** Must not be called with the root, which has no parent. */
+    /** Returns the parent's path. Must not be called with the root, which has no parent. */
     static String parentOf(final String path)
     {
         final int slash = path.lastIndexOf('/');
@@ -107,7 +107,7 @@ final class TreePath
         return withSuffix(path, 1);
     }
 
-    /** The inclusive lower bound of the keys of all descendants below the children. */
+    /** The inclusive lower bound of the keys of the grandchildren and all deeper descendants. */
     static byte[] firstBelowChildrenOf(final String path)
     {
         return withSuffix(path, '/');

@@ -25,7 +25,7 @@ public final class TreeRequest
     static final int TOUCH = 4;
     static final int CLOSE = 5;
     static final int CHANGE = 6;
-    /** Replaces a change in the log when the members have no heap for it. */
+    /** Is appended in place of a change for which the members have no heap. */
     static final int NO_SPACE = 7;
     /** A member reports its heap limit for the tree. */
     static final int LIMIT = 8;
@@ -37,7 +37,7 @@ public final class TreeRequest
     static final int MEMBERS = 11;
     /** Deletes emptied containers and expired TTL nodes now, ahead of the timer. */
     static final int SWEEP = 12;
-    /** Replaces a command in the log when the sender's credentials do not allow it. */
+    /** Is appended in place of a command that the sender's credentials do not allow. */
     static final int FORBIDDEN = 13;
     /** No release knows this kind, so all members answer it with {@link TreeError#UNIMPLEMENTED}. */
     static final int UNKNOWN = 0;
@@ -54,7 +54,10 @@ public final class TreeRequest
     private static final int SET_ACL = 4;
     private static final int CHECK = 5;
 
-    /** Follows the member list, and precedes the zxid of the transaction that wrote the list. */
+    /**
+     * The separator in the data of {@link #MEMBERS_PATH}. It comes between the member list and the zxid of the
+     * transaction that wrote the list.
+     */
     static final String VERSION = "version=";
 
     /** The sender of a command, and the sender's number for it. */
@@ -64,7 +67,7 @@ public final class TreeRequest
 
     /**
      * Operations that are applied atomically. All are refused if {@code attachment} no longer identifies the connection
-     * that owns the session. In a multi, each operation has its own result.
+     * that owns the session. In a multi (a ZooKeeper transaction), each operation has its own result.
      */
     public record Change(
         long session, long attachment, List<Identity> identities, boolean isMulti, List<TreeOp> ops)
@@ -72,12 +75,13 @@ public final class TreeRequest
     }
 
     /**
-     * One part of an import. Nodes keep their stats. Parts are sent in order, and each is applied atomically.
+     * One part of an import of an existing ZooKeeper tree. Nodes keep their stats. Parts are sent in order, and each is
+     * applied atomically.
      *
      * @param source names the source tree. Parts from another source are refused until this import is complete.
      * @param zxid   greater than any zxid that clients of the source have seen.
      * @param from   the number of nodes in the preceding parts.
-     * @param nodes  each after its parent.
+     * @param nodes  the nodes to import; each must come after its parent.
      */
     public record Import(String source, long zxid, int from, boolean isLast, List<ForeignNode> nodes)
     {
@@ -133,8 +137,8 @@ public final class TreeRequest
 
     /**
      * Like {@link #attach}, but fails with {@link TreeError#SESSION_MOVED} if another connection has resumed the
-     * session after the given step. A delayed request therefore cannot take the session from a newer connection. Not
-     * for members of release 0.0.3.
+     * session after the given step. A delayed request therefore cannot take the session from a newer connection. Must
+     * not be sent while a member runs release 0.0.3.
      */
     public static byte[] attachUnlessMoved(
         final Origin origin, final long session, final byte[] password, final int timeoutMs, final long step)
@@ -143,7 +147,7 @@ public final class TreeRequest
             .toBytes();
     }
 
-    /** Deletes emptied containers and expired TTL nodes. Not for members of release 0.0.3. */
+    /** Deletes emptied containers and expired TTL nodes. Must not be sent while a member runs release 0.0.3. */
     public static byte[] sweep(final Origin origin)
     {
         return begin(SWEEP, origin).toBytes();
@@ -168,7 +172,7 @@ public final class TreeRequest
 
     /**
      * Like {@link #change}, but ACLs may contain every {@code digest} identity that ZooKeeper accepts, including one
-     * with an empty user name. Not for members of release 0.0.3.
+     * with an empty user name. Must not be sent while a member runs release 0.0.3.
      */
     public static byte[] changeWithAnyDigest(final Origin origin, final Change change)
     {
@@ -207,7 +211,10 @@ public final class TreeRequest
         return begin(LIMIT, new Origin(0, 0)).writeInt(memberId).writeLong(bytes).toBytes();
     }
 
-    /** Builds a command without fields to replace another one, keeping its origin if that can be read. */
+    /**
+     * Builds a command of the given kind, without fields, to replace {@code command}. Keeps the origin of {@code
+     * command} if it can be read.
+     */
     static byte[] inPlaceOf(final RecordReader command, final int kind)
     {
         try
@@ -244,7 +251,10 @@ public final class TreeRequest
         }
     }
 
-    /** Setting the open ACL never counts as growth, because it may be needed to delete a node's children. */
+    /**
+     * Whether an operation may need more heap. Setting {@link Acl#OPEN} never counts, because a client may need it to
+     * be allowed to delete a node's children.
+     */
     private static boolean grows(final TreeOp op)
     {
         return op instanceof TreeOp.Create ||

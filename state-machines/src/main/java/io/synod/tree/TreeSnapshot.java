@@ -13,7 +13,7 @@ import java.util.Map;
 import io.synod.ReplicatedStateMachine.Snapshot;
 
 /**
- * The whole state as a stream of length-prefixed records:
+ * Writes and reads the snapshot of a {@link TreeMachine}, as a stream of length-prefixed records:
  * <pre>
  *   format, head, sessions, nodes in the order of their keys, an empty record
  * </pre>

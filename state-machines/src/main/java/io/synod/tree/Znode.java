@@ -21,7 +21,7 @@ public final class Znode implements KeyTree.Item
     private final long czxid;
     private final long ctime;
     private final long owner;
-    // Assigned only while a new instance is being built, before it is published.
+    // The fields below are assigned only while a new instance is being built, before it is published.
     private byte[] data;
     private int checksum;
     private List<Acl> acl;
@@ -114,7 +114,10 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /** Sets the child count without counting creations, as for the initial nodes. */
+    /**
+     * Returns a copy with this child count, but with unchanged {@link #creations}. Used for built-in and imported
+     * nodes.
+     */
     Znode withFirstChildren(final int count)
     {
         final Znode next = copy();
@@ -225,7 +228,10 @@ public final class Znode implements KeyTree.Item
         return creations;
     }
 
-    /** Whether this container or TTL node has no children, and once had one (container) or has outlived its TTL. */
+    /**
+     * Whether this container or TTL node is due for deletion. It must have no children. In addition, a container must
+     * once have had a child, and a TTL node must have outlived its TTL.
+     */
     boolean isExpired(final long timeMs)
     {
         return children == 0 && (NodeOwner.isTtl(owner) ? timeMs - mtime > NodeOwner.ttlOf(owner) : creations > 0);

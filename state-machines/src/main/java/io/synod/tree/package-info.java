@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
  * A tree of nodes with ZooKeeper's rules, as a state machine: versions, sequential nodes, ephemeral nodes and sessions,
- * ACLs and multi operations. It knows nothing of connections: the gateway follows its steps and reads immutable views.
+ * ACLs and multi operations. It knows nothing of connections: the ZooKeeper gateway receives each applied update, and
+ * reads immutable views.
  *
  * <pre>
  *   TreeRequest --&gt; the log --&gt; TreeMachine --&gt; OpRunner --&gt; Tree --&gt; KeyTree of Znodes

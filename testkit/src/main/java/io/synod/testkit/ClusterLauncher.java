@@ -27,7 +27,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
 {
     private static final Path MEMORY = Path.of("/dev/shm");
     private static final Path TEMPORARY_FILES = Path.of(System.getProperty("java.io.tmpdir"));
-    /** The space that one member's media driver may need. */
+    /** The space that one member's Aeron media driver may need. */
     private static final long DRIVER_BYTES = 512L << 20;
     private static final long EXIT_SECONDS = 30;
 
@@ -100,7 +100,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
 
     /**
      * Returns an unused path, in memory if possible, that {@link #close} deletes. Each start of a member needs a new
-     * path for its media driver, because the driver of a killed process looks alive for a while.
+     * path for its media driver, because the driver of a killed process still appears to be alive for a while.
      */
     public Path newMemoryPath()
     {
@@ -150,7 +150,10 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         IntStream.range(0, members.size()).forEach(this::start);
     }
 
-    /** Starts or restarts a member, and does not wait for it. A killed predecessor gets time to exit first. */
+    /**
+     * Starts or restarts a member, and does not wait for it. If its previous process was killed or stopped, first waits
+     * for that process to exit.
+     */
     public P start(final int memberId)
     {
         return start(memberId, commands);

@@ -31,8 +31,8 @@ public class JavaProcess
     private boolean isEnded = true;
 
     /**
-     * Does not start the process. The name is for messages, as in "member 2". {@code log} receives its output; null if
-     * the caller redirects the output.
+     * Creates the object, but does not start the process. The name is for messages, as in "member 2". The file {@code
+     * log} receives the process's output; pass null if the caller redirects the output.
      */
     public JavaProcess(final String name, final Path log)
     {
@@ -63,7 +63,10 @@ public class JavaProcess
         return builder;
     }
 
-    /** The command line of a JVM with these options, Synod's {@code --add-opens} flag, and this JVM's key file. */
+    /**
+     * The command line of a JVM with these options, Synod's {@code --add-opens} flag, and this JVM's {@code synod.keys}
+     * property.
+     */
     public static ProcessBuilder command(
         final List<String> options, final String classPath, final String main, final String... args)
     {
@@ -73,7 +76,10 @@ public class JavaProcess
         return builder;
     }
 
-    /** The command line of a JVM with this JVM's key file and these options. The arguments name the program. */
+    /**
+     * The command line of a JVM with these options and this JVM's {@code synod.keys} property. The arguments name the
+     * program.
+     */
     public static ProcessBuilder jvm(final List<String> options, final String... args)
     {
         final List<String> command = new ArrayList<>(List.of(java()));
@@ -88,8 +94,8 @@ public class JavaProcess
     }
 
     /**
-     * Runs a system command, such as {@code mount}, and discards its output. Returns whether it exists and has exited
-     * with 0 within ten seconds.
+     * Runs a system command, such as {@code mount}, and discards its output. Returns whether the program exists and has
+     * exited with 0 within ten seconds.
      */
     public static boolean isDone(final String... command)
     {
@@ -193,7 +199,7 @@ public class JavaProcess
     public final void kill()
     {
         isEnded = true;
-        // The id of a process that has exited may belong to another process by now.
+        // Signal only a live process, because the pid of one that has exited may have been reused.
         if (isAlive())
         {
             all().forEach(ProcessHandle::destroyForcibly);

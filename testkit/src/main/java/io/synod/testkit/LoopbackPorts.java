@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Finds free UDP and TCP ports for members. They lie below the ephemeral range, because a client's socket could
- * otherwise take one between the search and the member's start. Each process searches only the blocks that it has
- * reserved, so that tests can run in parallel.
+ * Finds free UDP and TCP ports for members. The ports lie below the ephemeral range, because a client's socket could
+ * otherwise take one between the search and the member's start. Each process searches only the blocks of ports that it
+ * has reserved, so that tests can run in parallel.
  */
 public final class LoopbackPorts
 {
@@ -32,7 +32,10 @@ public final class LoopbackPorts
     /** Sockets that reserve this process's blocks, by binding the first port of each until the process exits. */
     private static final List<DatagramSocket> RESERVATIONS = new ArrayList<>();
 
-    /** The remaining ports of these blocks. A port that is handed out moves to the back, and may be reused later. */
+    /**
+     * The ports of the reserved blocks, except the first of each. A port that is handed out moves to the back, and may
+     * be reused later.
+     */
     private static final Deque<Integer> AVAILABLE = new ArrayDeque<>();
 
     private LoopbackPorts()

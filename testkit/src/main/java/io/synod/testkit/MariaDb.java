@@ -43,7 +43,8 @@ public final class MariaDb extends TestDatabase
             throw new IllegalStateException(NEEDS);
         }
         final MariaDb mariaDb = new MariaDb(List.of(settings));
-        // InnoDB can recover from a crash only after its first checkpoint, which this bootstrap run writes at its end.
+        // Do a bootstrap run first. InnoDB can recover from a crash only after its first checkpoint, which that run
+        // writes at its end.
         final List<String> create =
             new ArrayList<>(List.of("sh", "-c", "mkdir -p data/test && exec \"$@\" --bootstrap < /dev/null", "sh"));
         create.addAll(mariaDb.command());

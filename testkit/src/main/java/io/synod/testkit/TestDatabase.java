@@ -17,15 +17,15 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * A real database server on a loopback port, with a temporary directory. It reads no system-wide configuration, and
- * ends with this JVM even if that is killed. Under root it runs as the user nobody. The caller supplies the JDBC
- * driver.
+ * exits with this JVM, even if the JVM is killed. If the JVM runs as root, the server runs as the user {@code nobody}.
+ * The caller supplies the JDBC driver.
  */
 public abstract class TestDatabase implements AutoCloseable
 {
     private static final long TIMEOUT_SECONDS = 120;
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 
-    /** Runs a server, and sends it the signal in $0 when the standard input closes. */
+    /** A shell script that runs a server, and sends it the signal named in $0 when the standard input closes. */
     private static final String SUPERVISOR = """
         exec 3<&0
         "$@" &
@@ -202,7 +202,7 @@ public abstract class TestDatabase implements AutoCloseable
         }
         all.addAll(command);
         final ProcessBuilder builder = new ProcessBuilder(all).directory(directory.toFile());
-        // Variables such as PGDATA and MYSQL_HOME could point at another server.
+        // Drop most environment variables, because some, such as PGDATA and MYSQL_HOME, could point at another server.
         builder.environment().keySet().retainAll(List.of("PATH", "LD_LIBRARY_PATH"));
         return builder;
     }

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** A queue of versions in creation order: new ones are appended, and the oldest are removed. */
+/**
+ * The store's history: a queue of key versions in creation order. New versions are appended, and the oldest are
+ * removed.
+ */
 final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
@@ -14,15 +17,18 @@ final class Changes
     private static final int FIRST_LENGTH = 16;
 
     /**
-     * Consecutive versions. Their revisions and sizes are copied to arrays, because each commit reads them for old
-     * versions, which are not in the CPU cache.
+     * A run of consecutive versions. Their revisions and sizes are duplicated in arrays to avoid cache misses: each
+     * commit reads these numbers for old versions, which are not in the CPU cache.
      */
     private static final class Chunk
     {
         private final Version[] versions;
         private final long[] revisions;
         private final long[] bytes;
-        /** Whether a frozen view shares this chunk. Removal must then copy it; the view ignores appended entries. */
+        /**
+         * Whether a frozen view shares this chunk. If so, the chunk must be copied before an entry is removed.
+         * Appending is safe, because the view ignores new entries.
+         */
         private boolean isShared;
 
         private Chunk(final Version[] versions, final long[] revisions, final long[] bytes)
@@ -117,8 +123,8 @@ final class Changes
     }
 
     /**
-     * Returns the index of the first version at or after a {@link Version#part} of a revision, or the size if there is
-     * none.
+     * Returns the index of the first version at or after the given revision and {@link Version#part}, or the size if
+     * there is none.
      */
     long indexOf(final long revision, final int part)
     {

@@ -6,18 +6,21 @@ import java.util.Map;
 
 /**
  * The heap limit of a state machine: the lowest limit of all members. A member whose heap is filling reports its limit
- * through the log. Reports are not part of the replicated state: they are repeated while they matter, and forgotten at
- * a restart.
+ * through the log. Reports are not part of the replicated state. A member repeats its report while its heap is nearly
+ * full, and a restart forgets all reports.
  */
 public final class HeapShare
 {
-    /** The fraction of the heap for state. The rest is for garbage, commands in flight, responses and snapshots. */
+    /**
+     * The fraction of the heap that state machines may use. The rest is for garbage, commands in flight, responses and
+     * snapshots.
+     */
     private static final double SHARE = 0.6;
     /** Above this fraction of its limit, a member reports the limit to the others. */
     private static final double NEAR = 0.75;
     private static final long REPORT_INTERVAL_NS = 10_000_000_000L;
     private static final long FORGET_NS = 3 * REPORT_INTERVAL_NS;
-    /** The minimum limit, even if the heap is barely enough for the member. */
+    /** The minimum limit, even if the heap is barely enough to run the member. */
     private static final long MIN_LIMIT = 4L << 20;
 
     /** The minimum limit when other logs have used up the heap. Small, because there may be thousands of logs. */
@@ -33,7 +36,7 @@ public final class HeapShare
 
     private int memberId;
     private boolean isSet;
-    /** The limit if no other state shared this heap. */
+    /** This member's limit, before subtracting what other state machines use. */
     private long mostBytes = Long.MAX_VALUE;
     /** Bytes used by the other state machines of this log. */
     private volatile long others;
@@ -110,7 +113,9 @@ public final class HeapShare
         return used;
     }
 
-    /** The bytes that are unavailable to other state machines. */
+    /**
+     * The bytes that this state occupies, including old versions, and that other state machines therefore cannot use.
+     */
     public long retained()
     {
         return Math.max(used, retained);
@@ -132,7 +137,10 @@ public final class HeapShare
         return isSet ? mostBytes : Math.min(logLimit, Math.max(MIN_LIMIT, logLimit - others));
     }
 
-    /** Like {@link #ownLimit}, but for decisions that persist: other logs cannot push it below a useful size. */
+    /**
+     * Like {@link #ownLimit}, but other logs cannot push it below {@code MIN_LIMIT}. Use it for lasting decisions, such
+     * as how much history to keep.
+     */
     public long lastingLimit()
     {
         return isSet ? mostBytes : Math.max(MIN_LIMIT, ownLimit());

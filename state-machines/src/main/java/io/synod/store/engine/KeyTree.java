@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 
 /**
- * A B+ tree with one item per key. It is copy-on-write, so {@link #freeze} costs nothing: each node belongs to an
+ * A B+ tree with one item per key. It is copy-on-write, so {@link #freeze} costs nothing. Each node belongs to an
  * <em>edition</em>, the period between two freezes, and only nodes of the current edition are changed in place. Older
  * nodes are copied first.
  */

@@ -9,9 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * Keys and values with their history. Changes belong to the next revision until {@link #commit}. Revisions from
- * {@link #oldest} on can be read. The most recently compacted changes are kept a little longer, for watches that are
- * almost up to date. Older versions are freed ("forgotten") in small steps, which has no visible effect.
+ * The state of a store: its keys and values with their history, and its leases. Changes belong to the next revision
+ * until {@link #commit}. Revisions from {@link #oldest} on can be read; earlier ones are <em>compacted</em>. The most
+ * recently compacted changes are kept a little longer, for watches that are almost up to date. Older versions are freed
+ * ("forgotten") in small steps, which has no visible effect.
  */
 public final class Keyspace
 {
@@ -21,9 +22,15 @@ public final class Keyspace
     private static final int RECLAIMED_AT_ONCE = 1 << 10;
     /** The revision of an empty store. */
     private static final long FIRST_REVISION = 1;
-    /** How far a restore advances the revision if the clock was set back: more than all changes since a backup. */
+    /**
+     * How far a restore from a backup advances the revision if the clock was set back. This exceeds the number of
+     * changes since any backup.
+     */
     private static final long RESTORED_GAP = 1L << 32;
-    /** A store is assumed to make fewer than one change in this time, on average. */
+    /**
+     * The assumed minimum for the average time between changes. A restore relies on it to derive an unused revision
+     * from the clock.
+     */
     private static final long NS_FOR_A_CHANGE = 1_000;
     /** How many compacted changes are kept so that a watch can still resume from them. */
     private static final int MAX_COMPACTED = 1 << 12;
@@ -31,7 +38,10 @@ public final class Keyspace
 
     private final Leases leases = new Leases();
     private final AtomicInteger views = new AtomicInteger();
-    /** Versions that left the history while a frozen view might still follow their links to older versions. */
+    /**
+     * Versions that have left the history but keep their links to older versions, because a view from {@link #freeze}
+     * may still follow those links.
+     */
     private final ArrayDeque<Version> viewed = new ArrayDeque<>();
     /** How many versions at the head of {@link #viewed} were needed only by views that have since been closed. */
     private int unviewed;
@@ -125,7 +135,7 @@ public final class Keyspace
 
     /**
      * Approximate heap bytes, including the history. History that exceeds {@link #mostHistoryBytes} or is compacted
-     * does not count, because each change frees at least as much of it as the change adds.
+     * does not count, because each change frees at least as many bytes of that history as it adds.
      */
     public long heapBytes()
     {
@@ -134,7 +144,10 @@ public final class Keyspace
         return liveHeap + (kept == 0 ? 0 : (long)(oldHeap * kept / all));
     }
 
-    /** Like {@link #heapBytes}, but counts all old versions until they are freed: other states cannot use that heap. */
+    /**
+     * Like {@link #heapBytes}, but counts all old versions until they are freed. Until then, other state machines
+     * cannot use that heap.
+     */
     public long retainedBytes()
     {
         return liveHeap + oldHeap + viewedHeap;
@@ -151,7 +164,10 @@ public final class Keyspace
         return hasGarbage;
     }
 
-    /** The oldest revision once the history is within its limit, which only the next change would enforce. */
+    /**
+     * The revision that {@link #oldest} would be if the history were within its limit. A lowered limit is enforced only
+     * by the next change.
+     */
     public long oldestWithinLimit()
     {
         long within = oldest;
@@ -181,13 +197,19 @@ public final class Keyspace
         return digest + usersDigest;
     }
 
-    /** The gateways' users, in the gateways' own encoding; empty if there are none. Never changed in place. */
+    /**
+     * The user accounts that gateways keep in the store, in the gateways' own encoding; empty if there are none. The
+     * array is never modified.
+     */
     public byte[] users()
     {
         return users;
     }
 
-    /** Replaces the users if their leading version number is one more than the present one; else returns false. */
+    /**
+     * Replaces the user accounts if {@code next} starts with the current version number plus one. Otherwise returns
+     * false.
+     */
     public boolean replaceUsers(final byte[] next)
     {
         final boolean isNext = next.length >= Long.BYTES && numberOf(next) == numberOf(users) + 1;
@@ -231,8 +253,8 @@ public final class Keyspace
     }
 
     /**
-     * Visits the newest version of each key in {@code [from, limit)}, which may be a deletion. Its older versions reach
-     * back to {@link #oldestRetained}.
+     * Visits the newest version of each key in {@code [from, limit)}, which may be a deletion. The visitor can follow
+     * {@link Version#older} back to {@link #oldestRetained}.
      */
     public boolean scanHistory(
         final byte[] from, final byte[] limit, final boolean isReverse, final Predicate<Version> visitor)
@@ -241,8 +263,8 @@ public final class Keyspace
     }
 
     /**
-     * Keeps the changes after a revision in memory even if they are compacted, up to a size. That is not part of the
-     * replicated state: members may retain different amounts, and snapshots leave them out.
+     * Keeps the changes after a revision in memory even if they are compacted, up to a size. These extra changes are
+     * not part of the replicated state: members may retain different amounts, and snapshots leave them out.
      */
     public void retain(final long afterRevision, final long mostBytes)
     {
@@ -404,8 +426,8 @@ public final class Keyspace
     }
 
     /**
-     * Called after a restore from a backup. Sets the revision to the time in microseconds, and so skips all revisions
-     * that any cluster of this log can have issued since the backup, even a cluster restored from a later backup. A
+     * Called after a restore from a backup. Sets the revision to the current time in microseconds. This skips every
+     * revision that may have been issued since the backup, even by a cluster that was restored from a later backup. A
      * request for an old revision is then refused as compacted.
      */
     public void advanceAfterRestore(final long timeNs)
@@ -479,7 +501,10 @@ public final class Keyspace
         }
     }
 
-    /** Visits changes in order, from a part of a revision that is not below {@link #oldestWatchable}. */
+    /**
+     * Visits changes in order, starting at change {@code fromPart} of {@code fromRevision}. That revision must not be
+     * below {@link #oldestWatchable}.
+     */
     public void changes(final long fromRevision, final int fromPart, final Predicate<Version> visitor)
     {
         long index = changes.indexOf(fromRevision, fromPart);
@@ -489,13 +514,16 @@ public final class Keyspace
         }
     }
 
-    /** Counts the changes from a revision and part on. */
+    /** Counts the changes, starting at change {@code fromPart} of {@code fromRevision}. */
     public long changesFrom(final long fromRevision, final int fromPart)
     {
         return changes.size() - changes.indexOf(fromRevision, fromPart);
     }
 
-    /** Returns a view of the current state, which another thread may read while this changes. It must be closed. */
+    /**
+     * Returns a view of the current state, which another thread may read while this keyspace changes. The view must be
+     * closed.
+     */
     public KeyspaceView freeze()
     {
         if (views.getAndIncrement() == 0)

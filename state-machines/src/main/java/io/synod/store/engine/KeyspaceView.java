@@ -14,13 +14,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The whole state at one revision, to be written to a snapshot:
+ * A frozen view of a {@link Keyspace} at one revision, which writes itself as a snapshot. The layout is:
  * <pre>
  *   format, head, leases, the keys as of just before the oldest retained change, all retained changes
  * </pre>
- * The lowest sufficient format is written, because earlier releases refuse later ones. Format 2 adds the first revision
- * and which leases are renewable, after a restore from a backup. Format 3 adds the value length limit, once long values
- * are allowed. Format 4 adds the users, if there are any. Format 5 adds lease owners, once they are recorded.
+ * The lowest format that can hold the state is written, because older releases refuse newer formats. Format 2 is needed
+ * after a restore from a backup, and adds the first revision and whether each lease is renewable. Format 3 adds the
+ * value length limit, once long values are allowed. Format 4 adds the gateways' user accounts, if there are any. Format
+ * 5 adds lease owners, once they are recorded.
  */
 public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
 {
@@ -247,7 +248,7 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
         }
     }
 
-    /** Returns null where -1 is written instead of a length. */
+    /** Reads a length and the bytes. Returns null if the length is -1. */
     private static byte[] readBytes(final DataInputStream in) throws IOException
     {
         final int length = in.readInt();

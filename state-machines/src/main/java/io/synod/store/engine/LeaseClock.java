@@ -9,7 +9,10 @@ package io.synod.store.engine;
 public final class LeaseClock
 {
     public static final long STEP_NS = 200_000_000L;
-    /** The excess over {@link #STEP_NS} is the most that a lease loses to a new leader whose clock is ahead. */
+    /**
+     * The most that this clock advances at once. A new leader whose wall clock is ahead thus shortens a lease by at
+     * most this value minus {@link #STEP_NS}.
+     */
     static final long MAX_STEP_NS = 250_000_000L;
 
     private long replicatedNs;

@@ -16,7 +16,10 @@ public final class Leases
         new TreeSet<>(Comparator.<Lease>comparingLong(Lease::deadlineNs).thenComparingLong(Lease::id));
     private boolean hasOwners;
 
-    /** Whether owners are recorded. From then on, releases before 0.1.0 can read neither the log nor snapshots. */
+    /**
+     * Whether the store records which client owns each lease. Once it does, releases before 0.1.0 can read neither the
+     * log nor snapshots.
+     */
     public boolean hasOwners()
     {
         return hasOwners;
@@ -79,8 +82,8 @@ public final class Leases
     }
 
     /**
-     * Makes all leases expire, but only after a full time to live. A lease may have been renewed after the backup that
-     * the cluster was restored from, and its holder must notice the loss first.
+     * Makes all leases non-renewable after a restore from a backup, so that they expire. Each first gets its full time
+     * to live: its holder may have renewed it since the backup, and must notice the loss before it expires.
      */
     void expireAll()
     {

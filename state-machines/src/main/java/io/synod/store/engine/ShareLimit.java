@@ -3,7 +3,9 @@ package io.synod.store.engine;
 
 import io.synod.StateLimit;
 
-/** The part of a {@link StateLimit} that keeps a {@link HeapShare} up to date. */
+/**
+ * A base class for a state machine's {@link StateLimit}. It forwards the node's heap figures to a {@link HeapShare}.
+ */
 public abstract class ShareLimit implements StateLimit
 {
     private final HeapShare share = new HeapShare();

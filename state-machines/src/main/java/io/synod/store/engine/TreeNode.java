@@ -25,7 +25,10 @@ final class TreeNode
         items = new Object[CAPACITY];
     }
 
-    /** Copy on write: returns this node if it belongs to the edition, or else a copy that does. */
+    /**
+     * Returns this node if it belongs to the given edition (the period since the tree was last frozen), or else a copy
+     * that does.
+     */
     TreeNode of(final Object newEdition)
     {
         if (edition == newEdition)
@@ -37,13 +40,13 @@ final class TreeNode
         return copy;
     }
 
-    /** Whether this node may be changed. */
+    /** Whether this node belongs to the current edition, and so may be changed in place. */
     boolean isOf(final Object presentEdition)
     {
         return edition == presentEdition;
     }
 
-    /** Returns the index of the last key at or below this one, or -1 if there is none. */
+    /** Returns the index of the last key at or below the given key, or -1 if there is none. */
     int floor(final byte[] key)
     {
         int low = 0;

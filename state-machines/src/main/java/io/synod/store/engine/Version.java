@@ -119,7 +119,7 @@ public final class Version implements KeyTree.Item
         return lease;
     }
 
-    /** Null if there was none, or it was compacted. */
+    /** The key's previous version; null if there was none, or it was compacted. */
     public Version older()
     {
         return older;

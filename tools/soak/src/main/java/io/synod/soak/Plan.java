@@ -11,7 +11,10 @@ import java.util.Random;
 import io.synod.soak.procedures.Procedure;
 import io.synod.soak.procedures.Upgrade;
 
-/** The order of the procedures: the required ones, and then rounds in which each occurs once, shuffled by the seed. */
+/**
+ * Chooses the order of a soak run's procedures (operator actions and failures). The required procedures come first.
+ * Then follow rounds in which each procedure occurs once, shuffled by the seed.
+ */
 final class Plan
 {
     private final Deque<Procedure> required = new ArrayDeque<>();
@@ -33,7 +36,7 @@ final class Plan
         }
     }
 
-    /** Whether the cluster must be founded with the last release. */
+    /** Whether the plan includes an upgrade, so that the cluster must start on the last release. */
     boolean hasUpgrade()
     {
         return required.stream().anyMatch(Upgrade.class::isInstance);
@@ -52,7 +55,7 @@ final class Plan
         }
         if (round.isEmpty())
         {
-            // A cluster can be upgraded only once.
+            // Leave out the upgrade, because a cluster can be upgraded only once.
             Procedure.all().stream().filter(each -> !(each instanceof Upgrade)).forEach(round::add);
             Collections.shuffle(round, random);
         }

@@ -53,7 +53,7 @@ public final class Soak
         Files.createDirectories(runs);
         final Shell shell = new Shell(Files.createTempDirectory(runs.toAbsolutePath(), "run-"));
         shell.print("seed " + seed + ", " + duration.toMinutes() + " minutes, logs in " + shell.directory());
-        // An interrupted run must not leave the build of the release behind.
+        // If the run is interrupted while Maven builds the last release, stop that build.
         final Thread endBuild = new Thread(() -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroy));
         Runtime.getRuntime().addShutdownHook(endBuild);
         final Rig rig = newRig(shell);

@@ -21,7 +21,7 @@ public final class Cluster
     public static final String KEYS = "cluster.keys";
 
     private static final int FOUNDERS = 3;
-    /** Clients know this many addresses of each gateway. A new member takes one that is free. */
+    /** Clients know this many addresses of each gateway. A new member takes an address that no other member uses. */
     private static final int GATEWAY_ADDRESSES = FOUNDERS + 1;
     private static final int EXIT_REMOVED = 4;
 
@@ -32,7 +32,7 @@ public final class Cluster
         Map.of("etcd", freeAddresses(), "zookeeper", freeAddresses(), "kafka", freeAddresses());
     private Installation installation;
 
-    /** Starts nothing yet. */
+    /** Creates the cluster, but starts no member. */
     public Cluster(final Shell shell, final Installation installation)
     {
         this.shell = shell;
@@ -55,7 +55,7 @@ public final class Cluster
         startAll();
     }
 
-    /** Starts all members, none of which is running. */
+    /** Starts all members. None may be running. */
     public void startAll() throws IOException
     {
         for (final Member member : members)
@@ -91,7 +91,7 @@ public final class Cluster
         launcher.killAll();
     }
 
-    /** Waits until a removed member has exited as documented, and discards its machine. */
+    /** Waits until a removed member has exited with the documented exit code, and releases its disk. */
     public void discard(final Member member) throws IOException
     {
         member.awaitExit(EXIT_REMOVED);
@@ -110,19 +110,19 @@ public final class Cluster
         return members.stream().map(Member::address).collect(Collectors.joining(","));
     }
 
-    /** All addresses at which a gateway may listen. Its name is etcd, zookeeper or kafka. */
+    /** All addresses at which a gateway may listen. {@code gateway} is etcd, zookeeper or kafka. */
     public List<String> addresses(final String gateway)
     {
         return addresses.get(gateway);
     }
 
-    /** The version of the operator's commands and of new machines. */
+    /** The Synod version that runs the operator's commands and new members. */
     public Installation installation()
     {
         return installation;
     }
 
-    /** Changes the version of the operator's commands and of new machines. */
+    /** Changes the Synod version that runs the operator's commands and new members. */
     public void install(final Installation version)
     {
         installation = version;

@@ -8,7 +8,7 @@ import java.util.List;
 
 import io.synod.testkit.JavaProcess;
 
-/** A member's disk: a tmpfs where this process may mount one, and otherwise a directory. */
+/** A member's disk. It is a tmpfs if this process may mount one, and otherwise a plain directory. */
 public final class Disk
 {
     /** A size at which {@code synod doctor} does not warn of a filling disk. Only used pages take memory. */

@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One version of Synod, copied from a built checkout into the layout of the packages. So its {@code synod} command
- * never starts a build, and a build in the checkout does not disturb a run.
+ * One version of Synod, copied from a built checkout into the directory layout of the release packages. Because it is a
+ * copy, its {@code synod} command never starts a build, and a build in the checkout does not disturb a run.
  */
 public final class Installation
 {
-    /** The last release, 0.1.0. */
+    /** The Git commit of the last release, 0.1.0. */
     public static final String RELEASE = "4fdabd7a";
 
     private static final String SMALL_JVM = "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
@@ -70,7 +70,7 @@ public final class Installation
         }
     }
 
-    /** Builds the last release from the history of a checkout, unless an earlier run has done so. */
+    /** Builds the last release from the Git history of a checkout, unless an earlier run has done so. */
     public static Path buildRelease(final Path checkout, final Shell shell) throws IOException
     {
         final Path sources = checkout.resolve("tools/soak/target/release-" + RELEASE);
@@ -104,7 +104,7 @@ public final class Installation
     {
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
-        // The release's script uses its class archive only for some commands. It saves time for the others too.
+        // Use the JVM's class data archive to start faster. The release's script does so only for some commands.
         final Path archive = home.resolve("lib/synod.jsa");
         final boolean isShared = archive.toFile().length() > 0 && !arguments.get(0).equals("node");
         builder.environment().put("SYNOD_JAVA_OPTS",

@@ -14,13 +14,13 @@ import java.util.Set;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
-/** One machine: a member process with its gateways, its options file, its key file and its disk. */
+/** A simulated machine: a member process with its gateways, its options file, its key file and its disk. */
 public final class Member
 {
     private static final long EXIT_SECONDS = 120;
     private static final int PROBE_TIMEOUT_MS = 5000;
 
-    /** Short segments let a disk fill up. Long timeouts keep a busy machine from causing elections. */
+    /** With short segments, a full disk is soon noticed. Long timeouts keep a busy machine from causing elections. */
     private static final String OPTIONS = """
         namedLogs=true
         retention.age=1440min

@@ -20,7 +20,7 @@ public final class Shell
     private final Path directory;
     private final long startNs = System.nanoTime();
 
-    /** The directory must exist. */
+    /** Creates a shell for a directory, which must exist. */
     public Shell(final Path directory)
     {
         this.directory = directory;

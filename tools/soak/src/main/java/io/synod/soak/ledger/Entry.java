@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.ledger;
 
-/** What is known of one record. */
+/** What the {@link Ledger} knows about one record that a writer has sent. */
 final class Entry
 {
     static final long NOT_YET = Long.MAX_VALUE;
@@ -9,7 +9,7 @@ final class Entry
     final String id;
     final String log;
     final long sentNs;
-    /** When the record was first acknowledged, delivered or found. From then on it must exist. */
+    /** When the record was first acknowledged, delivered, or found by an audit. From then on it must exist. */
     long confirmedNs = NOT_YET;
     /** The start time of the latest audit that found the record. */
     long foundNs = Long.MIN_VALUE;

@@ -10,6 +10,9 @@ public enum Guarantee
     /** The consumer writes a copy of each record, and an audit finds exactly one copy. */
     EXACTLY_ONCE,
 
-    /** Exactly once, but the position is stored in the cluster, so a restore repeats the records since the backup. */
+    /**
+     * Exactly once, but the consumer's position is stored in the cluster. After a restore from a backup, the records
+     * since that backup are therefore repeated.
+     */
     EXACTLY_ONCE_UNTIL_RESTORED
 }

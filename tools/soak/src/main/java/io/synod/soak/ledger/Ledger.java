@@ -14,11 +14,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Accounts for every record. A <i>stream</i> is the records of one writer. An <i>audit</i> reads back all that a
- * stream, or a consumer's copy of it, contains. Times are {@link System#nanoTime} values. This class is thread-safe.
+ * Tracks every record of the soak test, to detect losses and duplicates. A <i>stream</i> is the records of one writer.
+ * An <i>audit</i> reads back all records of a stream, or of a consumer's copy of it. Times are {@link System#nanoTime}
+ * values. This class is thread-safe.
  * <p>
  * A <i>violation</i> is a broken guarantee, and is never withdrawn. <i>Arrears</i> are records that a consumer lacks,
- * but may still receive. A loss is <i>announced</i> if an operator's command has said that it will happen.
+ * but may still receive. A loss is <i>announced</i> if an operator's command has warned that it will happen.
  */
 public final class Ledger
 {
@@ -36,13 +37,13 @@ public final class Ledger
         entriesOf(stream);
     }
 
-    /** A writer is about to send a record with a new id to a log. */
+    /** Notes that a writer is about to send a record with a new id to a log. */
     public synchronized void onSent(final String stream, final String id, final String log, final long timeNs)
     {
         entriesOf(stream).put(id, new Entry(id, log, timeNs));
     }
 
-    /** Records that the writer received an acknowledgement. */
+    /** Notes that the writer received an acknowledgement. */
     public synchronized void onAcknowledged(final String stream, final String id, final long timeNs)
     {
         final Entry entry = entriesOf(stream).get(id);
@@ -50,7 +51,7 @@ public final class Ledger
         entry.confirm(timeNs);
     }
 
-    /** Records that the writer received a response that the record was not written, and that a retry is safe. */
+    /** Notes that the writer's record was refused: it was not written, and a retry is safe. */
     public synchronized void onRefused(final String stream, final String id)
     {
         final Entry entry = entriesOf(stream).get(id);
@@ -61,7 +62,7 @@ public final class Ledger
         }
     }
 
-    /** A consumer has received a batch of records. */
+    /** Notes that a consumer has received a batch of records. */
     public synchronized void onDelivered(final String consumer, final List<String> ids, final long timeNs)
     {
         final Receipts receipts = consumers.get(consumer);
@@ -69,7 +70,7 @@ public final class Ledger
         ids.forEach(id -> onSeen(receipts.stream, id, timeNs));
     }
 
-    /** Permits the loss of the records that a drop has deleted. */
+    /** Permits the loss of the records of a log or topic that was dropped. */
     public synchronized void announceDrop(final String name, final long droppedNs)
     {
         losses.add(new Loss(log -> log.equals(name) || log.startsWith(name + "/"), Long.MIN_VALUE, droppedNs));
@@ -82,7 +83,10 @@ public final class Ledger
         consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
     }
 
-    /** Permits the loss of the records that one log confirmed after the point of {@code restore --through}. */
+    /**
+     * Permits the loss of the records that a log confirmed after {@code pointNs}, because {@code restore --through} has
+     * ended the log at that point.
+     */
     public synchronized void announceEarlierEnd(final String log, final long pointNs, final long stoppedNs)
     {
         losses.add(new Loss(log::equals, pointNs, stoppedNs));
@@ -165,7 +169,7 @@ public final class Ledger
         return entriesOf(stream).values().stream().anyMatch(entry -> entry.isAcknowledged && entry.log.equals(log));
     }
 
-    /** Names each log of each stream that has acknowledged no record that was sent after a time. */
+    /** Lists, for each stream, the logs that have acknowledged none of the records sent after the given time. */
     public synchronized List<String> silentSince(final long timeNs)
     {
         final List<String> silent = new ArrayList<>();
@@ -183,7 +187,10 @@ public final class Ledger
         return silent;
     }
 
-    /** Names each consumer that lacks records that were confirmed before a time, and are not lost. */
+    /**
+     * Lists the consumers that lack records. Only records that were confirmed before the given time, and are not lost,
+     * count.
+     */
     public synchronized List<String> arrears(final long timeNs)
     {
         final List<String> arrears = new ArrayList<>();

@@ -4,7 +4,7 @@ package io.synod.soak.ledger;
 import java.util.function.Predicate;
 
 /**
- * A loss of records that a command has announced. Times are {@link System#nanoTime} values.
+ * A loss of records that an operator's command has announced. Times are {@link System#nanoTime} values.
  *
  * @param logs    selects the logs that are affected.
  * @param sinceNs records that were confirmed before this time are not affected.
@@ -14,7 +14,7 @@ record Loss(Predicate<String> logs, long sinceNs, long untilNs)
 {
     boolean covers(final Entry entry)
     {
-        // A record that was found after the loss may not disappear later.
+        // A record that an audit found after the loss has survived it, so this loss cannot excuse its absence.
         return logs.test(entry.log) && entry.sentNs <= untilNs && entry.confirmedNs >= sinceNs &&
             entry.foundNs <= untilNs;
     }

@@ -37,7 +37,8 @@ final class Receipts
     {
         if (guarantee == Guarantee.EXACTLY_ONCE_UNTIL_RESTORED)
         {
-            // The latest batch may still have been in its transaction when the backup began.
+            // Allow one more copy of each record delivered since the backup began. Include the latest batch, whose
+            // transaction may still have been open at that time.
             deliveredNs.forEach((id, timeNs) ->
                 announcedRepeats.merge(id, timeNs >= backupNs || latest.contains(id) ? 1 : 0, Integer::sum));
         }

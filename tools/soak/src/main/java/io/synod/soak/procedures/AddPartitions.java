@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Adds a partition to the topic, with or without running clients. No consumer may skip its first records. */
+/**
+ * Adds a partition to the orders topic, with or without running clients. No consumer may skip the new partition's first
+ * records.
+ */
 final class AddPartitions implements Procedure
 {
     /** The limit of partitions. Each check waits for a record in every partition, so more would slow the run down. */
@@ -35,7 +38,7 @@ final class AddPartitions implements Procedure
         {
             rig.restartClients();
         }
-        // Deployment scripts repeat the creation, with the initial number of partitions.
+        // Create the topic again with its initial number of partitions, as a deployment script would.
         rig.synodUntilDone(Orders.CREATE);
         rig.await(() -> rig.ledger().hasAcknowledged(Orders.TOPIC, Orders.logOf(total - 1)) ?
             List.of() : List.of("the producer does not use " + Orders.logOf(total - 1)));

@@ -8,7 +8,7 @@ import io.synod.soak.cluster.Member;
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
 
-/** Lets a topic fill every disk, and frees them with one {@code topic alter}. No member restarts. */
+/** Lets a topic fill every disk, and frees the disks with one {@code topic alter}. No member restarts. */
 final class AlterFullTopic implements Procedure
 {
     private static final int RECORD_LENGTH = 100_000;
@@ -37,7 +37,7 @@ final class AlterFullTopic implements Procedure
         {
             member.disk().fill();
         }
-        // The producer uses up the preallocated files, and cannot finish.
+        // Use up the preallocated journal files. This producer cannot finish, so its outcome is ignored.
         rig.cluster().synod("topic produce " + topic + " --file drops --quiet --timeout 5s");
         rig.expectUnhealthySoon("all disks are full");
 
