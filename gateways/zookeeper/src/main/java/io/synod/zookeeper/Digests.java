@@ -9,13 +9,17 @@ import java.util.List;
 import io.synod.support.MessageDigests;
 import io.synod.tree.Identity;
 
-/**
- * Authenticates ZooKeeper's {@code digest} scheme: a user name and a password.
- *
- * @param superDigest the superuser's digest; null if there is no superuser.
- */
-record Digests(String superDigest)
+/** Authenticates ZooKeeper's {@code digest} scheme: a user name and a password. */
+final class Digests
 {
+    /** The superuser's digest; null if there is no superuser. It is a secret, so this class is no record. */
+    private final String superDigest;
+
+    Digests(final String superDigest)
+    {
+        this.superDigest = superDigest;
+    }
+
     /** Returns the identities that {@code name:password} proves. */
     List<Identity> identitiesOf(final byte[] nameAndPassword)
     {

@@ -125,7 +125,7 @@ final class ZooKeeperCommand extends ZooKeeperScenario
     private void compare(final String load, final List<Sample> synod, final List<Sample> zooKeeper)
     {
         final List<Double> ratios = IntStream.range(0, synod.size())
-            .mapToObj(runLoads -> synod.get(runLoads).figures.rate() / zooKeeper.get(runLoads).figures.rate()).toList();
+            .mapToObj(turn -> synod.get(turn).figures.rate() / zooKeeper.get(turn).figures.rate()).toList();
         output("| %s | %s | %s | %.2f (%.2f to %.2f) |", load, cell(synod), cell(zooKeeper),
             Metric.median(ratios, Double::doubleValue), Collections.min(ratios), Collections.max(ratios));
     }

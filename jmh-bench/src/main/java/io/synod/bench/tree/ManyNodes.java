@@ -13,6 +13,7 @@ import java.util.Locale;
 public final class ManyNodes implements AutoCloseable
 {
     private static final int BATCH = 100;
+    private static final int DATA_LENGTH = 100;
     private static final int IN_DIRECTORY = 1_000;
     private static final int IN_FLIGHT = 20;
     private static final String ROOT = "/many";
@@ -85,7 +86,7 @@ public final class ManyNodes implements AutoCloseable
     {
         for (int node = 0; node < count; node++)
         {
-            sendOne(Request.setData(path(node), new byte[BATCH]));
+            sendOne(Request.setData(path(node), new byte[DATA_LENGTH]));
         }
         awaitReplies(0);
     }

@@ -99,6 +99,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return CompletableFuture.failedFuture(request.tooLong);
         }
+        // Allocated first, so that an OutOfMemoryError cannot lose a permit.
+        request.future = new AppendFuture<>(permits, waitCause);
         if (!permits.tryAcquire())
         {
             // Only a caller that has to block can be interrupted.
@@ -114,6 +116,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         {
             return CompletableFuture.failedFuture(request.tooLong);
         }
+        request.future = new AppendFuture<>(permits, waitCause);
         return permits.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
             "nothing was sent: " + MAX_WAITING +
             " requests are waiting for their outcome or their callbacks. Try again when some have completed"));
@@ -121,7 +124,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     private <T> CompletableFuture<T> enqueue(final Request<T> request)
     {
-        request.future = new AppendFuture<>(permits, waitCause);
         added.add(request);
         wakePoller.run();
         if (isClosed)
