@@ -50,7 +50,7 @@ final class PrefixRule
             final int kind = in.readByte();
             switch (kind)
             {
-                case Op.TXN -> Txn.read(in, 1).everyStep().forEach(step -> add(step, used));
+                case Op.TXN -> add(Txn.read(in, 1), used);
                 case Op.READ -> used.add(Read.read(in).range);
                 case Request.VALUE -> used.add(KeyRange.of(in.readBytes()));
                 case Request.CHANGES ->
@@ -94,11 +94,18 @@ final class PrefixRule
         return new UnsafeBuffer(Request.noRight(why));
     }
 
+    private static void add(final Txn txn, final List<KeyRange> used)
+    {
+        txn.conditions.forEach(condition -> used.add(condition.range));
+        txn.steps(true).forEach(step -> add(step, used));
+        txn.steps(false).forEach(step -> add(step, used));
+    }
+
     private static void add(final Op step, final List<KeyRange> used)
     {
         if (step instanceof Txn inside)
         {
-            inside.conditions.forEach(condition -> used.add(condition.range));
+            add(inside, used);
         }
         else
         {

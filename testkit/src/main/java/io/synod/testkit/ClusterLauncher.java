@@ -29,7 +29,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     private static final Path TEMPORARY_FILES = Path.of(System.getProperty("java.io.tmpdir"));
     /** The space that one member's Aeron media driver may need. */
     private static final long DRIVER_BYTES = 512L << 20;
-    private static final long EXIT_SECONDS = 30;
+    private static final long EXIT_SECONDS = 120;
 
     private final Path directory;
     private final List<P> members = new CopyOnWriteArrayList<>();

@@ -65,7 +65,7 @@ public final class Soak
             shell.print("PASSED: " + applied.size() + " procedures, " + rig.ledger().totals());
             isPassed = true;
         }
-        catch (final Exception ex)
+        catch (final Exception | AssertionError ex)
         {
             shell.note(Stream.of(ex.getStackTrace()).map(Object::toString).collect(Collectors.joining("\n")));
             shell.print("FAILED: " + (ex instanceof IllegalStateException ? ex.getMessage() : ex.toString()));
