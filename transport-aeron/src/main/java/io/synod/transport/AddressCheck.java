@@ -46,7 +46,10 @@ class AddressCheck
         return addressed == FrameError.NONE ? layout().check() : addressed;
     }
 
-    /** Runs the checks in the order of {@link FrameError}. The sender must be in the given {@link MemberSet}. */
+    /**
+     * Checks a frame, and returns the first {@link FrameError} that applies. The sender must be in {@code members}, a
+     * {@link MemberSet}.
+     */
     final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError integrityError = integrity.check(buffer, offset, length);

@@ -11,8 +11,8 @@ import io.synod.protocol.MembershipDescriptor;
 
 /**
  * Decodes the messages by which a member joins an existing cluster. Any process that knows the cluster's name may send
- * them, so this runs {@link PeerAdapter}'s checks except for the sender's membership and incarnation (the identity of
- * its data directory).
+ * them. So unlike {@link PeerAdapter}, this class does not check the sender's membership or incarnation (the identity
+ * of its data directory).
  */
 public final class AdmissionAdapter extends CountedFrames
 {

@@ -25,8 +25,8 @@ public final class AdmissionSender
     }
 
     /**
-     * Requests admission, or announces a new {@code host:port}. With {@code autoReplace}, the sender may replace the
-     * member with its id without an operator's approval.
+     * Requests admission, or announces a new {@code host:port}. With {@code autoReplace}, the sender may replace an
+     * existing member that has the same id, without an operator's approval.
      */
     public boolean sendApplication(final int to, final String address, final boolean autoReplace)
     {

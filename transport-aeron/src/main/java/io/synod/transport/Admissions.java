@@ -12,8 +12,8 @@ public interface Admissions
      * @param from              the id that the sender has or wants.
      * @param incarnationDigest identifies the sender's data directory; not 0.
      * @param address           {@code host:port}, not validated.
-     * @param autoReplace       whether the sender may replace the member with its id, which has lost its directory,
-     *                          without an operator's approval.
+     * @param autoReplace       whether the sender may replace an existing member with the same id that has lost its
+     *                          directory, without an operator's approval.
      */
     void onApplication(int from, long incarnationDigest, String address, boolean autoReplace);
 

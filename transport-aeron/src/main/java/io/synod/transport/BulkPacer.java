@@ -9,22 +9,22 @@ import io.synod.codecs.peer.SnapshotPieceDecoder;
 /**
  * Keeps bulk frames (old entries for catching up, and snapshot pieces) out of a peer's stream until the link is about
  * to need them, as {@code TCP_NOTSENT_LOWAT} does. Otherwise election messages would queue behind bulk frames for
- * seconds on a slow link, and an abandoned fetch could not be cancelled. If accepts keep the stream full, bulk frames
- * get as many bytes as accepts do.
+ * seconds on a slow link, and an abandoned fetch could not be cancelled. If accept messages keep the stream full, bulk
+ * frames still get an equal share of the bytes.
  */
 @Internal
 public final class BulkPacer
 {
-    /** How long the unsent bytes may take to send. This is several cycles of an idle sender. */
+    /** The allowed backlog in a stream, as the time needed to send it. It covers several polls of an idle sender. */
     private static final double BACKLOG_SECONDS = 0.05;
     private static final int MIN_BACKLOG = 16 << 10;
     private static final int MAX_CREDIT = 1 << 20;
 
-    /** The bytes of accepts that bulk frames have not matched yet. */
+    /** The bytes of bulk frames that may be sent despite a backlog. Each byte of an accept earns one byte of credit. */
     private long credit;
     /**
-     * Whether a bulk frame is waiting. Credit is earned only then (as in deficit round robin), or else a former leader
-     * would flood the stream.
+     * Whether a bulk frame is waiting. Credit is earned only then, as in deficit round robin. Otherwise a former leader
+     * could flood the stream with credit saved up from its accepts.
      */
     private boolean isWaiting;
 

@@ -16,8 +16,9 @@ public final class DigestEncoder
     }
 
     /**
-     * Sends {@code count} digests from {@code offset} on, one for each consecutive command up to {@code lastSequence}.
-     * The count must exceed neither {@link StateDigests#MAX_DIGESTS} nor that sequence.
+     * Sends {@code count} digests, starting at index {@code offset}. They belong to consecutive commands, the last of
+     * which is {@code lastSequence}. The count must not exceed {@link StateDigests#MAX_DIGESTS} or {@code
+     * lastSequence}.
      */
     public boolean sendStateDigest(
         final int to, final long lastSequence, final long[] digests, final int offset, final int count)

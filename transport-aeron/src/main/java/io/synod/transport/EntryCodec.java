@@ -8,7 +8,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 
-/** Encodes entries, and decodes and validates them. */
+/** Encodes, decodes and validates the log entries in messages between members. */
 final class EntryCodec
 {
     /** The entry decoded last. Valid only if it was not rejected. */

@@ -29,7 +29,7 @@ public final class FieldRules
         return slot >= Slot.FIRST && slot <= MAX_SLOT;
     }
 
-    /** Whether a number is a slot or {@link Slot#NONE}, as "decided through" is in an empty log. */
+    /** Whether a number is a slot or {@link Slot#NONE}, which is the last decided slot of an empty log, for example. */
     public static boolean isSlotOrNone(final long slot)
     {
         return slot >= Slot.NONE && slot <= MAX_SLOT;
@@ -45,9 +45,7 @@ public final class FieldRules
         return ballot == Ballot.NONE || Ballot.isValid(ballot);
     }
 
-    /**
-     * Checks that a ballot belongs to the given member, which is the only member whose ballot is valid in this message.
-     */
+    /** Checks that a ballot is valid and belongs to the given member. */
     public static FrameError checkOwned(final long ballot, final int memberId)
     {
         if (!Ballot.isValid(ballot))
@@ -57,7 +55,10 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /** Checks that a value was first proposed at a valid ballot, and not above the ballot of its acceptance. */
+    /**
+     * Checks that the ballot at which a value was first proposed is valid, and not above {@code ballot}, at which the
+     * value was accepted.
+     */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))

@@ -3,7 +3,7 @@ package io.synod.transport;
 
 import org.agrona.DirectBuffer;
 
-/** Checks everything in a frame except the message's fields: schema, length, checksum, addresses and layout. */
+/** Checks a frame's schema, length, checksum, addresses and layout. The caller checks the message's fields. */
 final class FrameCheck extends AddressCheck
 {
     private final PeerIdentity identity;
@@ -14,7 +14,7 @@ final class FrameCheck extends AddressCheck
         this.identity = identity;
     }
 
-    /** Does all checks in the order of {@link FrameError}. */
+    /** Checks a frame, and returns the first {@link FrameError} that applies. */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError addressed = checkFrom(identity.members(), buffer, offset, length);

@@ -16,7 +16,7 @@ public enum FrameError
     /** The length in the header differs from the frame's length. */
     FRAME_LENGTH,
 
-    /** The frame has another schema. */
+    /** The frame has an unexpected SBE schema id. */
     FOREIGN_SCHEMA,
 
     /** The message is unknown: it may come from a newer version. */
@@ -73,7 +73,7 @@ public enum FrameError
     /** Slots are in an impossible order. */
     SLOT_ORDER,
 
-    /** A flag is unknown to its version, or neither 0 nor 1. */
+    /** A flag is not defined in the message's version, or is neither 0 nor 1. */
     FLAGS,
 
     /** The kind of an entry is unknown. */

@@ -19,7 +19,7 @@ public final class FrameFormat
     final int headerLength;
     final boolean isBodyUnderChecksum;
     private final int[] blockLengths = new int[TEMPLATE_LIMIT];
-    /** For each block that has grown, its length in each version before the last growth. */
+    /** The block lengths of older versions, by template id and version. Empty for a block that has never grown. */
     private final int[][] formerBlockLengths = new int[TEMPLATE_LIMIT][0];
     private final int[] groupEntryLengths = new int[TEMPLATE_LIMIT];
     private final int[] groupLimits = new int[TEMPLATE_LIMIT];
@@ -61,7 +61,10 @@ public final class FrameFormat
         return with(templateId, blockLength);
     }
 
-    /** Adds a message with a group after its block: up to {@code maxCount} entries, of this length in this version. */
+    /**
+     * Adds a message with a group after its block. The group has up to {@code maxCount} entries, each {@code
+     * entryLength} bytes long in the current version.
+     */
     public FrameFormat withGroup(
         final int templateId, final int blockLength, final int entryLength, final int maxCount)
     {

@@ -14,7 +14,10 @@ public final class FrameGroups
     {
     }
 
-    /** Reads the log's id without validating the frame. A frame that is too short gives 0; log 0 then rejects it. */
+    /**
+     * Reads the log's id without validating the frame. Returns 0 for a frame that is too short, which the main log (id
+     * 0) then rejects.
+     */
     public static int of(final DirectBuffer buffer, final int offset, final int length)
     {
         return length < OFFSET + Integer.BYTES ? 0 : buffer.getInt(offset + OFFSET, FrameHeaderDecoder.BYTE_ORDER);

@@ -8,7 +8,8 @@ import io.synod.codecs.peer.FrameHeaderEncoder;
 
 /**
  * Completes and sends a frame's head, which is everything except the body. All heads are built in one short buffer.
- * This class writes the header fields that both schemas share (see {@link IntegrityCheck}), and a subclass the rest.
+ * This class writes the header fields that member frames and client frames share (see {@link IntegrityCheck}). A
+ * subclass writes the rest.
  */
 public abstract class HeadWriter
 {
@@ -37,7 +38,10 @@ public abstract class HeadWriter
         return offer(headLength, buffer, 0, 0);
     }
 
-    /** Sends the block in the buffer followed by a body, without the copy that the generated encoder would make. */
+    /**
+     * Sends the message's fixed-length fields from {@link #buffer}, followed by a body. This avoids the copy of the
+     * body that the generated SBE encoder would make.
+     */
     public final boolean sendWithBody(
         final int templateId, final int blockLength, final DirectBuffer body, final int offset, final int length)
     {

@@ -5,8 +5,8 @@ import io.synod.codecs.peer.HelloEncoder;
 import io.synod.protocol.Verify;
 
 /**
- * Sends hello messages, by which members learn each other's incarnations (the identities of their data directories), as
- * a {@link PeerIdentity} requires. Does not allocate after construction. Not thread-safe.
+ * Sends hello messages, by which members learn each other's incarnations (the identities of their data directories). A
+ * member needs these to create its {@link PeerIdentity}. Does not allocate after construction. Not thread-safe.
  */
 public final class HelloWriter
 {

@@ -30,8 +30,8 @@ public final class IntegrityCheck
     }
 
     /**
-     * The layout of the frame checked last, always in the same object. {@link FrameLayout#check} must be called before
-     * the message is read.
+     * The layout of the frame checked last. The object is reused. {@link FrameLayout#check} must be called before the
+     * message is read.
      */
     public FrameLayout layout()
     {

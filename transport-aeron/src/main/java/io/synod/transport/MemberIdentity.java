@@ -9,7 +9,7 @@ import static io.synod.transport.FieldRules.require;
  * The cluster, group and id of a member, which every frame between members carries.
  *
  * @param clusterId any value but 0, so that zeroed memory belongs to no cluster.
- * @param groupId   the log within the cluster, from 0.
+ * @param groupId   the id of the log within the cluster; 0 for the main log.
  * @param memberId  from 0 to {@link Ballot#MAX_MEMBER_ID}.
  */
 public record MemberIdentity(long clusterId, int groupId, int memberId)

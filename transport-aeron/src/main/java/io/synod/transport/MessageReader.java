@@ -219,7 +219,7 @@ final class MessageReader
         return onHeartbeat(frame, from);
     }
 
-    /** A standing heartbeat is one that an idle log need not repeat: it remains valid until it is revoked. */
+    /** Reads a standing heartbeat, which remains valid until it is revoked, so that an idle log need not repeat it. */
     private FrameError onStandingHeartbeat(final FrameLayout frame, final int from)
     {
         standing.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());

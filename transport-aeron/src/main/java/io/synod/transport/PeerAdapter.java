@@ -60,8 +60,8 @@ public final class PeerAdapter extends CountedFrames
             versions[from] = check.layout().version();
             versionZeroMembers = check.layout().version() == 0 ?
                 MemberSet.with(versionZeroMembers, from) : MemberSet.without(versionZeroMembers, from);
-            // A member with version 0 does not support membership changes, so its votes would be counted in the wrong
-            // quorums.
+            // After a membership change, reject frames of schema version 0. Their sender does not support such changes,
+            // so its votes would be counted in the wrong quorums.
             refusal = identity.epoch() > 1 && check.layout().version() == 0 ?
                 FrameError.EPOCH : reader.read(check.layout(), from);
         }
@@ -75,15 +75,18 @@ public final class PeerAdapter extends CountedFrames
     }
 
     /**
-     * Returns the {@link MemberSet} whose last frame had schema version 0. Those members do not support the entry that
-     * saves a subscription's position.
+     * Returns the {@link MemberSet} of the members whose last frame had schema version 0. Those members do not support
+     * the entry that saves a subscription's position.
      */
     public long versionZeroMembers()
     {
         return versionZeroMembers;
     }
 
-    /** The lowest schema version in a {@link MemberSet}; 0 if one of those members has sent no frame yet. */
+    /**
+     * The lowest schema version used by the members in a {@link MemberSet}; 0 if one of those members has sent no frame
+     * yet.
+     */
     public int lowestVersion(final long members)
     {
         int lowest = FrameHeaderDecoder.SCHEMA_VERSION;

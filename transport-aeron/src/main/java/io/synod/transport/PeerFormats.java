@@ -28,7 +28,10 @@ import io.synod.protocol.Pulse;
 /** The messages of the peer schema, grouped by their adapters. */
 final class PeerFormats
 {
-    /** The extra bytes of an idle log's heartbeat (a standing heartbeat), before the fields of an ordinary one. */
+    /**
+     * The length of the extra fields of a standing heartbeat, which an idle log sends. They precede the fields of an
+     * ordinary heartbeat.
+     */
     static final int STANDING_LENGTH =
         StandingHeartbeatDecoder.flagsEncodingOffset() + StandingHeartbeatDecoder.flagsEncodingLength();
 

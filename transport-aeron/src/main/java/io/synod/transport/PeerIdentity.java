@@ -12,8 +12,8 @@ import io.synod.quorum.Group;
 
 /**
  * This member's identity, and the incarnations (identities of the data directories) of the current members. Each
- * outgoing frame is stamped with the identity, and each incoming frame is checked against it. The incarnations follow
- * membership changes.
+ * outgoing frame is stamped with the identity, and each incoming frame is checked against it. The incarnations are
+ * updated when the membership changes.
  */
 public final class PeerIdentity
 {

@@ -7,8 +7,8 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
 /**
- * Reads and checks one message of a promise (phase 1b), which may take several. It has a summary of the acceptor's log,
- * and the headers of accepted entries in slot order.
+ * Reads and checks one part of a promise (phase 1b). A promise may be split into several messages. Each has a summary
+ * of the acceptor's log, and headers of accepted entries in slot order.
  */
 final class PromiseReader
 {

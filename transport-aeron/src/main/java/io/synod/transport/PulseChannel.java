@@ -38,7 +38,7 @@ public final class PulseChannel extends CountedFrames
         this.inbox = inbox;
     }
 
-    /** Returns false under back pressure. */
+    /** Sends a pulse. Returns false under back pressure. */
     public boolean sendPulse(final int to, final Pulse pulse)
     {
         final PulseEncoder.RevokedEncoder entries = encoder.wrap(head.buffer, FrameHead.BLOCK)

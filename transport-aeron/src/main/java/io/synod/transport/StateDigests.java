@@ -8,9 +8,9 @@ public interface StateDigests
     int MAX_DIGESTS = 64;
 
     /**
-     * Called with a peer's digests, one for each consecutive command up to {@code lastSequence}, which is 0 if there is
-     * no command. The count exceeds neither {@link #MAX_DIGESTS} nor that sequence. The identity of the peer's data
-     * directory has been checked.
+     * Called with a peer's digests. They belong to consecutive commands, the last of which is {@code lastSequence} (0
+     * if there is no command). The count is at most {@link #MAX_DIGESTS}, and at most {@code lastSequence}. The
+     * identity of the peer's data directory has been checked.
      */
     void onStateDigest(int from, long lastSequence, int count, Digests digests);
 

@@ -61,7 +61,7 @@ final class LogAlterCommand extends LogsTool
         {
             throw mistake("give an option to change, such as --retention-age, --replicas or --leader");
         }
-        // Rejects invalid values before anything changes.
+        // A trial run on the default options rejects invalid values before any log changes.
         change(LogOptions.defaults());
 
         final List<LogInfo> selected = select(logs);

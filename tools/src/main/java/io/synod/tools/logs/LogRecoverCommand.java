@@ -25,7 +25,7 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.tools.cli.TimeOption;
 
-/** Continues named logs that have lost their majority. */
+/** Recovers named logs that have lost their majority for good, each from one surviving replica. */
 @Command(
     name = "recover",
     description = {
@@ -44,7 +44,7 @@ import io.synod.tools.cli.TimeOption;
     })
 final class LogRecoverCommand extends ClientCommand
 {
-    /** Limits concurrency, because each log in progress keeps a query pending in the catalog. */
+    /** How many logs are processed at once. Each of them keeps a query pending in the catalog of named logs. */
     private static final int MAX_IN_PROGRESS = 32;
 
     @Parameters(arity = "0..1", paramLabel = "NAME", converter = LogNameOption.class,
@@ -151,7 +151,7 @@ final class LogRecoverCommand extends ClientCommand
         printError(message);
     }
 
-    /** Returns the results of the requests that succeed. One log's failure does not stop the others. */
+    /** Makes a request for each log, and returns the successful results. One log's failure does not stop the others. */
     private <T> List<T> forEach(final List<LogInfo> logs, final Function<LogInfo, CompletableFuture<T>> request)
         throws InterruptedException
     {

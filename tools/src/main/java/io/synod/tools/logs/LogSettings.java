@@ -19,7 +19,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.TargetRetention;
 import io.synod.node.Options;
 
-/** The options that the commands {@code create} and {@code alter} of logs and topics share. */
+/** The command-line options that are common to creating and altering a log or a topic. */
 public final class LogSettings
 {
     private static final String NONE = "none";
@@ -43,7 +43,10 @@ public final class LogSettings
     @Option(names = "--snapshot-interval", paramLabel = "SIZE", description = "Log growth between snapshots.")
     private String snapshotInterval;
 
-    /** Lists how an existing log differs from the wanted options. An explicit default for replicas is compared too. */
+    /**
+     * Lists how an existing log differs from the wanted options. Options that have their default value are not
+     * compared, except {@code --replicas} if it was given explicitly.
+     */
     public List<String> unmetBy(final LogOptions wanted, final LogOptions actual)
     {
         final List<String> unmet = new ArrayList<>(wanted.unmetBy(actual));
@@ -54,7 +57,7 @@ public final class LogSettings
         return unmet;
     }
 
-    /** A warning if the command line has asked for more replicas than the log could get. */
+    /** Returns a warning if the log has fewer replicas than {@code --replicas} asked for. */
     public Optional<String> missingReplicas(final LogInfo log)
     {
         return replicas != null && replicas == log.options().replicas() && log.replicas().size() < replicas ?
@@ -97,7 +100,7 @@ public final class LogSettings
         final LogOptions options = TargetRetention.chosen(stored);
         final boolean hasState = options.machine().isPresent() && !AtomicAppender.isTarget(options);
         final StringJoiner limits = new StringJoiner(", ").setEmptyValue(hasState ? "snapshots" : "unlimited");
-        // A state machine keeps its state whatever the retention, and "0 B" would suggest otherwise.
+        // Omit "0 B" for a log with a state machine: it suggests that nothing is kept, but the state always is.
         options.retentionBytes().stream().filter(bytes -> bytes > 0 || !hasState)
             .forEach(bytes -> limits.add(StatusFormat.bytes(bytes)));
         options.retentionAge().ifPresent(age -> limits.add(textOf(age)));

@@ -53,7 +53,7 @@ public final class PartitionCommand extends CommandGroup
 
         final StoreGaps.Status print(final NamedLogs logs) throws InterruptedException
         {
-            // Less than the timeout, so that one partition without a quorum does not hide the others.
+            // Wait for only part of the timeout, so that a partition without a quorum does not hide the others.
             final StoreGaps.Status status = await(StoreGaps.statusOf(logs, name, Duration.ofNanos(timeoutNs() / 4)));
             final List<StorePartition> all = status.partitions();
             printTable(Stream.concat(Stream.of(HEADER), all.stream().map(partition ->

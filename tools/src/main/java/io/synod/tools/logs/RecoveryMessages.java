@@ -48,7 +48,7 @@ final class RecoveryMessages
             " Commands after " + StatusFormat.number(decided) + " are kept, but may not have been acknowledged." : "");
     }
 
-    /** {@code member} is null unless the operator has chosen one. */
+    /** Explains why a log cannot be recovered. {@code member} is the value of {@code --from}, or null. */
     static String noSurvivor(final LogSurvivors found, final Integer member)
     {
         final String name = found.log().name();
@@ -58,7 +58,7 @@ final class RecoveryMessages
             "' and restore it from a backup");
     }
 
-    /** Describes how the loss affects clients and other logs. */
+    /** Describes how recovering these logs, which may lose commands, affects clients and other logs. */
     static List<String> consequences(final Collection<LogInfo> logs)
     {
         if (logs.isEmpty())

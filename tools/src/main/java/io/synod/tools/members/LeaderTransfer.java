@@ -19,7 +19,7 @@ import io.synod.tools.logs.DescribeTool;
 import io.synod.tools.topics.TopicDescribeCommand;
 import io.synod.topics.format.TopicLogs;
 
-/** Makes a member the leader of a named log, or of the parts of a topic, and waits until it leads them. */
+/** Makes a member the leader of a named log, or of all logs of a topic, and waits until it has taken over. */
 final class LeaderTransfer
 {
     private static final String LOG = "log";
@@ -40,7 +40,10 @@ final class LeaderTransfer
         this.out = out;
     }
 
-    /** Returns what has gone wrong; empty if the member leads. A log takes precedence over a topic with its name. */
+    /**
+     * Transfers the leadership. If a log and a topic both have this name, the log is chosen. Returns an error message,
+     * or empty on success.
+     */
     Optional<String> run(final String name) throws InterruptedException
     {
         try (SynodClient client = SynodClient.connect(config))

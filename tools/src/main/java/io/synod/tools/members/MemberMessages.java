@@ -22,7 +22,7 @@ final class MemberMessages
             (spare == 0 ? "none" : Integer.toString(spare));
     }
 
-    /** Why a change was not made. */
+    /** Explains why a membership change was not made. */
     static String of(final MemberChangeResult result, final int memberId)
     {
         return switch (result)

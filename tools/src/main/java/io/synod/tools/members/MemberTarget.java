@@ -25,7 +25,10 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
-/** The options that name a member and its cluster. It makes changes to that member, and prints their results. */
+/**
+ * The options that the {@code member} commands share, which select a cluster and one member. This class also requests
+ * the changes to that member, and prints their results.
+ */
 @Command(
     mixinStandardHelpOptions = true,
     versionProvider = ToolVersion.class,
@@ -71,7 +74,7 @@ public final class MemberTarget
         return change(new Step(new MemberOrder(change, memberId), done));
     }
 
-    /** Makes changes in turn, under one timeout, until one fails. Returns an exit code. */
+    /** Makes the changes in order, and stops at the first failure. They share one timeout. Returns an exit code. */
     int change(final Step... steps) throws InterruptedException
     {
         try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))

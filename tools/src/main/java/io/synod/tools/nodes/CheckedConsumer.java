@@ -52,7 +52,7 @@ final class CheckedConsumer implements AssignmentListener
         STOP, STOP_PARTITION, RETRY, DEAD_LETTER
     }
 
-    /** The last record of a partition whose handler has thrown. */
+    /** The most recent record for which the handler has thrown, in one partition. */
     private record Failed(Assignment assignment, TopicRecord<String> record)
     {
     }
@@ -73,7 +73,10 @@ final class CheckedConsumer implements AssignmentListener
     /** The handler throws until this time. */
     private long failsUntilNs;
 
-    /** A deliberate failure. It has no stack trace: dead letters would include it, and a seed's run depend on it. */
+    /**
+     * A deliberate failure. It has no stack trace, because dead letters would include the trace, and the run of a seed
+     * would then depend on it.
+     */
     private static final class HandlerFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
@@ -84,7 +87,10 @@ final class CheckedConsumer implements AssignmentListener
         }
     }
 
-    /** With {@code areFaultsOver}, each handover of a partition by this consumer must be orderly. */
+    /**
+     * With {@code areFaultsOver}, this consumer must hand its partitions over in an orderly way, so that their next
+     * owner repeats no record.
+     */
     CheckedConsumer(
         final LogsHost host,
         final Topic topic,

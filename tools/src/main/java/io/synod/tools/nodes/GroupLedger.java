@@ -39,7 +39,7 @@ final class GroupLedger
         /** The values of the records that a handler has finished or that are dead letters, by sequence. */
         private final NavigableMap<Long, String> processed = new TreeMap<>();
         private final Map<Long, String> acknowledged = new TreeMap<>();
-        /** The highest offset that skips no record. */
+        /** The highest offset that the group can commit without skipping a record. */
         private long safeOffset = 1;
         private Ownership newest = new Ownership(0);
     }
@@ -77,7 +77,7 @@ final class GroupLedger
             ownership.next == partitions.get(assignment.partition()).processed.size() + 1;
     }
 
-    /** Whether the partition has had a later assignment. */
+    /** Whether a newer assignment of the same partition has superseded this one. */
     boolean isFenced(final Assignment assignment)
     {
         return assignment.fencingToken() < partitions.get(assignment.partition()).newest.token;

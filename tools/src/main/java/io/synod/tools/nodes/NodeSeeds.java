@@ -12,8 +12,8 @@ import io.synod.tools.bank.Loops;
 import io.synod.tools.bank.TransactionSeeds;
 
 /**
- * The scenario {@code nodes}: transactions, a topic with a consumer group, atomic appends to a second topic,
- * exactly-once processing, and logs that come and go, all on the same simulated nodes.
+ * The simulation scenario {@code nodes}. It runs transactions, a topic with a consumer group, atomic appends to a
+ * second topic, exactly-once processing, and logs that come and go, all on the same simulated nodes.
  */
 public final class NodeSeeds
 {
@@ -26,7 +26,7 @@ public final class NodeSeeds
         return run(seed, null);
     }
 
-    /** Runs one seed, and sends its trace to a consumer unless that is null. */
+    /** Runs one seed, and passes its trace to {@code lines} unless that is null. */
     public static TransactionSeeds.Result run(final long seed, final Consumer<String> lines)
     {
         return TransactionSeeds.Result.of("nodes", seed, TransactionSeeds.withConsensus(seed)

@@ -60,8 +60,8 @@ final class TopicWorkload
     }
 
     /**
-     * With {@code isAtomic}, the producers compete to move an offset from n - 1 to n in an atomic append, which adds
-     * the record n to each partition.
+     * With {@code isAtomic}, the producers compete to advance a shared offset from n - 1 to n. The atomic append that
+     * does so also adds record n to each partition.
      */
     TopicWorkload(final String name, final int partitions, final boolean isAtomic)
     {
@@ -85,11 +85,11 @@ final class TopicWorkload
         return isAtomic ? simulation : simulation
             .programs(2, host -> Loops.duringFaults(host, 6_000,
                 () -> grow(host, partitions + 1 + host.random().nextInt(MAX_ADDED))))
-            // A topic that is half grown must not seem damaged.
+            // Keep opening the topic, which must not appear damaged while partitions are being added.
             .programs(1, host -> Loops.duringFaults(host, 200, () -> open(host)));
     }
 
-    /** Increases the partitions to a total. A rejection is expected if the topic already has more. */
+    /** Increases the number of partitions to {@code total}. A rejection is expected if the topic already has more. */
     private CompletableFuture<?> grow(final LogsHost host, final int total)
     {
         host.tell("increases the partitions of " + name + " to " + total);
@@ -213,7 +213,10 @@ final class TopicWorkload
             .thenRun(ledger::checkAcknowledged);
     }
 
-    /** Appends twice to each added partition, usually before the open consumers know of the last one. */
+    /**
+     * Adds the remaining partitions, and appends two records to each added partition. The running consumers usually do
+     * not know of the last partition yet.
+     */
     private CompletableFuture<Topic> growAndFill(final LogsHost host)
     {
         return grow(host, finalPartitions).thenCompose(grown -> open(host)).thenCompose(topic ->

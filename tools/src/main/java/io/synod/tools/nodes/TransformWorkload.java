@@ -29,8 +29,8 @@ import io.synod.topics.lag.GroupsKind;
 
 /**
  * A simulated workload: the consumers of a group run the real {@link Transformer} while they join, leave, crash and
- * stall. The input with sequence n has n modulo 3 outputs, in the output partition with the same number as its input
- * partition. In the end, each output partition must contain exactly these outputs, in order.
+ * stall. The input with sequence n produces (n mod 3) outputs. They go to the output partition that has the same number
+ * as the input partition. In the end, each output partition must contain exactly these outputs, in order.
  */
 record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, Topic output)
 {

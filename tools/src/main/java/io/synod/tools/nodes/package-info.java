@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * The workloads of the simulation of whole nodes, and the checker of consumer groups.
+ * The workloads that run on simulated nodes, and the checker for consumer groups.
  * <p>
  * May import: {@code io.synod.tools.bank}, the simulator's API, and that of the node, the store, messaging and topics.
  */

@@ -51,7 +51,7 @@ abstract class ImportCommand extends LogsTool
         "the bytes uploaded per second, for example 500k or 1g. A number without a unit is MiB. Default: 32m.")
     private long rate = 32L << 20;
 
-    /** Verifies the logs to restore. */
+    /** Selects the logs to restore from the backup, and verifies them. */
     abstract List<LogCopy> select(StoredBackup backup) throws IOException;
 
     /** Restores the logs, and prints the result. */
@@ -123,7 +123,10 @@ abstract class ImportCommand extends LogsTool
         }
     }
 
-    /** Estimates a member's disk use: the larger of an even share of replicas and the largest log, plus an upload. */
+    /**
+     * Estimates the space that a member needs: an even share of the replicas, or the largest log if that is more, plus
+     * the temporary upload of the largest log.
+     */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {
         final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);

@@ -18,7 +18,7 @@ import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * A verified log of a backup, and the log that it is to become in a running cluster.
+ * A verified log in a backup, with the name and options under which it is to be restored into a running cluster.
  *
  * @param through the last command to restore; 0 for none.
  */
@@ -28,7 +28,10 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
     /** A size that retains everything. Without one, a log with a state machine is truncated at its snapshots. */
     private static final long EVERYTHING = 1L << 60;
 
-    /** Checks the new name, that the log can run next to its original, and every byte of its backup. */
+    /**
+     * Selects a log for restoring. Checks that the new name is valid, that the restored log can safely run next to the
+     * original, and that its backup is intact.
+     */
     static LogCopy of(final StoredBackup backup, final BackupSet.Log log, final String name) throws IOException
     {
         if (LogNames.check(name).length() > MAX_NAME_LENGTH)
@@ -47,7 +50,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return new LogCopy(name, options, backup.input(log), summary, Math.min(log.through(), summary.lastSequence()));
     }
 
-    /** Ends the copy at an earlier command, unless the argument is {@link Restore#ALL}. */
+    /** Returns a copy that is restored only up to {@code sequence}, unless that is {@link Restore#ALL}. */
     LogCopy endingAt(final long sequence)
     {
         if (sequence == Restore.ALL)
@@ -74,7 +77,10 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return options.retentionAge().isPresent() && !containsGroups(options);
     }
 
-    /** Removes the limits of retention. Old offsets of consumer groups are of no use, so their log keeps its limit. */
+    /**
+     * Removes the retention limits, except from the log that stores a topic's consumer groups, whose old offsets are of
+     * no use.
+     */
     static LogOptions retainingAll(final LogOptions options)
     {
         final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();

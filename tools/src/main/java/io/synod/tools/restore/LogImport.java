@@ -31,7 +31,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
     /** Creating a log may take the command's timeout, plus the time to read its backup at this rate. */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
 
-    /** Restores a log whose name is free. */
+    /** Restores a log. Fails if a log with that name exists. */
     void restore(final LogCopy copy) throws IOException, InterruptedException
     {
         final Optional<LogInfo> existing = awaitCreation(copy);
@@ -48,7 +48,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         restore(copy, ImportSource.uploadOptions(copy.options()));
     }
 
-    /** Creates the upload, restores the log from it, and drops it. */
+    /** Creates the upload, restores the log from it, and then drops the upload. */
     void restore(final LogCopy copy, final LogOptions uploadOptions) throws IOException, InterruptedException
     {
         final LogInfo upload = createUpload(copy, uploadOptions);
@@ -80,7 +80,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         return tool.await(logs.create(ImportSource.uploadName(copy.name()), options));
     }
 
-    /** Fills an empty upload, creates the log, and checks its end. */
+    /** Sends the backup to an empty upload, creates the log from it, and checks the log's last sequence. */
     void restoreFrom(final LogInfo upload, final LogCopy copy) throws IOException, InterruptedException
     {
         final OrderedLog log = tool.await(logs.logAsync(upload.name()));
@@ -93,7 +93,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
             new ImportSource(upload.id(), send(copy.input(), log), copy.through());
         awaitMembers(logs.create(copy.name(), source.addTo(copy.options())), copy);
         final long last = tool.await(logs.logAsync(copy.name()).thenCompose(OrderedLog::endSequence)) - 1;
-        // Clients and state machines may have appended already.
+        // A longer log is fine, because clients and state machines may have appended already.
         if (last < copy.through())
         {
             throw new IOException("the log '" + copy.name() + "' ends at sequence " + last + ", not at " +
@@ -107,8 +107,9 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
     }
 
     /**
-     * Uploads a log that is restored without commands. If its file has commands after the cut, an empty backup is sent
-     * instead, because a file cannot be restored to a point before its first command.
+     * Uploads a log that is to be restored without commands. If its backup file has commands, which were appended after
+     * the restore point, an empty backup is sent instead. A file cannot be restored to a point before its first
+     * command.
      */
     private long sendEmpty(final LogCopy copy, final OrderedLog upload) throws IOException, InterruptedException
     {
@@ -155,7 +156,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         }
     }
 
-    /** Drops a log, but not one that another command has since created under its name. */
+    /** Drops a log, unless another command has meanwhile replaced it with a new log of the same name. */
     void drop(final LogInfo log) throws InterruptedException
     {
         if (tool.await(logs.find(log.name())).filter(found -> found.id() == log.id()).isPresent())

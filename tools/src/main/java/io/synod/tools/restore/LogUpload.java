@@ -16,7 +16,10 @@ import io.synod.backup.BackupInput;
 import io.synod.failure.Reason;
 import io.synod.tools.cli.TimeOption;
 
-/** Appends the bytes of a backup to a log, in commands of a length that the cluster accepts. */
+/**
+ * Appends a backup file to a temporary log for {@link LogImport}. The file is split into pieces that are short enough
+ * for the cluster to accept as commands.
+ */
 final class LogUpload implements AckHandler
 {
     private static final int MAX_PIECE_LENGTH = 64 << 10;

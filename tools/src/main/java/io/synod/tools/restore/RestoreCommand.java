@@ -54,7 +54,7 @@ public final class RestoreCommand extends ToolCommand
         "go back too, so consumers receive again what they processed after the backup. A reader whose position is " +
         "stored elsewhere stops with an error if it has read lost commands.";
 
-    /** The most logs that a warning names. */
+    /** The maximum number of logs listed in a warning. */
     private static final int LISTED = 10;
 
     @Parameters(paramLabel = "FILE", description = "The backup.")

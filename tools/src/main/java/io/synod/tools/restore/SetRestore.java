@@ -31,15 +31,15 @@ final class SetRestore
     private final boolean keepsExpired;
     private final NodeConfig config;
     private final LogDirectories directories;
-    /** A temporary file for generated backups: those of empty logs, and the one of the catalog. */
+    /** A temporary file that holds one generated backup at a time, for an empty log or for the catalog. */
     private Path synthetic;
     private int replicas;
 
     /**
-     * Writes nothing yet.
+     * Prepares the restore. Nothing is written until {@link #run()}.
      *
-     * @param shortened    the logs that end earlier than in the backup.
-     * @param keepsExpired whether the logs that have a retention age lose their limits.
+     * @param shortened    the logs to restore only up to an earlier sequence than the backup's last.
+     * @param keepsExpired whether to remove the retention limits of logs that have an age limit.
      */
     SetRestore(
         final StoredBackup from, final List<BackupSet.Log> shortened, final boolean keepsExpired,
@@ -53,14 +53,15 @@ final class SetRestore
         directories = new LogDirectories(config.dataDirectory());
     }
 
-    /** Verifies the whole set before it writes anything. Returns how many named logs have a replica on this member. */
+    /** Verifies the whole set, and then restores it. Returns how many named logs have a replica on this member. */
     int run() throws IOException
     {
         from.verify();
         synthetic = Files.createTempFile("synod-", ".synod");
         try
         {
-            // Even an empty log 0 is restored: members then refuse to form a cluster from different backups.
+            // Restore the main log even if it is empty, so that members restored from different backups refuse to form
+            // a cluster.
             final BackupSet.Log main = set.hasMainLog() ? set.logs().get(0) : null;
             final long through = main == null ? 0 : endOf(main);
             Restore.restore(through == 0 ? synthesize(List.of()) : from.input(main), config.dataDirectory(),

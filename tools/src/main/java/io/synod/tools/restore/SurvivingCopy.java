@@ -16,7 +16,10 @@ import io.synod.recovery.copy.LogCopy;
 import io.synod.retention.Survivor;
 import io.synod.tools.cli.Mistakes;
 
-/** One survivor's replica of one log. It opens the files for each use, because there may be thousands of logs. */
+/**
+ * The replica of one log on a surviving member, as read by {@code synod recover}. Its files are opened anew for each
+ * use, because there may be thousands of logs.
+ */
 final class SurvivingCopy implements LogCopy
 {
     final Path directory;
@@ -100,7 +103,7 @@ final class SurvivingCopy implements LogCopy
         repairs.add(command);
     }
 
-    /** Writes the log and the appended commands, and finishes the writer. */
+    /** Writes the log, followed by the commands passed to {@link #append}, and finishes the writer. */
     BackupSummary write(final BackupWriter writer) throws IOException
     {
         try (Survivor survivor = Survivor.open(directory))

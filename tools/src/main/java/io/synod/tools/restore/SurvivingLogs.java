@@ -27,17 +27,20 @@ import io.synod.protocol.MemberSet;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.cli.Mistakes;
 
-/** Finds the logs of a cluster in the directories of its survivors, and chooses the most recent copy of each. */
+/**
+ * Finds a cluster's logs in the data directories of its surviving members, and chooses the most recent replica of each
+ * log for {@code synod recover}.
+ */
 final class SurvivingLogs
 {
     /** The chosen copy of each log, by the log's id. Log 0 is the main log. */
     final NavigableMap<Integer, SurvivingCopy> copies = new TreeMap<>();
     final List<BackupSet.Missing> missing = new ArrayList<>();
-    /** Sentences about copies that are known to be incomplete, and about the catalog. */
+    /** Warnings for the operator about incomplete replicas and about the catalog. */
     final List<String> warnings = new ArrayList<>();
 
     private final List<Path> survivors;
-    /** The data directories that have a directory for a log, by its id. */
+    /** For each log id, the data directories that contain a directory for that log. */
     private final NavigableMap<Integer, List<Path>> locations = new TreeMap<>();
     private Catalog catalog = new Catalog();
 
@@ -118,8 +121,9 @@ final class SurvivingLogs
     }
 
     /**
-     * Finds a log's name and options. It prefers the catalog's entry to the plan file in a replica's directory, because
-     * a node writes that file only after its catalog has the entry. Returns null if the log is unknown.
+     * Finds a log's name and options. The catalog's entry is preferred to the {@link LogPlan} file in a replica's
+     * directory, because a node writes that file only after its catalog has the entry. Returns null if the log is
+     * unknown.
      */
     private LogPlan planOf(final int id)
     {
@@ -150,7 +154,7 @@ final class SurvivingLogs
         final List<SurvivingCopy> found = read(dataDirectories, id, name, options, reasons);
         if (found.stream().anyMatch(this::isVoter))
         {
-            // A former member may have a history that 'synod log recover' has replaced.
+            // Ignore the replicas of former members: 'synod log recover' may have replaced their history.
             found.removeIf(copy -> !isVoter(copy) &&
                 !MemberSet.contains(catalog.entry(id).actual().learners(), copy.memberId));
         }
@@ -178,8 +182,8 @@ final class SurvivingLogs
     }
 
     /**
-     * Whether a copy is from a voter. A member that has lost its replica is still listed as a voter, but also as
-     * absent, until it is admitted again.
+     * Whether a replica belongs to a voter of its log. A voter that the catalog lists as absent does not count: it has
+     * lost its replica, and has not been admitted again yet.
      */
     private boolean isVoter(final SurvivingCopy copy)
     {

@@ -24,14 +24,17 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Restores a topic into a running cluster. No client can open or complete a topic without its partition 0, so that
- * partition is restored last. But its upload (see {@link LogImport}) is created first, as a <i>marker</i> that keeps
- * clients from creating the topic meanwhile. The marker's id becomes the topic's id, by which a repeated command
- * recognizes the logs of an interrupted one.
+ * Restores a topic into a running cluster. Partition 0 is restored last, because without it no client can open the
+ * topic or finish creating it. But the upload of partition 0 (see {@link LogImport}) is created first. It serves as a
+ * <i>marker</i> that keeps clients from creating the topic meanwhile. The marker's log id becomes the topic's id, so
+ * that a repeated restore can recognize the logs left by an interrupted one.
  */
 final class TopicImport
 {
-    /** The topic id of uploads. No topic has it, so 'synod topic drop' deletes such logs as the remains of a topic. */
+    /**
+     * The topic id given to uploads. No topic has this id, so {@code synod topic drop} deletes the uploads as
+     * leftovers.
+     */
     private static final int NO_TOPIC = 0;
     private static final int OFFSETS_PER_COMMIT = 16;
 
@@ -50,7 +53,7 @@ final class TopicImport
         logs = steps.logs();
     }
 
-    /** {@code copies} has the partitions in order, followed by the log of the groups. */
+    /** Restores the topic. {@code copies} has the partitions in order, followed by the log of the consumer groups. */
     void restore(final List<LogCopy> copies) throws IOException, InterruptedException
     {
         final LogCopy first = copies.get(0);
@@ -109,8 +112,8 @@ final class TopicImport
     }
 
     /**
-     * Drops the restored logs unless partition 0 is among them. Call this after the marker was dropped: partition 0
-     * then exists already, or never will.
+     * Drops the restored logs unless partition 0 is among them. Drop the marker first, so that partition 0 can no
+     * longer be created from it.
      */
     private void dropIncomplete(final LogInfo marker) throws InterruptedException
     {
@@ -169,7 +172,7 @@ final class TopicImport
         }
     }
 
-    /** Removes the consumers of the original topic, and adapts the offsets to the new logs. */
+    /** Deletes the original topic's consumers from the restored groups, and adapts the offsets to the new logs. */
     private void rewriteGroups() throws InterruptedException
     {
         try (Store store = Store.on(tool.await(logs.logAsync(names.groups()))))
@@ -186,8 +189,9 @@ final class TopicImport
     }
 
     /**
-     * Adapts an offset to the copy, or deletes it if its partition was added during the backup. The copy lacks that
-     * partition, and may later get a different one with the same number.
+     * Returns the operation that adapts an offset to the restored topic. The offset is deleted if its partition was
+     * added during the backup: the restored topic lacks that partition, and may later get a different one with the same
+     * number.
      */
     private Op rewritten(final StoredGroups.Entry entry)
     {
@@ -199,9 +203,9 @@ final class TopicImport
     }
 
     /**
-     * Returns an offset for the copy of a partition. It names no log, because partition 0 has no id yet; consumers
-     * still check the offset's timestamp. An offset that did not fit the original partition must not fit the copy
-     * either.
+     * Converts an offset for use with the restored partition. The result has no log id, because partition 0 does not
+     * exist yet; consumers still check the offset's timestamp. An offset that belonged to a log other than the original
+     * partition is marked as lost, so that it stays invalid.
      */
     static GroupOffset moved(final GroupOffset offset, final int originalLogId)
     {

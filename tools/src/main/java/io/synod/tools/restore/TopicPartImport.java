@@ -15,10 +15,13 @@ import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
-/** Lets a log from a backup take the place of a dropped log in a live topic. */
+/** Prepares a log from a backup to replace a log that was dropped from a live topic. */
 record TopicPartImport(LogImport steps, TopicLogs names)
 {
-    /** Returns the copy to restore. The topic may have gained partitions since the backup. */
+    /**
+     * Returns the log to restore. A partition's options are updated to match the live topic, which may have gained
+     * partitions since the backup.
+     */
     LogCopy prepare(final LogInfo original, final LogCopy copy) throws IOException, InterruptedException
     {
         final TopicParts live = new TopicParts(names, steps.tool().await(steps.logs().list(names.prefix())));
@@ -38,7 +41,10 @@ record TopicPartImport(LogImport steps, TopicLogs names)
         return copy.with(TopicLogs.withTopicId(TopicLogs.firstOptions(copy.options(), live.partitions()), topicId));
     }
 
-    /** Marks offsets that name no log as lost. They would seem valid once the restored partition grows past them. */
+    /**
+     * Marks the groups' offsets in this partition as lost if they have no log id. Otherwise they would seem valid once
+     * the restored partition has grown past them.
+     */
     private void markLostOffsets(final String partition) throws InterruptedException
     {
         final LogsTool tool = steps.tool();

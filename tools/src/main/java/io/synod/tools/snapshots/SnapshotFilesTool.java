@@ -79,7 +79,7 @@ abstract class SnapshotFilesTool extends ToolCommand
             "DIR=" + directory + " has no replica of the log '" + log + "': 'synod log list' shows its members");
     }
 
-    /** Whether the directory has named logs that the command does not look at. */
+    /** Whether the directory has named logs that this command does not examine. */
     boolean omitsNamedLogs()
     {
         return log == null && Files.isDirectory(directory.resolve("logs"));

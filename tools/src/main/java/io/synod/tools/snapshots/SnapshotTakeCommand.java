@@ -94,7 +94,7 @@ final class SnapshotTakeCommand extends ClientCommand
         return written == members.size() ? Exit.OK : Exit.FINDING;
     }
 
-    /** Warns if a member that is low on disk space does not truncate its log, which was the snapshot's purpose. */
+    /** Warns if a member is low on disk space and the new snapshot does not cause it to truncate its log. */
     private static void printIfNothingIsRemoved(
         final ClusterAdmin admin, final Answer member, final Duration timeout, final PrintWriter out)
         throws InterruptedException
@@ -122,7 +122,10 @@ final class SnapshotTakeCommand extends ClientCommand
             status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM).findFirst().orElse(null);
     }
 
-    /** The selected members, with the leader last, because a state machine applies no command while it is copied. */
+    /**
+     * Returns the selected members. The leader comes last, because a state machine applies no commands while its state
+     * is being copied for a snapshot.
+     */
     private List<Answer> wanted(final List<Answer> answers)
     {
         final List<Answer> wanted = new ArrayList<>(answers);

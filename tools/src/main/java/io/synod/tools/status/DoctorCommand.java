@@ -76,7 +76,7 @@ public final class DoctorCommand extends ClientCommand
     {
         final List<Answer> before;
         final ClientConfig current;
-        // Use a new client for each poll: the media driver would drop one that is idle during a long pause.
+        // Use a new client for each poll: the media driver would drop a client that stays idle during a long pause.
         try (ClusterAdmin admin = ClusterAdmin.connect(config()))
         {
             before = admin.status(Duration.ofNanos(timeoutNs));
@@ -149,8 +149,8 @@ public final class DoctorCommand extends ClientCommand
     }
 
     /**
-     * Finds topics and stores that lack a log. It reports only those that still do after the pause, because they are
-     * created and dropped one log at a time.
+     * Finds topics and stores that lack a log. It checks twice, with a pause in between, because a log is also briefly
+     * missing while its topic or store is being created or dropped.
      */
     private List<Symptom> findMissingParts(final ClientConfig config, final boolean isOtherwiseHealthy)
         throws InterruptedException
@@ -181,7 +181,7 @@ public final class DoctorCommand extends ClientCommand
         }
     }
 
-    /** Converts a sentence of {@link MissingParts}, which has the form "problem: next step". */
+    /** Converts a message from {@link MissingParts}, which has the form "problem: remedy". */
     private static Symptom symptomOf(final String gap)
     {
         final String[] parts = gap.split(": ", 2);
@@ -200,7 +200,7 @@ public final class DoctorCommand extends ClientCommand
         }
     }
 
-    /** Prints logged errors. A member that survived them is healthy, but they help an operator to find a cause. */
+    /** Prints the errors that members have logged. They do not make a member unhealthy, but help to find causes. */
     private static void printErrors(final List<Answer> now, final PrintWriter out)
     {
         for (final Answer answer : now)

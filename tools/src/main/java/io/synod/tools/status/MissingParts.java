@@ -17,14 +17,14 @@ import io.synod.transactions.StoreGaps;
 /** Finds the topics and partitioned stores that lack one of their logs. */
 public final class MissingParts
 {
-    /** How long a partition may take to respond. One that is unavailable is reported elsewhere. */
+    /** How long a partition may take to respond. Unavailable partitions are not reported by this class. */
     static final Duration PARTITION_TIMEOUT = Duration.ofSeconds(5);
 
     private MissingParts()
     {
     }
 
-    /** Returns a sentence with the next step for each topic or store under the prefix that lacks a log. */
+    /** Returns a message for each topic or store under the prefix that lacks a log. It includes the remedy. */
     public static CompletableFuture<List<String>> find(final NamedLogs logs, final String prefix)
     {
         final CompletableFuture<List<String>> stores = logs.list("").thenCompose(all -> StoreGaps.find(logs,

@@ -18,7 +18,7 @@ final class NamedLogsTables
     {
     }
 
-    /** Returns no lines for a cluster without named logs. */
+    /** Returns the lines of the summary, or an empty list if named logs are not enabled. */
     static List<String> lines(final List<? extends MemberAnswer> answers)
     {
         final NamedLogsView view = new NamedLogsView(answers);

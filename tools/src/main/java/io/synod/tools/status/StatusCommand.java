@@ -98,7 +98,7 @@ public final class StatusCommand extends ClientCommand
                 out.println("timeout: a member on a busy machine may need longer than " + TimeOption.text(timeoutNs) +
                     " to respond: raise --timeout");
             }
-            // A member that answers a probe accepts this command's credentials.
+            // Skip the advice on keys if a member answered a probe, which proves that it accepts our credentials.
             if (diagnosis == null || !diagnosis.probes().areAnyAnswered())
             {
                 StatusFormat.printKeyAdvice(config.transport().keys(), answers, out);

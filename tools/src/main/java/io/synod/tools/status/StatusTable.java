@@ -59,7 +59,7 @@ final class StatusTable
         NamedLogsTables.lines(answers).forEach(out::println);
     }
 
-    /** Prints the table without guessing at causes, for when no member responds and the cause is known. */
+    /** Prints the table when no member responds and the cause is known. The rows then omit the possible causes. */
     static void printSilent(final PrintWriter out, final List<Answer> answers)
     {
         printHeader(out);
@@ -79,7 +79,7 @@ final class StatusTable
         return String.format("%-7d %-22s %s", answer.address().memberId(), answer.address().endpoint(), text);
     }
 
-    /** Prints one line per release, so more than one only during an upgrade. */
+    /** Prints one line for each release that the members run. There are several only during an upgrade. */
     private static void printReleases(final PrintWriter out, final List<Answer> answers)
     {
         final Map<String, Long> membersOf = new TreeMap<>();

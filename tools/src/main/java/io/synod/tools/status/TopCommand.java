@@ -21,7 +21,7 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
 import io.synod.transport.keys.KeyFile;
 
-/** Shows a cluster live in a terminal. */
+/** Shows a cluster's status in a terminal, and refreshes it continuously. */
 @Command(
     name = "top",
     description = {

@@ -106,7 +106,7 @@ final class TopScreen
         return String.format(Locale.ROOT, value < 100 ? "%.2f" : "%,.0f", value);
     }
 
-    /** The last column is cut if necessary. */
+    /** Adds a table. Rows that are too wide are truncated. */
     private void addTable(final String alignment, final List<List<String>> rows)
     {
         lines.add("");
@@ -118,7 +118,10 @@ final class TopScreen
         lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
     }
 
-    /** Breaks a text at spaces where possible, and indents further lines as far as the label reaches. */
+    /**
+     * Adds a label and its text, wrapped at spaces where possible. Continuation lines are indented by the label's
+     * width.
+     */
     private void wrap(final String label, final String text)
     {
         final int width = WIDTH - label.length();

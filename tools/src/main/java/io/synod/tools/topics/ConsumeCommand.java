@@ -131,7 +131,7 @@ final class ConsumeCommand extends TopicsTool
             PartitionEnd.of(topic.partitionLog(each.partition()), partitionTimeout())));
         if (group != null)
         {
-            // A consumer's credentials may not cover the log itself, only the keys of its group.
+            // Test the groups' log by reading one of our group's keys, which may be all that our credentials allow.
             final Store store = Store.on(topic.groupsLog());
             ends.put(names.groups(), store.get(new GroupKeys(group).offset(0))
                 .orTimeout(partitionTimeout().toNanos(), TimeUnit.NANOSECONDS)
@@ -223,7 +223,7 @@ final class ConsumeCommand extends TopicsTool
         }
     }
 
-    /** Keeps a record that was not printed from being committed. */
+    /** Thrown by the record handler when the output fails, so that the unprinted record is not committed. */
     private static final class OutputClosed extends RuntimeException
     {
         private static final long serialVersionUID = 1;

@@ -290,7 +290,7 @@ public final class ConsumerGroupCommand extends CommandGroup
                 throw new ConfigException("--to-unread finds the partitions itself: leave out --partition");
             }
             final ConsumerGroup group = groupOf(topics);
-            // A mistyped name must not create a group.
+            // Fail if the group does not exist, so that a mistyped name does not create one.
             statusOf(topics);
             if (isToUnread)
             {

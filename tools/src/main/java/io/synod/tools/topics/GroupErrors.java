@@ -24,7 +24,9 @@ import io.synod.topics.format.TopicLogs;
 /** Formats what the consumers of a topic's groups have reported: failures, skipped records and dead letters. */
 record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
 {
-    /** Reads the groups whose name, followed by a slash, starts with the prefix. */
+    /**
+     * Reads the errors of a topic's groups. {@code prefix} is empty for all groups, or one group's name plus a slash.
+     */
     static CompletableFuture<GroupErrors> read(final NamedLogs logs, final String topic, final String prefix)
     {
         return logs.logAsync(new TopicLogs(topic).groups()).thenCompose(log ->
@@ -45,7 +47,7 @@ record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
         return of(group).values().stream().filter(PartitionErrors::isStopped).count();
     }
 
-    /** The tables of the failures and of the counts, each with its header. Empty tables are left out. */
+    /** Returns a table of the counts and a table of the failures, each with a header row. Empty tables are left out. */
     List<List<List<String>>> tables(final GroupStatus group)
     {
         final List<List<String>> failures = new ArrayList<>();

@@ -39,7 +39,7 @@ import io.synod.topics.RecordId;
 import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 
-/** Sends lines as records. */
+/** Sends each line of input to a topic as one record. */
 @Command(
     name = "produce",
     description = {
@@ -75,7 +75,7 @@ final class ProduceCommand extends TopicsTool
     private final Map<String, String> headers = new LinkedHashMap<>();
     private final BitSet usedPartitions = new BitSet();
     private int longestRecord;
-    /** Whether the newest record in flight may be refused, so that no line may follow it yet. */
+    /** Whether the cluster might refuse the last record sent, so that the next line must wait for its outcome. */
     private boolean isProbing;
     private long reported;
     private int exitCode = Exit.OK;
@@ -158,9 +158,9 @@ final class ProduceCommand extends TopicsTool
     }
 
     /**
-     * Sends a record. Only the cluster knows the length limit and the rights, and its refusal would arrive after later
-     * lines were stored. So nothing follows the first record of a partition, or a record that is longer than all before
-     * it, until that record is acknowledged.
+     * Sends a record. If it is the first for its partition, or the longest so far, the next line waits until it is
+     * acknowledged. Only the cluster knows the length limit and the access rights, and without this wait its refusal
+     * would arrive after later lines had been stored.
      */
     private void send(final Topic topic, final Optional<EncodedRecord> encoded) throws InterruptedException
     {
@@ -179,7 +179,7 @@ final class ProduceCommand extends TopicsTool
             topic.partitionLog(partition).append(command).thenApply(sequence -> new RecordId(partition, sequence)));
     }
 
-    /** Empty if the line lacks the separator. */
+    /** Encodes a line as a record. Returns empty if the line lacks the separator. */
     private Optional<EncodedRecord> encode(final Producer<byte[]> producer, final byte[] line)
     {
         if (separator == null)
@@ -193,7 +193,10 @@ final class ProduceCommand extends TopicsTool
             Arrays.copyOf(line, at), Arrays.copyOfRange(line, at + mark.length, line.length), headers));
     }
 
-    /** Waits for the oldest record. After a failure no more lines are sent, because they would overtake it. */
+    /**
+     * Waits for the oldest record in flight, and prints its outcome. After a failure no more lines are sent, because
+     * they would overtake the failed record.
+     */
     private void report(final PrintWriter out) throws InterruptedException
     {
         final CompletableFuture<RecordId> oldest = inFlight.element();

@@ -49,7 +49,7 @@ final class TopicAlterCommand extends TopicsTool
         {
             throw mistake("--partitions " + partitions + " must be from 1 to " + Topics.MAX_PARTITIONS);
         }
-        // Rejects invalid values before anything changes.
+        // A trial run on the default options rejects invalid values before anything changes.
         settings.applyTo(LogOptions.defaults());
 
         final TopicParts before = parts();
@@ -58,7 +58,7 @@ final class TopicAlterCommand extends TopicsTool
             return printError("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
                 "fewer, so nothing was changed");
         }
-        // The options come first, because they need only the catalog.
+        // Change the options before adding partitions, because that needs only the catalog to be available.
         if (!settings.isEmpty())
         {
             await(topics.alter(name, settings::applyTo));
@@ -77,7 +77,10 @@ final class TopicAlterCommand extends TopicsTool
         return new TopicParts(names, await(logs().list(names.prefix())));
     }
 
-    /** Prints the changes. It compares every log, to also report the completion of an interrupted change. */
+    /**
+     * Prints the changed options. All logs of the topic are compared, because an interrupted {@code alter} may have
+     * changed only some of them.
+     */
     private void report(final TopicParts before) throws InterruptedException
     {
         final Map<String, LogOptions> old =

@@ -20,7 +20,7 @@ import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 
-/** Lists the branches that are in doubt. */
+/** Lists the branches of XA transactions that are in doubt. */
 @Command(
     name = "list",
     description =

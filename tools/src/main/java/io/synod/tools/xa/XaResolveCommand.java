@@ -23,7 +23,7 @@ import io.synod.support.Causes;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.Exit;
 
-/** Records an operator's decision about a branch. */
+/** Records an operator's decision about a branch of an XA transaction. */
 @Command(
     name = "resolve",
     description =
@@ -105,7 +105,10 @@ final class XaResolveCommand extends XaStoreCommand
         return Exit.OK;
     }
 
-    /** Finds another application in this store that owns the branch; none if the credentials have a key prefix. */
+    /**
+     * Finds the application in this store, other than {@code finder}, that owns the branch. Returns empty if there is
+     * none, or if the credentials are restricted to a key prefix.
+     */
     private Optional<String> otherApplicationOf(final Store store, final BranchRecord record, final String finder)
         throws InterruptedException, ExecutionException, TimeoutException
     {

@@ -128,7 +128,7 @@ abstract class XaStoreCommand extends ClientCommand
         return future.get(timeoutNs, TimeUnit.NANOSECONDS);
     }
 
-    /** Text from the store, without line breaks and control characters. */
+    /** Escapes line breaks and control characters in text from the store. */
     static String printable(final String text)
     {
         return CommandText.escaped(text.getBytes(UTF_8));

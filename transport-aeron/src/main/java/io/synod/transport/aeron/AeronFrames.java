@@ -42,7 +42,10 @@ final class AeronFrames
     {
     }
 
-    /** Whether Aeron may read a datagram. Resolution frames are rejected: Aeron's name resolver is not used. */
+    /**
+     * Whether a datagram is safe to pass to Aeron. Name resolution frames are rejected, because Aeron's name resolver
+     * is not used.
+     */
     static boolean isWellFormed(final DirectBuffer datagram, final int length)
     {
         if (length < HeaderFlyweight.MIN_HEADER_LENGTH)
@@ -67,9 +70,10 @@ final class AeronFrames
     }
 
     /**
-     * Returns how many bytes of a term the data and padding frames of a datagram fill: 0 for a heartbeat, and
-     * {@link #INVALID} unless the frames fill the datagram, follow each other, and belong to one stream. Subscribers
-     * identify the sender by the ids in each frame, whereas the driver looks only at the first frame.
+     * Returns the number of term bytes that a datagram's data and padding frames occupy, or 0 for a heartbeat. Returns
+     * {@link #INVALID} unless the frames fill the datagram, are consecutive, and belong to one stream. Every frame is
+     * checked, because the driver reads only the first frame's ids, but subscribers identify the sender by the ids in
+     * each frame.
      */
     static int termBytes(final DirectBuffer datagram, final int length)
     {
@@ -103,7 +107,10 @@ final class AeronFrames
         return offset == length || isPadding ? offset : INVALID;
     }
 
-    /** Whether the frame at an offset is data or padding of the first frame's stream and term, at the right offset. */
+    /**
+     * Whether the frame at {@code offset} continues the frame at {@code first}. It must be data or padding, belong to
+     * the same stream and term, and have the matching term offset.
+     */
     static boolean continuesStream(final DirectBuffer datagram, final int first, final int offset)
     {
         final int type = typeAt(datagram, offset);

@@ -12,9 +12,9 @@ import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 
 /**
- * Collects datagrams for one destination, and sends them in one system call. The kernel splits the bytes at equal
- * intervals, so all datagrams but the last must have the same length. On the wire they look as if each had been sent
- * alone.
+ * Collects datagrams for one destination, and sends them in one system call. The kernel splits the bytes into equal
+ * segments (UDP segmentation offload), so all datagrams but the last must have the same length. On the wire they look
+ * as if each had been sent alone.
  */
 final class Burst
 {
@@ -46,7 +46,7 @@ final class Burst
         return count > 1 ? bytes.position() : 0;
     }
 
-    /** Copies the remaining bytes of a datagram. Returns false if the burst has to be sent first. */
+    /** Adds a copy of a datagram's remaining bytes. Returns false if the burst has to be sent first. */
     boolean tryAdd(final ByteBuffer datagram)
     {
         final int length = datagram.remaining();
@@ -75,7 +75,7 @@ final class Burst
         }
         catch (final PortUnreachableException ex)
         {
-            // This error belongs to an earlier datagram.
+            // The error was caused by an earlier datagram, so keep this burst and try again.
             outcome = Outcome.BLOCKED;
         }
         catch (final IOException ex)
@@ -110,7 +110,7 @@ final class Burst
         }
         finally
         {
-            // Otherwise the kernel would also split any longer datagram that is sent on this socket later.
+            // Turn segmentation off, or the kernel would also split longer datagrams sent on this socket later.
             UdpOffload.segment(socket, 0);
         }
     }
@@ -127,7 +127,7 @@ final class Burst
         }
         catch (final IOException ex)
         {
-            // The receiver requests what is lost, and Aeron reports the error if it persists.
+            // Ignore the error. The receiver requests the lost data again, and Aeron reports an error that persists.
             bytes.clear();
         }
     }
@@ -138,7 +138,8 @@ final class Burst
         {
             return socket.send(bytes, address) > 0;
         }
-        // A socket is briefly unconnected while its destination's address changes. A closed one must throw.
+        // Skip a socket that is briefly unconnected because its destination's address is changing. Do write to a closed
+        // socket, so that it throws.
         return (socket.isConnected() || !socket.isOpen()) && socket.write(bytes) > 0;
     }
 }

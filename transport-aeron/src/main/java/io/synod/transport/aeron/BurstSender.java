@@ -14,10 +14,11 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Sends the streams that have a backlog in {@link Burst}s. Aeron's sender offers one datagram per stream and cycle. If
- * more are waiting, {@link SendEndpoint} declines it and defers the stream to this class. After the cycle, this class
- * pulls one datagram after another from the stream, and each passes flow and congestion control as usual. This class
- * never waits for more data. Belongs to the driver's sender thread.
+ * Sends the backlog of a stream in {@link Burst}s, which saves system calls. Aeron's sender offers only one datagram
+ * per stream in each duty cycle. If more data is waiting, {@link SendEndpoint} declines that datagram and defers the
+ * stream to this class. After the cycle, this class pulls one datagram after another from the stream, and each passes
+ * flow and congestion control as usual. This class never waits for more data. It is used only by the driver's sender
+ * thread.
  */
 final class BurstSender
 {
@@ -41,7 +42,7 @@ final class BurstSender
         this.errorHandler = errorHandler;
     }
 
-    /** Returns null if offload is not available. */
+    /** Returns a new sender, or null if UDP segmentation offload is not available. */
     static BurstSender ifAvailable(final ErrorHandler errorHandler)
     {
         return SEND_NEXT != null && UdpOffload.isAvailable() ? new BurstSender(errorHandler) : null;
@@ -84,10 +85,13 @@ final class BurstSender
         return owner == endpoint && (isGathering || !burst.isEmpty());
     }
 
-    /** Returns false if the socket buffer is full. The address is null if the socket is connected. */
+    /**
+     * Adds a datagram to the burst, and first sends the burst if necessary. Returns false if the socket buffer is full.
+     * The address is null if the socket is connected.
+     */
     boolean add(final ByteBuffer datagram, final InetSocketAddress to)
     {
-        // A stream passes the same address object until its destination changes.
+        // Comparing references suffices: a stream passes the same address object until its destination changes.
         @SuppressWarnings("ReferenceEquality")
         final boolean isSameDestination = to == address;
         if (isSameDestination && burst.tryAdd(datagram))
@@ -119,7 +123,8 @@ final class BurstSender
         for (int i = 0; i < flows.size(); i++)
         {
             final StreamFlow flow = flows.get(i);
-            // If a socket has blocked a burst, the other streams send single datagrams from the next cycle on.
+            // If a full socket buffer has left a burst unsent, skip the remaining streams. They send single datagrams
+            // from the next cycle on.
             if (flow.isDeferred && burst.isEmpty())
             {
                 bytes += drain(endpoints.get(i), flow.publication);

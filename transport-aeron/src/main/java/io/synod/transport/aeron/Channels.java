@@ -11,7 +11,9 @@ import org.agrona.BitUtil;
  */
 final class Channels
 {
-    /** Stream of heartbeats between members, which is never retransmitted. Releases up to 0.0.3 do not receive it. */
+    /**
+     * Stream of heartbeats between members, which is never retransmitted. Releases up to 0.0.3 do not subscribe to it.
+     */
     static final int HEARTBEATS_STREAM_ID = 0;
 
     /** Stream of frames between members. */
@@ -22,7 +24,9 @@ final class Channels
     static final String IPC = CommonContext.IPC_CHANNEL;
     private static final String UDP_PREFIX = "aeron:udp?endpoint=";
 
-    /** Set in the ids of shared-memory streams to members, and never in ids that clients choose. */
+    /**
+     * A bit that is set in the ids of members' request streams in shared memory, and never in ids that clients choose.
+     */
     private static final int IPC_REQUESTS_BIT = 1 << 30;
 
     private static final int SHORT_TERM_LENGTH = 1 << 20;
@@ -97,20 +101,26 @@ final class Channels
         return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse);
     }
 
-    /** Returns the length of short terms. Half a term can be in flight, which must cover the receiver window. */
+    /**
+     * Returns the reduced term length that saves memory. Only half a term can be in flight, so the result is at least
+     * twice the receiver window, unless that exceeds {@code termLength}.
+     */
     static int shortTermLength(final int termLength, final TransportConfig config)
     {
         return Math.min(termLength,
             Math.max(SHORT_TERM_LENGTH, BitUtil.findNextPositivePowerOfTwo(2 * config.receiverWindowLength())));
     }
 
-    /** Aeron does not allow datagrams that are longer than the longest message. */
+    /** Caps the MTU at the maximum message length for this term length, as Aeron requires. */
     static int mtuLength(final int termLength, final int configured)
     {
         return Math.min(configured, TransportConfig.maxFrameLength(termLength));
     }
 
-    /** The host must be an IP address ({@link HostNames}). A subscription that is not reliable skips lost datagrams. */
+    /**
+     * Returns a subscription's channel. {@code address} must be an IP address; see {@link HostNames}. A subscription
+     * that is not reliable skips lost datagrams.
+     */
     static String subscription(final String address, final int port, final boolean isReliable)
     {
         return new ChannelUriStringBuilder()
@@ -121,7 +131,10 @@ final class Channels
             .build();
     }
 
-    /** The tag lets a second subscription use the port that the system chose for the first. */
+    /**
+     * Returns a subscription's channel with a port that the system chooses. A second subscription can share that port
+     * by using the same tag.
+     */
     static String ephemeralSubscription(final String address, final long tag)
     {
         return new ChannelUriStringBuilder()
@@ -134,8 +147,8 @@ final class Channels
 
     /**
      * Parses a client's response channel. Returns null unless it is a single endpoint or shared memory. The terms are
-     * not sparse, so a lack of space makes opening the stream fail. With sparse terms the member could crash later, on
-     * writing a page that the full file system cannot provide.
+     * fully allocated, so that a lack of space makes opening the stream fail. With sparse files, the member could
+     * instead crash later, when it writes to a page that the full file system cannot provide.
      */
     static StreamTarget responsePublication(
         final String channel, final int termLength, final TransportConfig config)

@@ -15,8 +15,9 @@ import io.synod.transport.keys.SessionPair;
  * is about 50 times slower. A short datagram advances the JIT's call counters as much as a long datagram, and costs far
  * less.
  * <p>
- * One background thread works in short slices, and only while a media driver with credentials is open. It stops when
- * its slices are used up, or after {@link #MAX_DATAGRAMS}, which only compiled code can encrypt within those slices.
+ * One background thread works in short slices, and only while a media driver with credentials is open. It stops after a
+ * fixed number of slices, or after {@link #MAX_DATAGRAMS} datagrams. Only compiled code is fast enough to reach that
+ * count before the slices run out.
  */
 final class CipherWarmUp
 {
@@ -40,20 +41,23 @@ final class CipherWarmUp
     private SessionPair pair;
     private int users;
 
-    /** The delay gives startup the CPU first, and lets a short command exit before the warm-up begins. */
+    /** Creates a warm-up that begins after a delay, so that it does not slow down startup or short-lived commands. */
     CipherWarmUp(final long delayNs, final int maxSlices)
     {
         this.delayNs = delayNs;
         slicesLeft = maxSlices;
     }
 
-    /** False for {@code -XX:TieredStopAtLevel=1}, {@code -Xint} and their equivalents. */
+    /** Whether the JVM uses C2. False for {@code -XX:TieredStopAtLevel=1}, {@code -Xint} and their equivalents. */
     private static boolean hasC2(final String vmInfo)
     {
         return !vmInfo.contains("emulated-client") && !vmInfo.contains("interpreted mode");
     }
 
-    /** Starts or resumes the warm-up unless it is complete. Close the result once, when the cipher is not needed. */
+    /**
+     * Starts or resumes the warm-up unless it is complete. Close the result exactly once, when the cipher is no longer
+     * needed.
+     */
     synchronized AutoCloseable request(final ErrorHandler errorHandler)
     {
         if (thread == null && !isComplete())

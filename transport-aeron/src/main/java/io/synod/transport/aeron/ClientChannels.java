@@ -17,20 +17,20 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.LinkSink;
 
 /**
- * Manages a client's streams: two request streams to each member (one for commands, and a <em>prompt</em> stream for
- * all other requests), which reconnect automatically, and the streams on which members respond. Members that share the
- * client's media driver respond through shared memory. All others respond to one port of the client's host, directly
- * or, through NAT, on a return route (see {@link ResponsePath}).
+ * Manages a client's streams to and from the members. There are two request streams to each member, which reconnect
+ * automatically: one for commands, and a <em>prompt</em> stream for all other requests. Members that share the client's
+ * media driver respond through shared memory. All others respond to one port of the client's host, either directly or,
+ * if the client is behind NAT, on a return route (see {@link ResponsePath}).
  * <p>
- * The driver's thread makes all calls. Another thread may use only the sinks from {@link #link} and
+ * All methods must be called on the driver's thread. Another thread may use only the sinks from {@link #link} and
  * {@link #promptLink}, and not during {@link #advance}, {@link #close} or {@link TransportDriver#workForClient}.
  */
 @Internal
 public final class ClientChannels implements AutoCloseable
 {
     /**
-     * The limit of the prompt stream's term buffers, which suffices for the longest query. Keep-alives would eventually
-     * fill longer terms, whose memory is never released.
+     * The maximum length of the prompt stream's Aeron term buffers. It suffices for the longest query. Longer buffers
+     * would waste memory: keep-alives eventually touch all of their pages, which are never released.
      */
     private static final int MAX_PROMPT_TERM_LENGTH = 512 << 10;
 
@@ -218,8 +218,8 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * Returns the sink for commands to named logs, so that they do not queue behind the default log's commands. The
-     * first call begins to open the stream, and must be made by the driver's thread.
+     * Returns the sink for commands to named logs, so that they do not queue behind the main log's commands. The first
+     * call begins to open the stream, and must be made by the driver's thread.
      */
     public LinkSink namedLink(final int memberId)
     {
@@ -238,7 +238,10 @@ public final class ClientChannels implements AutoCloseable
         return stream.isConnected() && promptStreams[memberId].isConnected() ? stream.maxWholeLength() : 0;
     }
 
-    /** Returns the sink for all other requests, which do not queue behind commands. Always the same object. */
+    /**
+     * Returns the sink for requests other than commands, so that they do not queue behind commands. It is always the
+     * same object.
+     */
     public LinkSink promptLink(final int memberId)
     {
         stream(memberId);

@@ -20,14 +20,16 @@ import io.synod.transport.keys.Session;
 @Internal
 public final class ClientIngress implements AutoCloseable
 {
-    /** Limits the streams with long Aeron term buffers, which take 24 MiB each. Other streams keep short terms. */
+    /** How many streams may have long Aeron term buffers, which take 24 MiB per stream. The others keep short ones. */
     private static final int MAX_GROWN_STREAMS = 4;
 
     final SmallMtuHosts smallMtuHosts = new SmallMtuHosts();
 
     private final Semaphore longTerms = new Semaphore(MAX_GROWN_STREAMS);
     private final Semaphore noLongTerms = new Semaphore(0);
-    /** Each cycle advances all links that are being opened, but only one of the open links. */
+    /**
+     * The links that are being opened. Each poll advances all of them, but only one of the links that are already open.
+     */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
     private final StreamClaims claims = new StreamClaims();
@@ -41,8 +43,8 @@ public final class ClientIngress implements AutoCloseable
     private int next;
 
     /**
-     * Binds the member's address. The driver must belong to this thread. {@code peers} identifies clients inside other
-     * members, which may receive their responses at those members' addresses.
+     * Binds the member's address. The driver must belong to this thread. {@code peers} is used to recognize a client
+     * that runs inside another member, and may receive its responses at that member's address.
      */
     public ClientIngress(
         final TransportDriver driver,
@@ -142,8 +144,8 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /**
-     * As {@link #openResponse}, for a {@link CommandsStream}. Its terms grow while they limit the throughput to a
-     * distant client.
+     * As {@link #openResponse}, for a {@link CommandsStream}. Its Aeron term buffers are enlarged while they limit the
+     * throughput to a distant client.
      */
     public ResponseLink openCommands(final String channel, final int streamId, final int termLength)
     {
@@ -180,7 +182,10 @@ public final class ClientIngress implements AutoCloseable
         return link;
     }
 
-    /** Wakes the thread that handles the frame next: a client in this process, or the thread that runs the driver. */
+    /**
+     * Called after a response was sent. Wakes the clients in this process if it went through shared memory, and
+     * otherwise the thread that runs the driver.
+     */
     void onSent(final boolean isLocal)
     {
         if (driver.sleeper() == null)
@@ -203,7 +208,7 @@ public final class ClientIngress implements AutoCloseable
         open.remove(link);
     }
 
-    /** Closes the subscriptions. The links must be closed by the caller of {@link #openResponse}. */
+    /** Closes the subscriptions. Each link must be closed by the caller that opened it. */
     @Override
     public void close()
     {

@@ -13,9 +13,10 @@ import static java.nio.ByteOrder.BIG_ENDIAN;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * Splits a read that the kernel has coalesced into its datagrams. The kernel reports their length in a control message,
- * which Java cannot receive, so the boundaries are inferred from the content. That is safe for any content, because
- * each piece is validated like a datagram that the sender could have sent alone.
+ * Finds the datagram boundaries in a socket read into which the kernel has coalesced several datagrams (UDP_GRO). The
+ * kernel reports the datagram length in a control message, which Java cannot receive, so the boundaries are inferred
+ * from the content. That is safe for any content, because each piece is validated like a datagram that the sender could
+ * have sent alone.
  */
 final class Coalesced
 {
@@ -26,8 +27,8 @@ final class Coalesced
     }
 
     /**
-     * Returns the length of the datagram at an offset, or all the rest if it is of no known kind. Unencrypted datagrams
-     * that continue each other count as one, which Aeron then stores in one step.
+     * Returns the length of the datagram at an offset, or of all remaining bytes if its kind is unknown. Consecutive
+     * unencrypted datagrams of one stream count as one datagram, which Aeron then stores in one step.
      */
     static int lengthAt(final DirectBuffer read, final int offset, final int limit)
     {
@@ -71,7 +72,7 @@ final class Coalesced
             }
             if (AeronFrames.typeAt(read, offset) == HeaderFlyweight.HDR_TYPE_PAD)
             {
-                // Only its header is sent, and it ends its datagram.
+                // Only the header of a padding frame is sent, and it ends the datagram.
                 return offset + DATA_HEADER - first;
             }
             if (frameLength < DATA_HEADER || frameLength > limit - offset)

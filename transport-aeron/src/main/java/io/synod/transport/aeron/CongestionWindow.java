@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * <p>
  * Loss means congestion if a queue has built up, or if it is too frequent for random loss. The window then shrinks to
  * 70 %, as in CUBIC (RFC 9438). While there is a queue, the window grows by half a datagram per round, so TCP flows
- * keep their share. Without a queue it grows faster in each round, until it doubles.
+ * keep their share. Without a queue, growth accelerates until the window doubles in each round.
  * <p>
  * Belongs to the driver's sender thread, but any thread may read {@link #length()} and {@link #roundTrip}.
  */
@@ -26,7 +26,9 @@ final class CongestionWindow
     private static final int RANDOM_LOSS_PERCENT = 4;
     /** The loss rate is measured over at least this many datagrams. */
     private static final int LOSS_SPAN_DATAGRAMS = 100;
-    /** The bounds of the delay that indicates a queue, as in HyStart++ (RFC 9406). */
+    /**
+     * An extra delay above a threshold indicates a queue. These are the threshold's bounds, as in HyStart++ (RFC 9406).
+     */
     private static final long MIN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(16);
     /** A window that is not used is halved at this interval, because the path may have changed. */
@@ -47,7 +49,10 @@ final class CongestionWindow
     private long usedThrough;
     private long usedNs;
 
-    /** Losses among the bytes up to this count belong to congestion that the window has already reacted to. */
+    /**
+     * The value of {@link #sent} when congestion was last detected. Losses among the bytes sent before then belong to
+     * that same congestion.
+     */
     private long recoveryLimit;
     /** The bytes that were in flight when congestion was detected, minus those reported lost since. */
     private long survivors;
@@ -103,7 +108,7 @@ final class CongestionWindow
     private void endRound(final long nowNs)
     {
         final long baseNs = roundTrip.baseNs();
-        // The minimum ignores delays shorter than a round, such as a pause of either process.
+        // Use the round's shortest round trip, to ignore brief delays such as a pause of either process.
         hasQueue = roundMinNs - baseNs > Math.max(MIN_QUEUE_NS, Math.min(MAX_QUEUE_NS, baseNs / 8));
         calmRounds = hasQueue ? Math.min(calmRounds, calmRounds / 2) : Math.min(MAX_CALM_ROUNDS, calmRounds + 1);
         roundMinNs = Long.MAX_VALUE;

@@ -11,8 +11,8 @@ import io.synod.annotation.Internal;
 public interface ControlledFrameHandler
 {
     /**
-     * Handles a frame, which may be empty. Returns false, having done nothing, if it has no capacity; a later poll then
-     * passes the same frame again. That blocks later frames of the same sender, but not of other senders.
+     * Handles a frame, which may be empty. If the handler has no capacity, it does nothing and returns false. A later
+     * poll then passes the same frame again. That blocks later frames of the same sender, but not of other senders.
      */
     boolean onFrame(DirectBuffer buffer, int offset, int length);
 }

@@ -18,15 +18,15 @@ import org.agrona.CloseHelper;
 record DirectoryLock(String property, FileChannel channel) implements AutoCloseable
 {
     /**
-     * System properties with this prefix name the lock files that this process has open. No file is opened twice,
-     * because closing any descriptor of a file releases all locks that the process has on it. A static field would not
-     * be shared by all class loaders.
+     * The prefix of the system properties that record which lock files this process has open. A file must not be opened
+     * twice, because closing any of its descriptors releases all of the process's locks on it. System properties are
+     * used because a static field is not shared between class loaders.
      */
     private static final String PROPERTY = "io.synod.driver.lock:";
 
     /**
-     * Locks a file without waiting, and creates it if need be. Returns null if a running process holds the lock, which
-     * may be this one.
+     * Locks a file without waiting, and creates it if need be. Returns null if this or another running process holds
+     * the lock.
      *
      * @throws IOException if the file cannot be created or locked.
      */
@@ -65,7 +65,7 @@ record DirectoryLock(String property, FileChannel channel) implements AutoClosea
     }
 
     /**
-     * Reads the id of the previous owner, whose files may still be in the directory; 0 if there was none.
+     * Reads the process id of the previous owner, whose files may still be in the directory; 0 if there was none.
      *
      * @throws IOException if the file cannot be read.
      */

@@ -9,10 +9,10 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.ringbuffer.RingBuffer;
 
 /**
- * Gives an Aeron client the media driver's time: the driver's last heartbeat plus the time since it was seen. Driver
- * and client compare each other's heartbeats with their own clocks, so the clocks must agree even across processes.
- * This achieves that without the wall clock. A driver that stops its heartbeats still times out, whatever their last
- * value was. Not thread-safe.
+ * Gives an Aeron client the media driver's time: the timestamp of the driver's last heartbeat, plus the time since that
+ * heartbeat was seen. Driver and client compare each other's heartbeats with their own clocks, so the clocks must agree
+ * even across processes. This class makes them agree without using the wall clock. The time keeps advancing if the
+ * heartbeats stop, so a dead driver still times out. Not thread-safe.
  */
 final class DriverClock implements EpochClock
 {

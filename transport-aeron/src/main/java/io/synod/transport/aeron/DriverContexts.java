@@ -70,7 +70,7 @@ final class DriverContexts
         // Request only what the system grants, or the launch would fail with a warning on System.err.
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
         final int sendLength = granted(StandardSocketOptions.SO_SNDBUF, config.socketBufferLength());
-        // Half of the buffer, so that two peers can send at once. But at least one datagram must fit into the window.
+        // Limit the window to half the buffer, so that two peers can send at once. It must still hold one datagram.
         final int windowLength = Math.max(
             Math.min(config.receiverWindowLength(), receiveLength / 2),
             Math.max(config.mtuLength(), config.loopbackMtuLength()));
@@ -89,10 +89,10 @@ final class DriverContexts
             // Unwritten pages take no memory. Channels that need all pages up front override this option.
             .termBufferSparseFile(true)
             // Reject a stream if the file system is full, because writing to it would kill the process later. Disable
-            // low-space warnings: each has a different byte count, so they would fill a log of distinct errors.
+            // low-space warnings: each has a different byte count, so they would fill a log that deduplicates errors.
             .performStorageChecks(isSpaceKnown(directory))
             .lowStorageWarningThreshold(0)
-            // A stream is connected only if the other side receives it, not if a local spy does.
+            // A stream is connected only if the other side receives it, not if a local spy subscription does.
             .spiesSimulateConnection(false)
             // DriverDirectory has already checked that no driver runs there. Aeron's own check would wait for a file
             // that a killed process has left unfinished.
@@ -136,7 +136,10 @@ final class DriverContexts
         }
     }
 
-    /** Installs Synod's socket classes. Aeron's system properties may name others, so that tests can drop datagrams. */
+    /**
+     * Installs Synod's socket classes. Tests can substitute other classes through Aeron's system properties, in order
+     * to drop datagrams.
+     */
     private static void setSockets(final MediaDriver.Context context, final SocketHelpers helpers)
     {
         final SetupBudget budget = new SetupBudget();
@@ -238,10 +241,10 @@ final class DriverContexts
         InterruptProofLogs.install(context);
         return context
             .aeronDirectoryName(directory)
-            // The client runs in doWork(), so on one thread, and needs no lock.
+            // The client needs no lock, because it runs only on the thread that calls doWork().
             .useConductorAgentInvoker(true)
             .clientLock(NoOpLock.INSTANCE)
-            // Lets the driver run while a call of the client waits for it.
+            // Keep running the driver while the client blocks waiting for its response.
             .driverAgentInvoker(driverInvoker)
             .epochClock(new DriverClock(context, clock))
             .nanoClock(clock)

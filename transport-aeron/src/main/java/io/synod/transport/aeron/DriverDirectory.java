@@ -60,8 +60,8 @@ final class DriverDirectory
     }
 
     /**
-     * Prepares an empty directory that no running driver uses. If the option is empty, it chooses a location. Call
-     * {@link #delete} when the driver is closed.
+     * Prepares an empty directory that no running driver uses. If {@code configured} is empty, a location is chosen
+     * automatically. Call {@link #delete} when the driver is closed.
      */
     static DriverDirectory of(final String configured)
     {
@@ -164,8 +164,9 @@ final class DriverDirectory
     }
 
     /**
-     * Whether another application's driver, which does not use the lock, is running in a directory. This checks that
-     * its process exists, because a killed driver's last heartbeat is still recent if a member restarts immediately.
+     * Whether another application's driver, which does not use the lock, is running in a directory. A recent heartbeat
+     * is not enough, because a killed driver's heartbeat is still recent if a member restarts immediately. The driver's
+     * process must also exist.
      */
     private static boolean isUsedWithoutLock(final Path directory, final long formerOwner)
     {
@@ -174,7 +175,10 @@ final class DriverDirectory
             (!file.isReady() || file.isFresh(DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS));
     }
 
-    /** Rejects a directory with unrelated files, because Aeron deletes it when the driver starts and stops. */
+    /**
+     * Rejects a directory with unrelated files, because Aeron deletes the whole directory when the driver starts and
+     * stops.
+     */
     private static void checkMayBeDeleted(final String configured)
     {
         final Path directory = Path.of(configured).toAbsolutePath();
@@ -349,8 +353,8 @@ final class DriverDirectory
 
     /**
      * Recreates what was removed from a running driver's directory, except the log buffers of open streams, which are
-     * never reopened. If {@code cnc.dat} is gone, a link to the given file replaces it. Returns whether anything was
-     * missing.
+     * never reopened. If {@code cnc.dat} is gone, it is replaced by a symbolic link to {@code driverFile}. Returns
+     * whether anything was missing.
      *
      * @throws IOException if the files cannot be recreated now.
      */
@@ -396,7 +400,10 @@ final class DriverDirectory
         Files.deleteIfExists(driver.resolve(CncFileDescriptor.CNC_FILE));
     }
 
-    /** Deletes a link that {@link #restore} created, because the driver does not delete a dangling one. */
+    /**
+     * Deletes {@code cnc.dat} if it is a symbolic link from {@link #restore}, because the driver does not delete
+     * dangling links.
+     */
     void forgetLink()
     {
         if (Files.isSymbolicLink(Path.of(driver, CncFileDescriptor.CNC_FILE)))
@@ -405,7 +412,10 @@ final class DriverDirectory
         }
     }
 
-    /** Call this after closing the driver. Files that cannot be deleted now are deleted at the next launch. */
+    /**
+     * Releases the lock, and deletes the directory if it was chosen automatically. Call this after closing the driver.
+     * Files that cannot be deleted are deleted at the next launch.
+     */
     void delete()
     {
         if (own != null)

@@ -30,8 +30,8 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /**
-     * Reads the file without mapping it, which would use memory for pages that were never written. The result is not
-     * ready if the file is missing or incomplete.
+     * Reads the file without mapping it, which would use memory for pages that were never written. If the file is
+     * missing or incomplete, the result's {@code isReady} is false.
      */
     static DriverFile read(final Path directory)
     {
@@ -66,9 +66,9 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
     }
 
     /**
-     * Waits until a driver runs in a directory. If its process is not visible from here, or its clock differs from the
-     * wall clock, this waits for its next heartbeat. Returns false if no driver ran within the timeout, or if this
-     * thread was interrupted.
+     * Waits until a driver runs in a directory. If the driver's process is not visible to this one, or its clock
+     * differs from the wall clock, the driver is detected only by its next heartbeat. Returns false if no driver ran
+     * within the timeout, or if this thread was interrupted.
      */
     static boolean awaitRunning(final Path directory, final long timeoutMs)
     {
@@ -100,7 +100,9 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
         return isReady && heartbeatMs > 0;
     }
 
-    /** Whether the last heartbeat is recent by the wall clock: not older than two intervals plus a tolerance. */
+    /**
+     * Whether the last heartbeat is recent by the wall clock: not older than two heartbeat intervals plus a tolerance.
+     */
     boolean isFresh(final long toleranceMs)
     {
         return isOpen() && Math.abs(System.currentTimeMillis() - heartbeatMs) <= FRESH_MS + toleranceMs;

@@ -15,12 +15,12 @@ import io.synod.transport.client.LinkSink;
  * require. A stream soon occupies all three of its terms at both ends, so terms for the longest possible command would
  * cost a member 48 MiB for every client.
  * <p>
- * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then a frame that
- * is too long is back-pressured. The old stream still delivers its remaining frames, but new frames may overtake them:
- * the leader then reports a gap and the client resends. On a distant or lossy path resending is expensive, so on such a
- * path all frames are back-pressured until the old stream is delivered.
+ * Aeron cannot resize a term, so a second stream is opened and takes over once it is connected. Until then, a frame
+ * that is too long for the old stream is back-pressured. The old stream still delivers its remaining frames, but new
+ * frames may overtake them: the leader then reports a gap and the client resends. On a distant or lossy path resending
+ * is expensive, so on such a path all frames are back-pressured until the old stream has delivered everything.
  * <p>
- * Half a term can be in flight, so the terms also grow while they limit the throughput to a distant member.
+ * The terms also grow if they limit the throughput to a distant member, because only half a term can be in flight.
  */
 final class ElasticStream implements LinkSink, AutoCloseable
 {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  *
  * @param host    a name, an IPv4 address, or an IPv6 address without brackets; empty if there is a problem.
  * @param port    from 1 to 65535; 0 if there is a problem.
- * @param problem what is wrong and what would be right; null if the endpoint is valid.
+ * @param problem an error message that includes the expected form; null if the endpoint is valid.
  */
 record Endpoint(String host, int port, String problem)
 {

@@ -39,7 +39,7 @@ final class FrameSubscription implements AutoCloseable
 
     /**
      * Opens the subscription and blocks until the driver has done so. The Aeron client must belong to this thread.
-     * {@code option} names the channel's source in the error message.
+     * {@code option} is the configuration option that the channel comes from, for error messages.
      */
     FrameSubscription(final Aeron aeron, final String channel, final int streamId, final String option)
     {
@@ -76,7 +76,10 @@ final class FrameSubscription implements AutoCloseable
         firstOffsets.remove(image.sessionId());
     }
 
-    /** Limits a frame's length, which Aeron's assembler does not. Skipping a fragment makes it drop the frame. */
+    /**
+     * Passes a fragment to Aeron's assembler, unless its frame is too long. The assembler has no length limit, but
+     * drops a frame if one of its fragments is skipped.
+     */
     private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
         final int flags = header.flags() & FrameDescriptor.UNFRAGMENTED;
@@ -86,7 +89,7 @@ final class FrameSubscription implements AutoCloseable
         }
         else if (flags != FrameDescriptor.UNFRAGMENTED)
         {
-            // The headers of the fragments take at most as much of the term as their payloads.
+            // Allow twice the maximum frame length, because a fragment's header is at most as long as its payload.
             final int limit = 2 * TransportConfig.maxFrameLength(buffer.capacity());
             if (header.termOffset() - firstOffsets.get(header.sessionId()) > limit)
             {

@@ -15,7 +15,8 @@ import org.agrona.concurrent.NanoClock;
  * term, so another publication takes over once it is connected and all frames of the previous publication are
  * delivered. The receiver must read the older of the two first.
  * <p>
- * Threads are as in {@link RenewedPublication}: the sender calls {@link #toSend()}, and the owner everything else.
+ * The threads are those of {@link RenewedPublication}: the <i>sender</i> thread calls {@link #toSend()}, and the
+ * <i>owner</i> thread calls everything else.
  */
 final class GrowingPublication implements AutoCloseable
 {
@@ -26,8 +27,8 @@ final class GrowingPublication implements AutoCloseable
     static final long SHRINK_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     /**
-     * Instructs the sender to switch to {@code next} once {@code flow} has delivered everything in the previous
-     * publication, {@code last}. It switches at once if {@code last} is null.
+     * Instructs the sender to switch to {@code next} once {@code flow} shows that the previous publication, {@code
+     * last}, has delivered all its frames. The sender switches at once if {@code last} is null.
      */
     private record HandOver(RenewedPublication next, ExclusivePublication last, StreamFlow flow)
     {
@@ -69,7 +70,10 @@ final class GrowingPublication implements AutoCloseable
         inUse = current;
     }
 
-    /** For the sender: the publication to use now; null if none is open, or the previous one is not delivered yet. */
+    /**
+     * Returns the publication that the sender should use. Returns null if none is open, or if a switch is waiting for
+     * the previous publication to deliver its frames.
+     */
     ExclusivePublication toSend()
     {
         final HandOver due = handOver;

@@ -2,14 +2,15 @@
 package io.synod.transport.aeron;
 
 /**
- * Detects when many named logs send heartbeats to a peer at once, as after a restart. Short datagrams may exceed the
- * congestion window, so on the heartbeat stream such a flood would starve the frames of elections.
+ * Detects when many named logs send heartbeats to a peer at once, as after a restart. The caller then sends them on the
+ * ordinary stream instead of the heartbeat stream. Short datagrams are allowed to exceed the congestion window, so a
+ * flood on the heartbeat stream would starve election messages.
  */
 final class HeartbeatFlood
 {
     static final long PERIOD_NS = 500_000_000L;
 
-    /** The most heartbeats in a period that are not a flood: about 50 KB a second. */
+    /** More heartbeats than this in one period are a flood. The limit amounts to about 50 KB a second. */
     static final int MAX_PER_PERIOD = 128;
 
     private long periodNs;
@@ -23,7 +24,7 @@ final class HeartbeatFlood
 
     /**
      * Counts a heartbeat, and returns whether it is part of a flood. A flood lasts to the end of the next period,
-     * because heartbeats that alternate between two streams overtake each other.
+     * because heartbeats would be reordered if they kept switching between the two streams.
      */
     boolean add(final long nowNs)
     {

@@ -20,9 +20,9 @@ import org.agrona.LangUtil;
 import io.synod.support.Daemon;
 
 /**
- * Lets Aeron map the files of new streams on application threads, which may be interrupted at any time. Java closes a
- * file channel on an interrupt, and Aeron would lose the stream, even if it belongs to another thread. So the mapping
- * is repeated on a thread that no interrupt reaches.
+ * Lets Aeron map the files of new streams on application threads, which may be interrupted at any time. An interrupt
+ * closes the file channel, and Aeron would lose the stream, even a stream that another thread is opening. So an
+ * interrupted mapping is retried on a separate thread, which is never interrupted.
  * <p>
  * Aeron's two hooks for this are not public. With an Aeron version that lacks them, nothing is installed, and a client
  * recovers from such an interrupt by reconnecting.

@@ -52,7 +52,7 @@ final class KeyWatch implements AutoCloseable
         while (!isClosed)
         {
             final String now = version();
-            // New permissions can repair a rejected file without changing its version.
+            // Always retry a rejected file: fixing its permissions does not change the result of version().
             if (!now.equals(seen) || state.problem() != null)
             {
                 seen = now;
