@@ -13,8 +13,9 @@ import picocli.CommandLine.Unmatched;
 import io.synod.protocol.ConfigException;
 
 /**
- * A placeholder for a command that is not in synod.jar, such as a gateway, whose libraries are several times larger
- * than that jar. The {@code synod} script runs the real command, so this is reached only without the script.
+ * A placeholder for a command that is not in synod.jar. A gateway is an example, because its libraries are several
+ * times larger than that jar. The {@code synod} script runs the real command instead. Without the script, this
+ * placeholder runs, and reports how to start the real command.
  */
 @Command
 final class ExternalCommand implements Callable<Integer>
@@ -29,7 +30,7 @@ final class ExternalCommand implements Callable<Integer>
         this.where = where;
     }
 
-    /** {@code where} is the error message that names the real command, with {@code %s} for the arguments. */
+    /** Creates a placeholder. {@code where} is its error message, with {@code %s} standing for the arguments. */
     static CommandLine of(final String description, final String where)
     {
         final CommandLine command = new CommandLine(new ExternalCommand(where));

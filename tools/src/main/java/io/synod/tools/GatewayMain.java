@@ -11,7 +11,10 @@ import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cluster.GatewayCommand;
 import io.synod.tools.cluster.Hangup;
 
-/** Runs the commands of a gateway's jar: the gateway's own, and {@code synod node}, which can run the gateway too. */
+/**
+ * The entry point of a gateway's jar. It runs either the gateway's command, or {@code synod node}, which can run the
+ * gateway inside a member.
+ */
 public final class GatewayMain
 {
     private GatewayMain()
@@ -19,8 +22,8 @@ public final class GatewayMain
     }
 
     /**
-     * Runs a command, and exits with its code. The arguments are the gateway's options, optionally after its name; or
-     * {@code node} and that command's options.
+     * Runs a command, and exits with its code. If the first argument is {@code node}, that command runs. Otherwise the
+     * arguments are the gateway's options, optionally preceded by the gateway's name.
      */
     public static void run(final String name, final Supplier<GatewayCommand> command, final String... args)
     {
@@ -30,7 +33,7 @@ public final class GatewayMain
             return;
         }
         final String[] rest = withoutName(name, args);
-        // Subcommands such as import are not servers, and exit when their terminal is closed.
+        // Only a server survives SIGHUP. Subcommands such as import exit when their terminal is closed.
         if (rest.length == 0 || rest[0].startsWith("-"))
         {
             Hangup.defer();

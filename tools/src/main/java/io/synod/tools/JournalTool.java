@@ -14,13 +14,13 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.ToolCommand;
 
-/** The base of the {@code journal} commands. It opens the journal, and prints one line if that fails. */
+/** The base of the {@code journal} commands. It opens the journal, and prints a one-line error if that fails. */
 abstract class JournalTool extends ToolCommand
 {
     @Parameters(paramLabel = "DIR", description = "A member's data directory or its journal directory.")
     private Path directory;
 
-    /** Returns the exit code. The writer is buffered. */
+    /** Runs the command on the open journal, and returns the exit code. {@code out} is buffered. */
     abstract int run(JournalInspection journal, PrintWriter out);
 
     final Path directory()

@@ -30,7 +30,9 @@ import io.synod.tools.bank.TransactionSeeds;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.nodes.NodeSeeds;
 
-/** Runs simulated clusters in virtual time, each with the faults of its seed, and checks the protocol's invariants. */
+/**
+ * Runs simulated clusters in virtual time, and checks the protocol's invariants. A seed determines each run's faults.
+ */
 @Command(
     name = "simulate",
     description = {

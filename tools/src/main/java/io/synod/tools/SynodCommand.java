@@ -60,7 +60,7 @@ public final class SynodCommand extends CommandGroup
         }
         else if (System.getProperty(LOG_FORMAT) == null)
         {
-            // The library's warnings then take one line, like the command's own messages.
+            // Log each of the library's warnings on one line, like the command's own messages.
             System.setProperty(LOG_FORMAT, "synod: %5$s%6$s%n");
         }
         System.exit(StandardOutput.execute(() -> commandLine(args), args));
@@ -68,7 +68,7 @@ public final class SynodCommand extends CommandGroup
 
     /**
      * Creates the command line for these arguments. If they begin with a subcommand, only that subcommand is added,
-     * because loading the classes of all subcommands takes longer than most of them run.
+     * because loading the classes of all subcommands takes longer than running most subcommands.
      */
     static CommandLine commandLine(final String... args)
     {
@@ -94,8 +94,8 @@ public final class SynodCommand extends CommandGroup
     }
 
     /**
-     * Reads paths on the command line. A class, not a lambda: JDK 17 crashes when it archives a lambda for an interface
-     * with so old a class file version.
+     * Reads paths on the command line. This is not a lambda, because picocli's interface has a very old class file
+     * version. JDK 17 crashes when it writes a lambda for such an interface to a class data sharing archive.
      */
     private static final class PathOption implements ITypeConverter<Path>
     {

@@ -27,8 +27,8 @@ import io.synod.support.Daemon;
 import io.synod.testkit.LoopbackPorts;
 
 /**
- * Runs a member and the common commands once, in this process. The {@code synod} script has the JVM archive the classes
- * that this loads.
+ * Runs a member and the common commands once, in this process. The {@code synod} script uses this run to build a class
+ * data sharing archive, so that later commands start faster.
  */
 @Command(name = "warm-up", hidden = true)
 final class WarmUpCommand implements Callable<Integer>

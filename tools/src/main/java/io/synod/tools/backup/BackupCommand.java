@@ -93,7 +93,7 @@ public final class BackupCommand extends ClientCommand
     /**
      * The destination of a backup.
      *
-     * @param folder null without {@code --keep}.
+     * @param folder the directory of timestamped backups, or null without {@code --keep}.
      * @param single the writer for a backup of only the main log.
      * @param pipe   standard output; null if the backup goes to a file.
      */

@@ -22,14 +22,16 @@ import io.synod.support.Causes;
  * A consistent cut: the sequences at which a restore ends the logs of a backup, so that no message between logs is lost
  * or repeated.
  *
- * @param ends    by the id of the log. Empty if no cut is needed, or none could be taken.
+ * @param ends    the last sequence of each log, by log id. Empty if no cut is needed, or if none could be taken.
  * @param failure why no cut could be taken; null otherwise.
  */
 record BackupCut(Map<Integer, Long> ends, String failure)
 {
     static final BackupCut UNNEEDED = new BackupCut(Map.of(), null);
 
-    /** Takes a {@link ConsistentCut} of logs that have leaders, if any of them sends messages. */
+    /**
+     * Takes a {@link ConsistentCut} of the logs, which must all have leaders. No cut is needed if none sends messages.
+     */
     static BackupCut take(final List<SourceLog> logs, final long timeoutNs) throws IOException, InterruptedException
     {
         final List<FutureLog> senders =
@@ -55,7 +57,8 @@ record BackupCut(Map<Integer, Long> ends, String failure)
         }
         finally
         {
-            // A log serves one call at a time, so a read that still waits would block the next survey.
+            // Abandon any read that is still waiting. A log serves one call at a time, so the read would block the next
+            // survey of the logs.
             isOver.set(true);
         }
     }

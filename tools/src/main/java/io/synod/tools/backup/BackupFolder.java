@@ -45,7 +45,10 @@ record BackupFolder(Path directory, String clusterName, int kept)
         return directory.resolve(prefix() + TIME.format(time) + SUFFIX);
     }
 
-    /** Starts a single-file backup. The temporary name is fixed, to overwrite what a killed process has left. */
+    /**
+     * Starts a single-file backup. Its temporary file always has the same name, so that it overwrites any file that a
+     * killed backup has left.
+     */
     BackupWriter create(final Path file) throws IOException
     {
         return BackupWriter.create(file, directory.resolve(prefix() + "backup.new"), false);
@@ -58,9 +61,9 @@ record BackupFolder(Path directory, String clusterName, int kept)
     }
 
     /**
-     * Deletes each backup of this cluster that has {@code kept} newer ones. A complete backup is deleted only if the
-     * newer ones are complete too. {@code newest} is always retained, even if the clock was set back and it seems the
-     * oldest.
+     * Deletes each backup of this cluster that has at least {@code kept} newer backups. For a complete backup, only
+     * complete ones count as newer. The backup {@code newest} is always retained, even if the clock was set back and
+     * its name makes it look old.
      */
     void removeOld(final Path newest) throws IOException
     {

@@ -19,13 +19,14 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.member.membership.ChecksummedText;
 
 /**
- * The manifest of a <i>backup set</i>: a backup of several logs. The set's directory contains it as the file {@code
- * manifest}, next to the file {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and {@link
- * StoredBackup} reads any backup.
+ * The manifest of a <i>backup set</i>: a backup of several logs. The set's directory contains the manifest as the file
+ * {@code manifest}, next to the file {@code <id>.synod} of each log. {@link PartialSet} writes such a directory, and
+ * {@link StoredBackup} reads any backup.
  * <p>
- * A manifest has format 1, which release 0.1.0 reads, unless it reports problems or has newer log options.
+ * A manifest is written in format 1, which release 0.1.0 can read. Format 2 is used only if the manifest reports
+ * problems, or has log options that 0.1.0 does not know.
  *
- * @param logs     in the order of their ids. Log 0 is the first, if it is there.
+ * @param logs     the copied logs, ordered by id. The main log, if included, has id 0 and comes first.
  * @param missing  the logs that belong in this backup, but could not be copied.
  * @param warnings what else the operator must know before a restore, one sentence each.
  */
@@ -48,19 +49,21 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
     /** Whether the logs end at mutually consistent points. */
     public enum Cut
     {
-        /** The logs end at one consistent point, or exchange no messages. */
+        /** The logs end at a consistent cut, so no message between them is lost or repeated; or they exchange none. */
         CONSISTENT,
-        /** There is no such point, so a transaction may be partly applied, and a message lost or repeated. */
+        /** There is no consistent cut, so a transaction may be partly applied, and a message lost or repeated. */
         NONE,
-        /** There is no such point, and {@code synod recover} has reported the consequences. */
+        /**
+         * There is no consistent cut, because {@code synod recover} wrote the backup. It has reported the consequences.
+         */
         RECOVERED
     }
 
     /**
-     * One log.
+     * One log of the set.
      *
      * @param through the last command to restore, or {@link Restore#ALL}.
-     * @param digest  the digest of its file, which distinguishes it from the files of other backups.
+     * @param digest  the digest of the log's file, which distinguishes that file from the files of other backups.
      */
     public record Log(int id, long through, long digest, String name, LogOptions options)
     {
@@ -136,7 +139,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         Files.deleteIfExists(backup);
     }
 
-    /** Deletes a whole or partial set. Fails if the directory contains other files, which it leaves. */
+    /** Deletes a whole or partial set. If the directory contains other files too, this leaves them and fails. */
     static void delete(final Path directory) throws IOException
     {
         // Delete the manifest first, so that what a crash leaves is not mistaken for a complete set.
@@ -194,7 +197,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return parse(file.toString(), isSealed ? lines.subList(0, lines.size() - 1) : List.of());
     }
 
-    /** Reads the lines of {@link #text}. The name is for messages. */
+    /** Parses the lines that {@link #text} produces. {@code name} identifies the manifest in error messages. */
     static BackupSet parse(final String name, final List<String> lines) throws IOException
     {
         final String damaged = name + " is damaged, or is from a newer release. Use another backup.";

@@ -28,11 +28,12 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Takes one backup of a running cluster. The main log is copied like any other log, and a log that cannot be copied
- * does not prevent copying the others. If logs exchange messages, it first takes a {@link BackupCut}.
+ * does not prevent copying the others. If logs exchange messages, the backup first takes a {@link BackupCut}, which
+ * fixes a consistent end for each log.
  */
 final class ClusterBackup implements AutoCloseable
 {
-    /** The minimum number of attempts at a cut. Attempts continue until the timeout. */
+    /** The minimum number of attempts to take a cut. Further attempts are made until the timeout. */
     private static final int ATTEMPTS = 3;
     private static final long PAUSE_MS = 200;
     private static final String NO_LEADER = "no leader: recently acknowledged commands may be missing";
@@ -41,7 +42,7 @@ final class ClusterBackup implements AutoCloseable
      * What the operator has asked for.
      *
      * @param hasNamedLogs false for a backup of only the main log.
-     * @param names        the named logs or topics to copy, without the main log; empty for all logs.
+     * @param names        the named logs or topics to copy, in which case the main log is left out; empty for all logs.
      * @param from         the member to copy from; null for any.
      */
     record Settings(boolean hasNamedLogs, List<String> names, Integer from, long bytesPerSecond, long timeoutNs)
@@ -75,7 +76,8 @@ final class ClusterBackup implements AutoCloseable
         party = KeyFile.partyOf(config.transport().keys());
         if (settings.names.isEmpty())
         {
-            // The catalog lists only the logs that the grants cover, so the others would be left out unnoticed.
+            // Require the rights on all logs. The catalog lists only the logs that the client's grants cover, so any
+            // other log would be left out unnoticed.
             final Party needed = settings.hasNamedLogs && party.hasGrantForm() ? party.onAllLogs() : party;
             needed.require(Right.ADMINISTER);
             needed.require(Right.READ);
@@ -88,8 +90,8 @@ final class ClusterBackup implements AutoCloseable
     }
 
     /**
-     * Connects for a copy of the main log. With named logs, the connection is provisional: the member does not record
-     * the copy as a backup until {@link #confirm}.
+     * Opens a connection for copying the main log. With named logs, the connection is provisional: the member does not
+     * record the copy as a backup until {@link #confirm}.
      */
     private BackupClient connect(final ClientConfig config)
     {
@@ -113,7 +115,8 @@ final class ClusterBackup implements AutoCloseable
         }
         for (int i = 0; i < logs.size(); i++)
         {
-            // Refresh the log's end, so that the copy covers the cut and any positions in logs already copied.
+            // Refresh the log's end, so that the copy reaches the cut. It must also reach any position in this log,
+            // such as a consumer offset, that is stored in a log that was already copied.
             copy(logs.get(i), survey.refresh(logs.get(i), logs.subList(i + 1, logs.size())), output);
         }
         if (copied.isEmpty())
@@ -127,7 +130,7 @@ final class ClusterBackup implements AutoCloseable
         final boolean needsCut = copied.stream().anyMatch(log -> Messaging.hasOutbox(log.options()));
         final BackupSet set = new BackupSet(writtenMs, copied,
             needsCut && isCutBroken ? BackupSet.Cut.NONE : BackupSet.Cut.CONSISTENT, missing, warnings);
-        // A complete backup keeps the format that release 0.1.0 reads, which has no place for warnings.
+        // Omit the warnings from a complete backup, so that its manifest has the format that release 0.1.0 reads.
         return set.isComplete() ? new BackupSet(writtenMs, copied) : set;
     }
 
@@ -147,7 +150,7 @@ final class ClusterBackup implements AutoCloseable
             final BooleanSupplier timeout = survey.timeout();
             for (int attempt = 1; !tryCut(catalog) && (attempt < ATTEMPTS || !timeout.getAsBoolean()); attempt++)
             {
-                // Another backup may be taking its cut.
+                // Wait before retrying, because another backup may be taking its cut.
                 Thread.sleep(PAUSE_MS);
             }
         }
@@ -171,12 +174,13 @@ final class ClusterBackup implements AutoCloseable
 
     private boolean tryCut(final SourceCatalog catalog) throws IOException, InterruptedException, ExecutionException
     {
-        // This also connects to each log, so that the cut pauses the logs only briefly.
+        // The survey also connects to each log in advance, so that the cut pauses the logs only briefly.
         survey.ask(logs);
         cut = BackupCut.take(logs.stream().filter(log -> survey.stateOf(log).hasLeader()).toList(), settings.timeoutNs);
         if (!cut.ends().isEmpty())
         {
-            // A log that was created before the cut may have received messages, so it must be part of the cut.
+            // List the logs again. A log created just before the cut may have received messages, so the cut must be
+            // repeated to include it.
             final List<SourceLog> now = withMain(catalog.select(settings.names));
             final Set<SourceLog> known = Set.copyOf(logs);
             if (now.stream().anyMatch(log -> SourceLog.exchangesMessages(log.options()) && !known.contains(log)))
@@ -189,8 +193,8 @@ final class ClusterBackup implements AutoCloseable
     }
 
     /**
-     * Reports missing logs if a member knows more than were listed. A member that has lost its disk has an empty
-     * catalog until a leader refills it.
+     * Reports missing logs if any member knows more named logs than the catalog listed. The list may have come from a
+     * member that has lost its disk, whose catalog is empty until a leader refills it.
      */
     private void checkCount()
     {
@@ -230,7 +234,7 @@ final class ClusterBackup implements AutoCloseable
             log.id(), isAtCut ? end : Restore.ALL, copy.summary().digest(), log.name(), log.options()));
     }
 
-    /** Lists a log that was not copied as missing, unless it was dropped and exchanges no messages with others. */
+    /** Lists a log that was not copied as missing, unless it was dropped and exchanges no messages with other logs. */
     private void onNotCopied(final SourceLog log, final String refusal) throws IOException, InterruptedException
     {
         if (log.id() != 0 && !SourceLog.exchangesMessages(log.options()) && survey.refresh(log, List.of()).isDropped())
@@ -272,7 +276,10 @@ final class ClusterBackup implements AutoCloseable
         return copies.values().stream().mapToLong(copy -> copy.summary().length()).sum();
     }
 
-    /** Reports a complete backup to the member that supplied the main log, if any, for that member's metrics. */
+    /**
+     * Reports the complete backup to the member that supplied the main log, which records it in its metrics. Does
+     * nothing if the backup does not include the main log.
+     */
     void confirm()
     {
         if (!settings.hasNamedLogs || !copies.containsKey(0))

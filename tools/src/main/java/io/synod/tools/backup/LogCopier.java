@@ -20,14 +20,14 @@ import io.synod.protocol.MemberSet;
  */
 record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
 {
-    /** Each member is asked twice, because it may have been busy, or have truncated its log just as the copy began. */
+    /** How often each member is asked. At first it may be busy, or may truncate its log just as the copy begins. */
     private static final int ROUNDS = 2;
 
     /**
      * The outcome for one log.
      *
      * @param summary null if no member has supplied the log.
-     * @param from    the member that has supplied it.
+     * @param from    the member that supplied the log.
      * @param refusal why the last member that was asked could not supply it.
      */
     record Copy(BackupSummary summary, int from, String refusal)

@@ -10,14 +10,17 @@ import java.nio.file.StandardOpenOption;
 import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
 
-/** The directory of a {@link BackupSet} while it is written. It gets its final name only when complete and synced. */
+/** Writes a {@link BackupSet} into a temporary directory, which is renamed once all files are written and synced. */
 public final class PartialSet implements SetOutput, AutoCloseable
 {
     private final Path target;
     private final Path directory;
     private final boolean isReplacing;
 
-    /** Deletes what a killed backup has left. The caller must keep concurrent backups from using this directory. */
+    /**
+     * Creates the temporary directory, after deleting what a killed backup has left there. The caller must keep
+     * concurrent backups from using this directory.
+     */
     public PartialSet(final Path target, final Path directory, final boolean isReplacing) throws IOException
     {
         this.target = target;
@@ -49,7 +52,8 @@ public final class PartialSet implements SetOutput, AutoCloseable
         final boolean hasFormer = mayReplace && Files.exists(name);
         if (hasFormer)
         {
-            // A directory cannot be replaced atomically. A crash between the moves leaves both under temporary names.
+            // A directory cannot be replaced atomically. A crash between the moves leaves both the old and the new
+            // backup under temporary names.
             Files.move(name, former);
         }
         Files.move(directory, name);

@@ -20,9 +20,9 @@ import io.synod.support.Daemon;
 import io.synod.tools.cli.TimeOption;
 
 /**
- * A backup written to a pipe, whose reader may be slow. A separate thread writes, because the member would drop a
- * client that blocks for too long. The last piece is sent only after everything before it has been written, so that a
- * partial backup is never mistaken for a complete one.
+ * Writes a backup to a pipe, whose reader may be slow. The writes run on a separate thread, because the member that
+ * supplies the backup would drop a client that blocks for too long. The last piece is held back until everything before
+ * it has been written, so that a partial backup is never mistaken for a complete one.
  */
 final class PipedBackup implements BackupOutput
 {
@@ -48,7 +48,10 @@ final class PipedBackup implements BackupOutput
     private long lastQueuedBytes;
     private long changedNs = System.nanoTime();
 
-    /** Gives up if nothing is read for {@code timeoutNs}, because a backup keeps the member from truncating. */
+    /**
+     * Creates an output that fails if the pipe's reader reads nothing for {@code timeoutNs}. The limit is needed
+     * because the member cannot truncate its log during a backup.
+     */
     PipedBackup(final OutputStream stream, final Sync sync, final long timeoutNs)
     {
         this.stream = stream;

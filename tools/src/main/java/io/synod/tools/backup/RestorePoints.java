@@ -18,7 +18,7 @@ import io.synod.topics.format.TopicLogs;
 /** Applies {@code restore --through} to the logs of a backup, and describes the values that the option can have. */
 public record RestorePoints(StoredBackup backup)
 {
-    /** One value of the option. The name is {@link BackupSet#MAIN} for a bare number. */
+    /** One value of {@code --through}. If only a number was given, the name is {@link BackupSet#MAIN}. */
     public record Point(String name, long sequence)
     {
     }
@@ -42,13 +42,18 @@ public record RestorePoints(StoredBackup backup)
         }
     }
 
-    /** The last command that a restore can keep. The file may have more, which came after the cut. */
+    /**
+     * The last command that a restore can keep. The log's file may also contain commands from after the consistent cut.
+     */
     private long last(final BackupSet.Log log) throws IOException
     {
         return Math.min(log.through(), backup.verify(log).lastSequence());
     }
 
-    /** Whether the log must end at the cut. If the backup has no cut, an earlier end breaks no guarantee. */
+    /**
+     * Whether the log must end at the consistent cut. If the backup has no such cut, an earlier end breaks no
+     * guarantee.
+     */
     private boolean isFixed(final BackupSet.Log log)
     {
         return SourceLog.exchangesMessages(log.options()) && backup.set().cut() != BackupSet.Cut.NONE;

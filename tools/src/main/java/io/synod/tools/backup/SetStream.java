@@ -18,15 +18,16 @@ import java.util.zip.CRC32C;
 import io.synod.backup.BackupInput;
 
 /**
- * A {@link BackupSet} as one sequence of bytes, for a writer that cannot seek. Numbers are little-endian.
+ * Defines and reads the stream format, which holds a {@link BackupSet} as one sequence of bytes. The format suits a
+ * writer that cannot seek, such as one that writes to a pipe. Numbers are little-endian.
  *
  * <pre>
  *   stream: "SYNODBAK" | format(4) = 2 | frame | frame | ...
  *   frame:  kind(4) | length(4) | CRC32C(4) of the frame's position, kind, length and body | body
  * </pre>
- * A copy of a log is a {@link #BEGIN} frame and the {@link #DATA} frames after it. If a member fails, another copy of
- * the same log follows, and only the last copy is used. The {@link #MANIFEST} ends the stream, so a truncated stream
- * has no manifest.
+ * A copy of a log is a {@link #BEGIN} frame and the {@link #DATA} frames after it. If the supplying member fails during
+ * a copy, another copy of the same log follows, and only the last copy is used. The {@link #MANIFEST} ends the stream,
+ * so a truncated stream has no manifest.
  */
 final class SetStream
 {
@@ -37,7 +38,7 @@ final class SetStream
     /** The body is the {@linkplain BackupSet#text manifest}. */
     static final int MANIFEST = 3;
 
-    /** The stream's header. It starts like the backup of one log, so that older releases report a newer format. */
+    /** The stream's header. It starts like a single-log backup file, so that older releases report a newer format. */
     private static final byte[] HEAD = { 'S', 'Y', 'N', 'O', 'D', 'B', 'A', 'K', 2, 0, 0, 0 };
     private static final int FRAME_HEAD_LENGTH = 12;
     private static final int MAX_BODY_LENGTH = 64 << 20;
@@ -51,7 +52,7 @@ final class SetStream
     {
     }
 
-    /** Checks every frame of a file. */
+    /** Reads a stream that was saved to a file, and checks every frame. */
     SetStream(final Path file) throws IOException
     {
         this.file = file;

@@ -45,7 +45,8 @@ final class SourceCatalog
     }
 
     /**
-     * Returns the logs with these names, and those under them, such as a topic's. No names mean all logs.
+     * Returns the logs that have one of these names, or a name under one, as {@code orders/0} is under {@code orders}.
+     * An empty list selects all logs.
      *
      * @throws ExecutionException if no member lists the logs.
      */

@@ -28,7 +28,7 @@ import io.synod.transport.client.StartFound;
  * A log of a running cluster that is to be backed up.
  *
  * @param replicas returns the members that should have a replica, as a {@link MemberSet}.
- * @param copiers  opens a connection for copies, which the caller must close.
+ * @param copiers  opens a connection for copying the log, which the caller must close.
  */
 record SourceLog(
     int id, String name, LogOptions options, FutureLog log, LongSupplier replicas, Supplier<BackupClient> copiers)
@@ -37,14 +37,17 @@ record SourceLog(
 
     /**
      * The order in which a backup fixes the ends of logs: the main log, then logs that may store positions (such as
-     * consumer offsets), then logs of records. So no stored position is beyond the end of the log that it points into,
-     * and the main log never refers to a transaction that commits later.
+     * consumer offsets), then logs of records. This order ensures that no stored position is beyond the end of the log
+     * that it points into, and that the main log never refers to a transaction that commits later.
      */
     enum Rank
     {
         MAIN, POSITIONS, RECORDS;
 
-        /** An atomic appender's target has a state machine, but that only tracks duplicates and stores no positions. */
+        /**
+         * Returns a log's rank. A log with a state machine may store positions, unless it is an atomic appender's
+         * target. A target's state machine only tracks duplicates.
+         */
         static Rank of(final int id, final LogOptions options)
         {
             final boolean mayContainPositions = options.machine().isPresent() && !AtomicAppender.isTarget(options);
@@ -69,7 +72,10 @@ record SourceLog(
         return id == 0 || options.machine().isPresent();
     }
 
-    /** Reads the last sequence, linearizably. Empty if {@code isOver} becomes true before a leader responds. */
+    /**
+     * Reads the last sequence, linearizably. The result is empty if {@code isOver} becomes true before a leader
+     * responds.
+     */
     CompletableFuture<OptionalLong> end(final BooleanSupplier isOver)
     {
         final AtomicLong next = new AtomicLong();
@@ -81,7 +87,7 @@ record SourceLog(
             .thenApply(done -> next.get() == 0 ? OptionalLong.empty() : OptionalLong.of(next.get() - 1));
     }
 
-    /** Collects the newest status of each replica, until {@code isOver} accepts them. */
+    /** Collects the newest status of each replica, until {@code isOver} returns true for the statuses so far. */
     CompletableFuture<Map<Integer, MemberStatus>> statuses(final Predicate<Map<Integer, MemberStatus>> isOver)
     {
         final Map<Integer, MemberStatus> statuses = new ConcurrentSkipListMap<>();

@@ -14,14 +14,14 @@ import io.synod.transport.client.MemberStatus;
 /**
  * What the replicas of a {@link SourceLog} have reported.
  *
- * @param statuses  of the replicas that have responded, by member.
- * @param hasLeader if not, a copy may lack acknowledged commands.
- * @param end       a sequence that the copy must reach; 0 if only the statuses tell how far the log goes.
+ * @param statuses  the status of each replica that has responded, by member id.
+ * @param hasLeader whether the log has a leader. Without one, a copy may lack acknowledged commands.
+ * @param end       a sequence that the copy must reach; 0 if none was read, so that only {@link #leastSlot} applies.
  * @param failure   why the log cannot be asked at all; null otherwise.
  */
 record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long end, Throwable failure)
 {
-    /** A follower that lags by more slots is tried last, because it would keep the backup waiting. */
+    /** The lag, in slots, above which a follower is tried last, because it would keep the backup waiting. */
     private static final long MAX_LAG = 4096;
 
     static SourceState failed(final Throwable failure)
@@ -58,7 +58,7 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
     /** The members to copy from: followers, then the leader, then followers that lag. */
     List<Integer> candidates()
     {
-        // Without a leader, no follower catches up.
+        // Tolerate no lag without a leader, because a follower cannot catch up then.
         final long recent = leastSlot() - (hasLeader ? MAX_LAG : 0);
         return statuses.keySet().stream().sorted(Comparator.comparingInt(
             id -> leads(statuses.get(id)) ? 1 : statuses.get(id).decidedThrough >= recent ? 0 : 2)).toList();

@@ -22,15 +22,15 @@ import io.synod.support.Causes;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Asks the replicas of the logs of a backup for their state. It asks many logs at once, and waits only for replicas
- * that have responded before, so that a lost member or majority costs one timeout, and not one per log. Not
- * thread-safe.
+ * Finds out the {@link SourceState} of each log that is being backed up, by asking the log's replicas. It asks many
+ * logs at once, and does not wait again for a replica that has failed to respond. A lost member or majority therefore
+ * costs one timeout, rather than one per log. Not thread-safe.
  */
 final class SourceSurvey
 {
     private static final int MAX_IN_FLIGHT = 256;
 
-    /** How long to wait for the other replicas once a copy is possible. */
+    /** How long to wait for the remaining replicas, once enough have responded to start a copy. */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final long timeoutNs;
@@ -38,7 +38,10 @@ final class SourceSurvey
     private final BooleanSupplier isStopped;
     private final Map<Integer, SourceState> states = new ConcurrentHashMap<>();
 
-    /** With {@code readsEnds}, it asks each leader for its log's end, which needs release 0.1.0 or later. */
+    /**
+     * If {@code readsEnds} is true, the survey also asks each leader for the end of its log. Only members of release
+     * 0.1.0 or later can answer that.
+     */
     SourceSurvey(final long timeoutNs, final boolean readsEnds, final BooleanSupplier isStopped)
     {
         this.timeoutNs = timeoutNs;
@@ -75,7 +78,7 @@ final class SourceSurvey
         return states.get(log.id());
     }
 
-    /** Asks one log now. If that shows a new fault, also asks the logs that are still to come. */
+    /** Asks one log now. If that shows a new fault, also asks the {@code later} logs, which are yet to be copied. */
     SourceState refresh(final SourceLog log, final List<SourceLog> later) throws IOException, InterruptedException
     {
         final SourceState before = stateOf(log);

@@ -18,7 +18,7 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Reads a backup in any of its forms: a directory, a {@linkplain SetStream stream} that was saved to a file, or the
- * file of a single log, which is a set with only the main log. It keeps no file open.
+ * file of a single log. Such a file is treated as a set that has only the main log. This class keeps no file open.
  */
 public final class StoredBackup
 {
@@ -70,13 +70,13 @@ public final class StoredBackup
         return set;
     }
 
-    /** Whether this is the file of one log, whose restore creates no catalog. */
+    /** Whether the backup is the file of a single log. Restoring such a backup creates no catalog. */
     public boolean isSingleLog()
     {
         return isSingleLog;
     }
 
-    /** The backup file of a log of the set. It may continue beyond the log's {@code through}. */
+    /** The backup file of a log of the set. It may contain commands beyond {@link BackupSet.Log#through}. */
     public BackupInput input(final BackupSet.Log log)
     {
         return inputs.apply(log);

@@ -17,7 +17,7 @@ final class StreamedSet implements SetOutput
     private final BackupOutput output;
     private long position;
 
-    /** The name is for messages. */
+    /** {@code name} identifies the output in error messages. */
     StreamedSet(final String name, final BackupOutput output)
     {
         this.name = name;
@@ -89,7 +89,7 @@ final class StreamedSet implements SetOutput
         @Override
         public void finish()
         {
-            // The manifest lists the copies that are whole.
+            // Nothing marks the end of a copy. The manifest lists the copies that are complete.
         }
 
         @Override

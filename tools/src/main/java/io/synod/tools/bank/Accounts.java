@@ -11,8 +11,8 @@ import io.synod.transactions.AsyncTransaction;
 import io.synod.transactions.AsyncTransactionReads;
 
 /**
- * A bank whose total never changes. An empty account has no key, so transfers create and delete keys, which exposes
- * audits to phantom reads.
+ * The accounts of a test bank, whose total balance never changes. An empty account has no key, so transfers create and
+ * delete keys. An audit that suffers a phantom read therefore finds a wrong total.
  *
  * @param count the number of accounts.
  * @param total the money in the bank.
@@ -53,7 +53,7 @@ public record Accounts(int count, long total)
         }
     }
 
-    /** Moves as much of an amount as the first account has. Returns what was moved. */
+    /** Moves {@code amountLimit}, or the whole balance of {@code from} if that is less. Returns the amount moved. */
     public CompletableFuture<Long> transfer(final AsyncTransaction tx, final int from, final int to,
         final long amountLimit)
     {

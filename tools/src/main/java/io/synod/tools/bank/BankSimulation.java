@@ -24,7 +24,7 @@ import io.synod.transactions.TransactionOutcome;
  */
 final class BankSimulation
 {
-    /** The number of extra keys with large values, which make a split take several messages. */
+    /** The number of extra keys with large values, which make a partition split need several messages. */
     private static final int BALLAST_KEYS = 4;
     private static final int BALLAST_LENGTH = 33 << 10;
 
@@ -32,7 +32,10 @@ final class BankSimulation
     private final boolean hasRestores;
     private final int ballastLength;
 
-    /** Runs with consensus use short values, because long commands make the journals too large to be truncated. */
+    /**
+     * Creates the workload. If the simulation includes consensus, the ballast keys get short values, because long
+     * commands would make the journals too large to be truncated.
+     */
     BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
         ballastLength = hasConsensus ? 1 : BALLAST_LENGTH;
@@ -69,8 +72,8 @@ final class BankSimulation
     }
 
     /**
-     * Adds up the accounts in a transaction that throws at a wrong total. The store may report that exception only if
-     * the reads were consistent.
+     * Adds up the accounts in a transaction that throws if the total is wrong. The store may report that exception only
+     * if the reads were consistent.
      */
     private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
     {
@@ -90,7 +93,7 @@ final class BankSimulation
         private final LogsHost host;
         private final PartitionedStore store;
         private final String key;
-        /** The committed transfers; -1 if that is not known. */
+        /** The number of this teller's committed transactions; -1 if that is not known. */
         private long count;
         private long revision;
 

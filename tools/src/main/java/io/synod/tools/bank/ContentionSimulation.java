@@ -10,8 +10,9 @@ import io.synod.simulation.LogsSimulation;
 import io.synod.transactions.PartitionedStore;
 
 /**
- * A run without faults, in which a slow client competes with fast ones. Most fast clients stay within one partition,
- * whose clock differs from the first partition's. All transactions must commit soon.
+ * A simulated workload without faults, in which a slow client competes with fast ones. Most fast clients use only the
+ * second partition, whose clock differs from the first partition's. Every transaction must commit within a short
+ * timeout.
  */
 final class ContentionSimulation
 {

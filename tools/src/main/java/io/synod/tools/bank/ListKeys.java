@@ -22,7 +22,7 @@ import io.synod.transactions.AsyncTransaction;
  */
 public final class ListKeys
 {
-    /** The first key of each lane except the first lane. Split the store at these keys. */
+    /** The keys at which the second and the third lane begin. Split the store at these keys. */
     public static final List<String> LANE_STARTS = List.of("list/1", "list/2");
 
     private static final int LANES = 3;

@@ -67,7 +67,7 @@ public final class Loops
         return () -> host.clock().nanoTime() < endNs;
     }
 
-    /** Ignores the failures that a fault explains, and after which a program just continues. */
+    /** Waits for a request, and ignores any failure that an injected fault can explain, such as an unknown outcome. */
     public static CompletableFuture<?> orUnknown(final CompletableFuture<?> request)
     {
         return request.handle((result, thrown) ->
@@ -91,7 +91,7 @@ public final class Loops
             isExpected.test(thrown) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(thrown));
     }
 
-    /** Repeats a request until it succeeds. It must be safe to repeat. */
+    /** Repeats a request until it succeeds. The request must be safe to repeat. */
     public static <T> CompletableFuture<T> untilDone(final Supplier<CompletableFuture<T>> request)
     {
         final CompletableFuture<T> attempt = request.get();

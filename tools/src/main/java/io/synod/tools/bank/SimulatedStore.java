@@ -56,7 +56,7 @@ final class SimulatedStore
         return host.number() % 2 == 0 ? store.withTimeout(Duration.ofMillis(1 + host.random().nextInt(20))) : store;
     }
 
-    /** Finds out what a transaction's failure means. Any failure that the store does not explain fails the run. */
+    /** Determines the outcome of a transaction that has thrown. An unexpected exception fails the run. */
     static CompletableFuture<TransactionOutcome> outcomeOf(final PartitionedStore store, final Throwable thrown)
     {
         final Throwable cause = Causes.unwrap(thrown);
@@ -71,7 +71,9 @@ final class SimulatedStore
             CompletableFuture.completedFuture(TransactionOutcome.ABORTED) : CompletableFuture.failedFuture(cause);
     }
 
-    /** Whether a partition is missing. A restore drops the partitions that are newer than the backup. */
+    /**
+     * Whether the failure reports a missing partition. A restore drops the partitions that are newer than the backup.
+     */
     static boolean isDropped(final Throwable thrown)
     {
         return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);
@@ -107,7 +109,10 @@ final class SimulatedStore
                 })));
     }
 
-    /** Writes every key again. Such a transaction commits only if no other has left a lock or claim. */
+    /**
+     * Writes every key again. Such a transaction commits only if no other transaction has left a lock, or a claim (a
+     * short reservation of a contended key).
+     */
     private static CompletableFuture<List<KeyValue>> rewriteAll(final AsyncTransaction tx)
     {
         return tx.list(KeyRange.all()).thenApply(keys ->

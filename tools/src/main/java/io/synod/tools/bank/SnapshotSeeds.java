@@ -18,10 +18,10 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * The scenario {@code snapshot-reads}. Tellers move money with adds, and with a range delete and puts. Snapshot reads
- * must find the total, all acknowledged transfers, and the same keys when they read again later in descending order.
- * Other clients raise a counter and copy it to other partitions, and no snapshot may have a copy that is ahead of the
- * counter.
+ * Runs the simulation scenario {@code snapshot-reads}. Tellers move money with atomic adds, and sometimes reset the
+ * accounts with a range delete and a put. Each snapshot read must find the correct total and all acknowledged
+ * transfers. It must also find the same keys when it reads them again in descending order. Other clients increment a
+ * counter and copy it to another partition. In no snapshot may the copy be ahead of the counter.
  */
 public final class SnapshotSeeds
 {
@@ -41,7 +41,9 @@ public final class SnapshotSeeds
         return run(seed, null);
     }
 
-    /** Runs one seed, every fourth with consensus, and sends its trace to a consumer unless that is null. */
+    /**
+     * Runs one seed. Every fourth seed also simulates consensus. The trace goes to {@code lines}, unless that is null.
+     */
     public static TransactionSeeds.Result run(final long seed, final Consumer<String> lines)
     {
         final LogsSimulation simulation = seed % 4 == 0 ? simulation() : simulation().withoutConsensus();
@@ -99,7 +101,9 @@ public final class SnapshotSeeds
         return host.shared(AtomicLong.class, AtomicLong::new);
     }
 
-    /** Checks a snapshot. Tolerates timeouts, and a truncated history, which a clock jump or a restart can cause. */
+    /**
+     * Checks a snapshot. Tolerates timeouts, and also a truncated history, which can follow a clock jump or a restart.
+     */
     private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
     {
         final long least = acknowledged(host).get();

@@ -21,7 +21,7 @@ public final class TransactionSearch
     private final AtomicReference<String> failure = new AtomicReference<>();
     private final Map<String, Long> faults = new ConcurrentSkipListMap<>();
 
-    /** {@code runs} runs one seed. {@code scenario} is its name on the command line. */
+    /** {@code runs} runs one seed. {@code scenario} is the workload's name on the command line. */
     public TransactionSearch(
         final String scenario, final LongFunction<TransactionSeeds.Result> runs, final long fromSeed, final long seeds)
     {

@@ -7,14 +7,17 @@ import java.util.function.Consumer;
 
 import io.synod.simulation.LogsSimulation;
 
-/** Runs the partitioned store in a {@link LogsSimulation}. The seed also chooses the workload. */
+/**
+ * Runs the simulation scenario {@code transactions}, which tests the partitioned store in a {@link LogsSimulation}. The
+ * seed chooses the workload as well as the faults.
+ */
 public final class TransactionSeeds
 {
     /**
      * What a run has found.
      *
-     * @param failure   null if it passed.
-     * @param invariant the name of the workload; null if it passed.
+     * @param failure   a description of the failure; null if the run passed.
+     * @param invariant the name of the workload that failed; null if the run passed.
      * @param faults    how often each kind of fault occurred.
      */
     public record Result(String failure, String invariant, Map<String, Integer> faults)
@@ -39,19 +42,19 @@ public final class TransactionSeeds
         return run(seed, null);
     }
 
-    /** Returns one of the workloads that can run with consensus. */
+    /** Returns a workload, chosen by the seed, that also works when the simulation includes consensus. */
     public static LogsSimulation withConsensus(final long seed)
     {
         return seed % 2 == 0 ?
             new BankSimulation(seed, false, true).simulation() : new ListSimulation(seed, seed % 4 == 1).simulation();
     }
 
-    /** Runs one seed, and sends its trace to a consumer unless that is null. */
+    /** Runs one seed. The trace goes to {@code lines}, unless that is null. */
     public static Result run(final long seed, final Consumer<String> lines)
     {
         final String workload = WORKLOADS.get(Math.floorMod(seed, WORKLOADS.size()));
-        // Runs without consensus try many more schedules in the same time. The workloads with restores or a latency
-        // limit work only without it.
+        // Most runs do not simulate consensus, which lets them try many more schedules in the same time. The workloads
+        // with restores or with a latency limit cannot run with consensus at all.
         final boolean hasConsensus =
             Math.floorMod(seed, 5) == 2 && !"bank with restores".equals(workload) && !"contention".equals(workload);
         final LogsSimulation simulation = switch (workload)

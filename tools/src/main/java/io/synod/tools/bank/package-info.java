@@ -2,7 +2,7 @@
 /**
  * Workloads for the partitioned store, and their simulation under faults.
  * <p>
- * May import: the simulator's API, and that of the node, the store, messaging and transactions.
+ * May import: the simulator's API, and the APIs of the node, the store, messaging and transactions.
  */
 @Internal
 package io.synod.tools.bank;

@@ -23,7 +23,10 @@ public abstract class ClientCommand extends ToolCommand
         return config;
     }
 
-    /** Prints why the members do not respond, or the hint if probes do not show it. Returns the exit code. */
+    /**
+     * Probes the members, and prints why they do not respond. Prints {@code hint} instead if the probes find no cause.
+     * Returns the exit code.
+     */
     protected final int unreachable(final String hint)
     {
         return printError(TimeoutDiagnosis.probe(config()).causeOr(hint), Exit.UNREACHABLE);

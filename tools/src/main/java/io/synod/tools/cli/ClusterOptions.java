@@ -51,7 +51,10 @@ public final class ClusterOptions
         return settings.isSetOnCommandLine(name);
     }
 
-    /** The options of a member with a gateway. The directory is null if the options file must name it. */
+    /**
+     * Returns the options for the member that a gateway command runs in its own process. If {@code directory} is null,
+     * the options file must name the data directory.
+     */
     public Properties toMember(final int id, final Path directory)
     {
         final Map<String, String> given = new HashMap<>();

@@ -10,7 +10,7 @@ import io.synod.failure.Reason;
 import io.synod.node.ClientConfig;
 import io.synod.support.Causes;
 
-/** Ends a command with one line and an exit code. */
+/** An exception that ends a command with a one-line message and an exit code, without a stack trace. */
 public final class CommandFailure extends RuntimeException
 {
     private static final long serialVersionUID = 1;
@@ -23,7 +23,7 @@ public final class CommandFailure extends RuntimeException
         this.exitCode = exitCode;
     }
 
-    /** Returns the result of a request to the catalog, or ends the command. */
+    /** Waits for a request to the catalog of named logs. Throws a {@code CommandFailure} if it fails or times out. */
     public static <T> T await(final CompletableFuture<T> request, final ClientConfig config, final long timeoutNs)
         throws InterruptedException
     {

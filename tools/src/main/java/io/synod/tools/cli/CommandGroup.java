@@ -3,7 +3,7 @@ package io.synod.tools.cli;
 
 import picocli.CommandLine.Command;
 
-/** A command that only groups subcommands. Without one, it prints its usage. */
+/** A command that only groups subcommands. If no subcommand is given, it prints its usage. */
 @Command(synopsisSubcommandLabel = "COMMAND")
 public abstract class CommandGroup extends ToolCommand
 {

@@ -22,8 +22,8 @@ public final class Exit
     public static final int INCOMPLETE = 5;
 
     /**
-     * With {@code --service}: the address or the directory is in use, or a name is not known yet. The member may be
-     * started again. systemd and sendmail call this code {@code TEMPFAIL}.
+     * The member may start at a later attempt: its address or directory is in use, or a host name does not resolve yet.
+     * Used only with {@code --service}. systemd and sendmail call this code {@code TEMPFAIL}.
      */
     public static final int LATER = 75;
 

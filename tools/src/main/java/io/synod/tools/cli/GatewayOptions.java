@@ -25,8 +25,8 @@ import static io.synod.options.OptionType.DURATION;
 import static io.synod.options.OptionType.PATH;
 
 /**
- * Declares the options of the gateways. They share an options file with those of the member, and
- * {@code docs/reference/options.md} is generated from both.
+ * Declares the options of the gateways. They are read from the same file as the member's options. {@code
+ * docs/reference/options.md} is generated from both sets of declarations.
  */
 public final class GatewayOptions
 {
@@ -120,7 +120,7 @@ public final class GatewayOptions
         return List.copyOf(ALL);
     }
 
-    /** Removes the options of the gateways from an options file, and returns them. */
+    /** Removes the options of the gateways from the properties of an options file, and returns the removed options. */
     public static Properties takeFrom(final Properties properties)
     {
         final Properties taken = new Properties();

@@ -8,15 +8,18 @@ import java.util.Queue;
 
 import io.synod.support.Daemon;
 
-/** Reads lines as bytes on a dedicated thread, so that the thread that polls an appender never waits for a pipe. */
+/**
+ * Reads lines of input as bytes on a dedicated thread, and queues them. The thread that appends the lines must keep
+ * polling its appender, so it cannot wait for a slow pipe.
+ */
 public final class LineFeed
 {
     private static final int MAX_LINES = 1 << 14;
     private static final int MAX_BYTES = 32 << 20;
 
     /**
-     * The lines that wait to be polled; guarded by this. There are at most {@link #MAX_LINES} lines, and {@link
-     * #MAX_BYTES} bytes unless a single line is longer.
+     * The lines that wait to be polled; guarded by {@code this}. The queue holds at most {@link #MAX_LINES} lines and
+     * {@link #MAX_BYTES} bytes. A longer line is accepted only into an empty queue.
      */
     private final Queue<byte[]> lines = new ArrayDeque<>();
     private long bytes;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 
-/** Cuts a stream into lines of bytes, without their LF or CRLF. It never waits for more than the line it returns. */
+/** Splits a stream into lines of bytes, without their LF or CRLF. It never waits for input beyond the end of a line. */
 final class LineReader
 {
     private static final int MAX_LINE_LENGTH = 16 << 20;

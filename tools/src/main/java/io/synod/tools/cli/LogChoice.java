@@ -9,7 +9,7 @@ import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 
-/** The option with which a command works on a named log instead of the cluster's main log. */
+/** The {@code --log} option, which makes a command work on a named log instead of the cluster's main log. */
 public final class LogChoice
 {
     @Option(
@@ -19,7 +19,10 @@ public final class LogChoice
         description = "Uses this named log; see 'synod log'. Default: the cluster's main log.")
     private String name;
 
-    /** A {@link ClusterAdmin} for the chosen log, and the client to close with it (null for the main log). */
+    /**
+     * A {@link ClusterAdmin} for the chosen log, and the client that must be closed together with it. The client is
+     * null for the main log.
+     */
     public record Admin(ClusterAdmin admin, SynodClient client) implements AutoCloseable
     {
         @Override
@@ -29,7 +32,7 @@ public final class LogChoice
         }
     }
 
-    /** Returns the chosen log, which is closed with the client. */
+    /** Returns the chosen log, which stays open until the client is closed. */
     public OrderedLog of(final SynodClient client, final ClientConfig config, final long timeoutNs)
         throws InterruptedException
     {

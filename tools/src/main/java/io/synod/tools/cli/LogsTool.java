@@ -16,7 +16,10 @@ import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.support.Causes;
 
-/** The base of the commands that use several named logs: a client, a timeout, and the exit codes of failures. */
+/**
+ * The base of the commands that use several named logs. It connects a client, provides {@code --timeout}, and maps
+ * failures to exit codes.
+ */
 public abstract class LogsTool extends ClientCommand
 {
     @Option(
@@ -28,7 +31,9 @@ public abstract class LogsTool extends ClientCommand
 
     private SynodClient connected;
 
-    /** Returns the exit code. An {@link IllegalArgumentException} is reported as a usage error. */
+    /**
+     * Runs the command, and returns its exit code. An {@link IllegalArgumentException} is reported as a usage error.
+     */
     public abstract int run(NamedLogs logs) throws InterruptedException;
 
     @Override

@@ -119,8 +119,9 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * Stops a member when its process is asked to exit. If the journal cannot be synced, because the directory was
-     * deleted or the disk has failed, this prints one line. {@code stop} closes the member and returns the exit code.
+     * Stops a member when its process is asked to exit, by calling {@code stop}, which returns the exit code. If {@code
+     * stop} throws, this prints a one-line error. That happens if the journal cannot be synced, because the directory
+     * was deleted or the disk has failed.
      */
     public static int stop(final IntSupplier stop, final CommandLine commandLine)
     {
@@ -150,7 +151,9 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
     }
 
-    /** Explains an error, without its cause. It adds words for the exceptions whose message is only a file name. */
+    /**
+     * Describes an error, ignoring its cause. If the exception's message is only a file name, this adds an explanation.
+     */
     public static String describe(final IOException problem)
     {
         if (problem instanceof AccessDeniedException)

@@ -45,8 +45,8 @@ public class OptionSettings
     private CommandSpec spec;
 
     /**
-     * Returns all options that were given for a member. The map contains the options that have dedicated flags; a null
-     * value means that the flag was not given.
+     * Returns all options that were given for a member. {@code commandLine} contains the options that have dedicated
+     * flags; a null value means that the flag was not given.
      */
     public Properties ofMember(final Map<String, String> commandLine)
     {
@@ -54,13 +54,13 @@ public class OptionSettings
     }
 
     /**
-     * As {@link #ofMember}, for a client. If the file is that of a member, only the options that both have in common
-     * are used. Options of gateways are left out.
+     * As {@link #ofMember}, for a client. If the file is that of a member, only its {@link #SHARED} options are used.
+     * Options of gateways are left out.
      */
     Properties ofClient(final Map<String, String> commandLine)
     {
         final Properties properties = file == null ? new Properties() : Options.read(file);
-        // A file that all members share has no memberId.
+        // Either option identifies a member's file. Check both, because a file that all members share has no memberId.
         if (properties.containsKey("memberId") || properties.containsKey("dataDirectory"))
         {
             properties.keySet().retainAll(SHARED);

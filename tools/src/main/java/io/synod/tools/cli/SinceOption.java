@@ -13,8 +13,8 @@ import io.synod.options.OptionText;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads a point in time: an ISO 8601 time with a zone, or a duration before now. A bare number and a time without a
- * zone are rejected, because a wrong guess would print the wrong commands without any sign of it.
+ * Reads a point in time: an ISO 8601 time with a zone, or a duration before now. A bare number or a time without a zone
+ * is rejected. Guessing its unit or zone could silently select the wrong part of the log.
  */
 public final class SinceOption implements ITypeConverter<Instant>
 {

@@ -31,9 +31,10 @@ public final class StandardOutput extends FilterOutputStream
     }
 
     /**
-     * Runs a command with this process's output. The output is UTF-8 in every locale, because most clients append
-     * UTF-8. The command line is created here, because picocli captures {@code System.out} at that moment. Returns the
-     * command's exit code, or {@link Exit#FINDING} if it succeeded but its output could not be written.
+     * Runs a command that prints to this process's standard output and error. The output is UTF-8 in every locale,
+     * because most clients append UTF-8 text. The command line is passed as a supplier, because picocli captures {@code
+     * System.out} on creation, and this method must replace that stream first. Returns the command's exit code, or
+     * {@link Exit#FINDING} if it succeeded but its output could not be written.
      */
     public static int execute(final Supplier<CommandLine> commandLine, final String... args)
     {
@@ -75,8 +76,8 @@ public final class StandardOutput extends FilterOutputStream
     }
 
     /**
-     * Whether the output is a pipe, whose reader may stop early, as head does. A write error's message cannot show
-     * that, because it depends on the locale.
+     * Whether the output is a pipe. A failed write is then no error, because the reader may stop early, as head does.
+     * The exception's message cannot be used to detect a closed pipe, because it depends on the locale.
      */
     private static boolean isPipe()
     {

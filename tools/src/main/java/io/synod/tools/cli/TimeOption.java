@@ -8,8 +8,8 @@ import io.synod.node.Options;
 import io.synod.protocol.ConfigException;
 
 /**
- * Reads times on the command line, in nanoseconds: {@code 10s} or {@code 500ms}, as in a file of options. What a number
- * without a unit means depends on the command.
+ * Converts durations on the command line to nanoseconds. They are written as in an options file, such as {@code 10s} or
+ * {@code 500ms}. The meaning of a number without a unit depends on the command.
  */
 public final class TimeOption
 {

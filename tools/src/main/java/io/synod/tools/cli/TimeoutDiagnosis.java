@@ -14,7 +14,7 @@ import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
-/** Explains why a command got no response, as far as probing the members shows it for certain. */
+/** Probes the members to explain why a command got no response. It names a cause only if the probes prove it. */
 public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, String noteOnCredentials)
 {
     public TimeoutDiagnosis(final List<MemberAddress> members, final Probes probes)
@@ -53,8 +53,8 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
     }
 
     /**
-     * The cause if it is known, or else the hint. If only some members are down, it names them before the hint, because
-     * they do not explain why the others are silent.
+     * Returns the cause if it is known, or else the hint. If only some members are down, they are listed before the
+     * hint. The hint is still needed then, because the silence of the other members is unexplained.
      */
     public String causeOr(final String hint)
     {

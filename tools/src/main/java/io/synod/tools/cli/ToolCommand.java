@@ -45,8 +45,9 @@ public abstract class ToolCommand implements Callable<Integer>
     }
 
     /**
-     * Warns about each of these options that was given. Use it for combinations that an earlier release accepted, and
-     * whose exit code must not change. A new option that cannot take effect is a {@link #mistake}.
+     * Prints a warning that an option is ignored, for each of these options that was given. Use it for combinations
+     * that an earlier release accepted, and whose exit code must not change. For a new option that cannot take effect,
+     * throw a {@link #mistake} instead.
      */
     protected final void warnIgnored(final String reason, final String... options)
     {

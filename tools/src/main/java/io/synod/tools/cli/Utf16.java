@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 
 /**
- * Recognizes UTF-16 input by its first line. Split at LF bytes, such input would be stored with a stray zero in each
- * line. Commands may be binary, so a zero byte alone proves nothing.
+ * Recognizes UTF-16 input by its first line, so that it can be rejected. Splitting such input at LF bytes would store a
+ * stray zero byte in each line. A zero byte alone does not prove UTF-16, because commands may be binary.
  */
 final class Utf16
 {
@@ -21,7 +21,7 @@ final class Utf16
      * Returns whether the input is UTF-16.
      *
      * @param line        the bytes before the first LF.
-     * @param hasLineFeed false if the input ended without one.
+     * @param hasLineFeed false if the input ended without an LF.
      * @param next        the byte after the LF, or {@link #UNKNOWN}.
      */
     static boolean isFirstLine(final byte[] line, final boolean hasLineFeed, final int next)
@@ -38,7 +38,8 @@ final class Utf16
         {
             return next == 0 && isText(line, false);
         }
-        // Without the zero of the line feed, only Latin letters are evidence: every second byte is zero.
+        // The byte after the LF, which is zero in UTF-16LE, is unknown. So rely on Latin text, in which every second
+        // byte is zero.
         return line.length >= 4 && (isLatin(line, false) || (!hasLineFeed && isLatin(line, true)));
     }
 
@@ -58,7 +59,10 @@ final class Utf16
         return mark == 0xFEFF || mark == 0xFFFE;
     }
 
-    /** Whether the line is text in UTF-16 but not in UTF-8. Two ASCII letters also form a Chinese character. */
+    /**
+     * Whether the line is printable as UTF-16 but not as UTF-8. The second test is needed because two ASCII letters,
+     * read as UTF-16, also form a Chinese character.
+     */
     private static boolean isText(final byte[] line, final boolean isBigEndian)
     {
         final int length = line.length & ~1;

@@ -25,9 +25,9 @@ import io.synod.tools.cli.ServiceCommand;
 import io.synod.tools.cli.ToolCommand;
 
 /**
- * The base of {@code synod etcd} and {@code synod zookeeper}, with the flags that they share. These commands run a
- * {@link Server} with their gateway: with a member, as a client of remote members, or, without options, with a
- * temporary cluster of one.
+ * The base of {@code synod etcd} and {@code synod zookeeper}, with the flags that they share. Each runs its gateway in
+ * a {@link Server}, in one of three modes. The gateway runs next to a member in the same process, or as a client of
+ * remote members. If no cluster is specified, it runs on a temporary single-member cluster.
  * <p>
  * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
  */
@@ -77,7 +77,7 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
     /** Overrides options with the flags that only this command has. */
     protected abstract OptionValues applyFlags(OptionValues values);
 
-    /** A client command to try with an endpoint without TLS. */
+    /** Returns an example client command that the user can try against this endpoint, which has no TLS. */
     protected abstract String example(String endpoint);
 
     @Override
@@ -108,11 +108,13 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         out().println(name() + ": " + line);
     }
 
-    /** Chooses among the three modes (member, client, cluster of one), and prints the command's messages. */
+    /**
+     * Chooses among the three modes (member, client, single-member trial cluster), and prints the command's messages.
+     */
     private final class GatewayFront implements Server.Front
     {
         private volatile Path temporary;
-        /** The options of a cluster of one, which are chosen once; null in the other modes. */
+        /** The options of the single-member trial cluster, which a reload reuses; null in the other modes. */
         private ServerOptions trial;
         private boolean usesTls;
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 import io.synod.options.OptionValues;
 import io.synod.tools.cli.GatewayOptions;
 
-/** The flags that all servers have for their gateways, under the names that etcd uses. */
+/** The TLS and CORS flags for gateways, which all server commands share. They have the same names as etcd's flags. */
 public final class GatewayFlags
 {
     @Option(
@@ -49,7 +49,9 @@ public final class GatewayFlags
         return with(values, GatewayOptions.ETCD_CORS, "--cors", origins);
     }
 
-    /** Overrides an option with a flag, whose value is null if the flag was not given. */
+    /**
+     * Overrides an option with a flag's value. Changes nothing if the value is null, because the flag was not given.
+     */
     public static <T> OptionValues with(
         final OptionValues values, final io.synod.options.Option<T> option, final String flag, final T value)
     {

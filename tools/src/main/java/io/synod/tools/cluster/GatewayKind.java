@@ -12,8 +12,8 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.GatewayOptions;
 
 /**
- * The protocols that a server can offer. A member runs the state machine of its last enabled gateway, which includes
- * the state machines of the earlier constants.
+ * The protocols that a server can offer through a gateway. The order of the constants matters: each one's state machine
+ * includes those of the constants before it. A member therefore runs only that of the last enabled gateway.
  */
 public enum GatewayKind
 {
@@ -23,9 +23,9 @@ public enum GatewayKind
 
     final String product;
     final String usualAddress;
-    /** The name of the state that the members must have, for messages. */
+    /** What the members must host for this gateway, as named in error messages. */
     final String state;
-    @SuppressWarnings("ImmutableEnumChecker") // A declaration never changes once it is complete.
+    @SuppressWarnings("ImmutableEnumChecker") // An Option never changes once it is declared.
     final Option<String> listen;
 
     GatewayKind(final String product, final Option<String> listen, final String usualAddress, final String state)

@@ -11,8 +11,9 @@ import io.synod.support.Daemon;
  * Handles SIGHUP, which a server receives when it is to reload its options or when its terminal is closed. By default
  * the JVM would exit.
  * <p>
- * The launcher script cannot cover the JVM's own startup by ignoring the signal, because the JVM refuses a handler for
- * a signal that was ignored when it started. So {@code synod.service} waits for the thread {@value #THREAD} instead.
+ * SIGHUP still kills a JVM that has not installed the handler yet. The systemd unit {@code synod.service} therefore
+ * delays reloads until the thread {@value #THREAD} exists. The launcher script cannot simply ignore the signal, because
+ * the JVM refuses to handle a signal that was ignored when it started.
  */
 public final class Hangup
 {
@@ -36,7 +37,7 @@ public final class Hangup
         }
     }
 
-    /** Sets the one listener of this process. It is called once for all signals that have arrived so far. */
+    /** Sets the one listener of this process. Signals that have queued up cause only a single call. */
     static void listen(final Runnable listener)
     {
         LISTENER.complete(listener);
@@ -65,7 +66,7 @@ public final class Hangup
     {
         try
         {
-            // By reflection, because the compiler warns at each use of this class, and the warning cannot be
+            // Use reflection, because the compiler warns at each use of sun.misc.Signal, and the warning cannot be
             // suppressed. The JDK has no other API for signals.
             final Class<?> signal = Class.forName("sun.misc.Signal");
             final Class<?> handler = Class.forName("sun.misc.SignalHandler");

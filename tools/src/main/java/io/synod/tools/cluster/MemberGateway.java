@@ -12,7 +12,10 @@ import io.synod.node.SynodNode;
 import io.synod.options.OptionValues;
 import io.synod.protocol.ConfigException;
 
-/** Internal. A gateway that {@link Server} runs. The gateways' jars provide it through a {@code ServiceLoader}. */
+/**
+ * The interface through which {@link Server} runs a gateway. Each gateway's jar provides an implementation through
+ * {@code ServiceLoader}. This is not public API.
+ */
 public interface MemberGateway extends AutoCloseable
 {
     GatewayKind kind();

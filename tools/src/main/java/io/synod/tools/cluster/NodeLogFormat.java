@@ -24,16 +24,24 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** The node's logger. A field refers to it, because the JDK otherwise drops a logger together with its filter. */
+    /**
+     * The node's logger. This field keeps it reachable, or the JDK could garbage-collect the logger, and its filter
+     * with it.
+     */
     private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
-    /** Redirects the node's log. It uses a filter, because handlers are closed while the JVM is still shutting down. */
+    /**
+     * Redirects the node's log to {@link #out}. This uses a filter rather than a handler, because the JDK closes
+     * handlers while the JVM is still shutting down.
+     */
     void captureLog()
     {
         NODE_LOGGER.setFilter(this::print);
     }
 
-    /** Prints a line of the process itself, whatever {@code logLevel} is. */
+    /**
+     * Prints a message from the server command rather than from the node. The {@code logLevel} option does not apply.
+     */
     void info(final String text)
     {
         print(clock.instant(), Level.INFO, subject + ": " + text);

@@ -33,10 +33,10 @@ import io.synod.tools.cli.Mistakes;
  */
 final class Server
 {
-    /** How often to poll for a fault. A node that is out of memory may have no thread left to report one. */
+    /** How often to poll for a fault. A node that is out of memory may have no thread left to report the fault. */
     private static final long POLL_INTERVAL_MS = 50;
 
-    /** What a command contributes: its flags, and the lines that it prints. */
+    /** The part of a server that is specific to one command: it reads the command's flags, and prints its messages. */
     interface Front
     {
         /** Reads the options file and the command line, at startup and at each SIGHUP. */
@@ -48,7 +48,9 @@ final class Server
             log.printListening(kind, endpoint);
         }
 
-        /** Whether the member is a temporary one for a first trial, and so is not announced in the log. */
+        /**
+         * Whether the member is a single-member cluster for trying out a gateway. Its startup line is then not logged.
+         */
         default boolean isTrial()
         {
             return false;
@@ -192,7 +194,8 @@ final class Server
         }
         catch (final ConfigException ex)
         {
-            // Requests also fail when the log stops. In that case, report why it stopped instead.
+            // The check also fails if the server is stopping or the member has failed. That cause is then reported
+            // instead.
             if (!isStopping && fault() == null)
             {
                 throw ex;
@@ -228,7 +231,7 @@ final class Server
         return log instanceof SynodNode node ? node.fault() : null;
     }
 
-    /** Closes everything, or waits for the thread that is doing so already. Returns the exit code. */
+    /** Closes everything, and returns the exit code. If another thread is already closing the server, waits for it. */
     private synchronized int close()
     {
         isStopping = true;

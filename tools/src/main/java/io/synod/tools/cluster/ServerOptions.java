@@ -15,7 +15,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.GatewayOptions;
 
 /**
- * What a {@link Server} runs.
+ * The options of a {@link Server}: which gateways it runs, and whether it runs a member or connects as a client.
  *
  * @param member   options of the member in this process; null if the gateways are clients of remote members.
  * @param client   how to reach remote members; null if there is a member in this process.
@@ -30,15 +30,18 @@ public record ServerOptions(
     private static final String COMMAND_LENGTH = "limits.maxCommandLength";
     private static final String BATCH_LENGTH = "limits.maxBatchLength";
 
-    /** The default with gateways: etcd requests have up to 1.5 MiB, and ZooKeeper requests up to 1 MiB. */
+    /**
+     * The default command length limit with an etcd or ZooKeeper gateway. Requests can be up to 1.5 MiB long from etcd
+     * clients, and 1 MiB from ZooKeeper clients.
+     */
     private static final String GATEWAY_COMMAND_LENGTH = "1600k";
     private static final String GATEWAY_BATCH_LENGTH = "1604k";
 
     /**
      * Reads the options of a member and its gateways.
      *
-     * @param given the options file, with what the command line sets for the member.
-     * @param flags applies what the command line sets for the gateways.
+     * @param given the options from the file, overridden by the command line's options for the member.
+     * @param flags applies the command line's gateway flags.
      */
     public static ServerOptions ofMember(final Properties given, final UnaryOperator<OptionValues> flags)
     {
@@ -51,7 +54,8 @@ public record ServerOptions(
         {
             enableNamedLogs(member, gateways);
         }
-        // The Kafka gateway needs no higher limits, so members with and without it can have the same ones.
+        // Only the etcd and ZooKeeper gateways need higher length limits. Members with and without the Kafka gateway
+        // can therefore have the same limits.
         if (kinds.stream().allMatch(GatewayKind.KAFKA::equals))
         {
             return new ServerOptions(NodeSetup.load(member), null, gateways, kinds, null);
@@ -65,7 +69,8 @@ public record ServerOptions(
         }
         catch (final ConfigException tooLong)
         {
-            // These defaults conflict with another option. If the error had another cause, it is thrown again here.
+            // The higher limits may conflict with another option, so load the options without them. An error with any
+            // other cause is thrown again.
             final NodeSetup setup = NodeSetup.load(member);
             return new ServerOptions(setup, null, gateways, kinds, member.containsKey(COMMAND_LENGTH) ? null :
                 "requests to the gateways are limited to " + setup.config().limits().maxCommandLength() + " bytes " +
@@ -99,7 +104,9 @@ public record ServerOptions(
         return OptionValues.parse(GatewayOptions.takeFrom(properties), GatewayOptions.all());
     }
 
-    /** Rejects unknown options here, so that suggestions also cover the gateways' options, which a member lacks. */
+    /**
+     * Rejects unknown options. The member would reject them too, but its suggestions would omit the gateways' options.
+     */
     private static void rejectUnknown(final Properties given)
     {
         final List<String> known = new ArrayList<>(NodeSetup.optionNames());

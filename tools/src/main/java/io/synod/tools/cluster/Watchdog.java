@@ -8,8 +8,8 @@ import io.synod.support.Daemon;
 import io.synod.tools.cli.Exit;
 
 /**
- * Halts the process if it is still alive some time after a fault has stopped its member, because closing may hang or
- * run out of memory. A supervisor restarts the process only once it has exited.
+ * Halts the process if it is still alive some time after a fault has stopped its member. An orderly shutdown may hang
+ * or run out of memory, and a supervisor restarts the process only once it has exited.
  */
 public final class Watchdog
 {
@@ -33,7 +33,7 @@ public final class Watchdog
         Daemon.start("synod-watchdog", () -> run(fault, graceNs, halt));
     }
 
-    /** Allocates nothing, and depends on no other thread. */
+    /** Waits for a fault, and halts after the grace period. This allocates nothing, and depends on no other thread. */
     private static void run(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
     {
         while (fault.get() == null)

@@ -29,7 +29,10 @@ final class AppendRun implements AckHandler
     private static final long MAX_PARK_NS = 100_000;
     private static final long MAX_ITERATION_NS = 200_000_000L;
 
-    /** A line whose outcome is not printed yet. Refused lines queue too, so that outcomes keep the input's order. */
+    /**
+     * A line whose outcome is not printed yet. Refused lines are queued too, so that outcomes are printed in input
+     * order.
+     */
     private record Waiting(long lineNumber, long dueNs, boolean isRefused)
     {
     }
@@ -59,10 +62,10 @@ final class AppendRun implements AckHandler
     /**
      * Creates a run.
      *
-     * @param appender  used only by this run.
+     * @param appender  an appender that only this run uses.
      * @param printer   prints the outcomes, and is closed at the end; null for none.
      * @param isStopped whether the user has stopped the command.
-     * @param diagnosis   probes the members when the run gives up.
+     * @param diagnosis probes the members when the run gives up.
      */
     AppendRun(
         final Appender appender,

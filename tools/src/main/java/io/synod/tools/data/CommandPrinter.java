@@ -19,7 +19,10 @@ interface CommandPrinter extends CommandHandler
                 CommandText.escaped(CommandText.bytes(buffer, offset, length)));
     }
 
-    /** Prints one JSON object per line. A command that is not UTF-8 is in {@code base64} instead of {@code text}. */
+    /**
+     * Prints one JSON object per line. A command that is not UTF-8 gets the field {@code base64} instead of {@code
+     * text}.
+     */
     static CommandPrinter json(final PrintWriter out)
     {
         final JsonLines lines = new JsonLines(out);

@@ -9,7 +9,10 @@ import java.util.function.BooleanSupplier;
 
 import io.synod.support.Daemon;
 
-/** Prints lines on a dedicated thread, because the thread that polls an appender must not wait for a slow reader. */
+/**
+ * Prints lines on a dedicated thread. The thread that appends must keep polling its appender, so it cannot wait for a
+ * slow reader of the output.
+ */
 final class LinePrinter implements AutoCloseable
 {
     private static final int MAX_QUEUED = 1 << 14;
@@ -21,8 +24,8 @@ final class LinePrinter implements AutoCloseable
         1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon("synod-output"));
 
     /**
-     * The writer is buffered, and only this printer uses it until it is closed. Once {@code isStopping} returns true,
-     * {@link #close} no longer waits for the reader.
+     * Creates a printer for a buffered writer. Nothing else may use the writer until the printer is closed. Once {@code
+     * isStopping} returns true, {@link #close} no longer waits for the remaining lines to be printed.
      */
     LinePrinter(final PrintWriter out, final BooleanSupplier isStopping)
     {

@@ -43,7 +43,7 @@ public final class Pacer
         throw new ConfigException("--rate " + text + " must be a positive rate per second, for example 1000/s");
     }
 
-    /** Starts: the first command is due now. */
+    /** Starts the schedule. The first command is due now. */
     public void start(final long nowNs)
     {
         startNs = nowNs;
@@ -56,7 +56,7 @@ public final class Pacer
         return perSecond == 0 ? nowNs : startNs + (long)(taken * (SECOND_NS / perSecond));
     }
 
-    /** Makes the next command due now, and moves the later ones by the same time. */
+    /** Makes the next command due now, and brings the later ones forward by the same amount. */
     public void hurry(final long nowNs)
     {
         startNs -= Math.max(0, dueNs(nowNs) - nowNs);

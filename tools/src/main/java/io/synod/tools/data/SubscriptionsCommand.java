@@ -97,7 +97,8 @@ public final class SubscriptionsCommand extends ClientCommand
             }
             if (isAction("remove", 1) && !KeyFile.partyOf(config.transport().keys()).mayReadLog())
             {
-                // These credentials may not ask whether the name exists.
+                // Remove the name without checking that it exists, because these credentials may not list
+                // subscriptions.
                 return remove(admin, arguments.get(1));
             }
             final List<NamedPosition> all;

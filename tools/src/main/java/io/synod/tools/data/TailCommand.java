@@ -148,8 +148,8 @@ public final class TailCommand extends ClientCommand
         try (LogChoice.Admin open = log.openAdmin(config, timeoutNs))
         {
             final ClusterAdmin admin = open.admin();
-            // Wait a second for all members, and longer only until one has answered: a dead member must not delay the
-            // output.
+            // Wait one second for all members. Wait longer only if none has answered, because a dead member must not
+            // delay the output.
             List<ClusterAdmin.Answer> answers = admin.status(SECOND);
             final long deadlineNs = System.nanoTime() + timeoutNs;
             while (answers.stream().allMatch(answer -> answer.status() == null) &&

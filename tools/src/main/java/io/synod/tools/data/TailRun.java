@@ -24,8 +24,8 @@ import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
 
 /**
- * Prints the commands of a log, up to an end or indefinitely. Stops when {@code out} reports that its reader is gone.
- * {@code timeoutNs} is how long to wait while no member serves the subscription.
+ * Prints the commands of a log, either up to a given sequence or indefinitely. Stops when {@code out} reports that its
+ * reader is gone. {@code timeoutNs} is how long to wait while no member serves the subscription.
  */
 final class TailRun
 {
@@ -43,7 +43,10 @@ final class TailRun
     private final BooleanSupplier isStopped;
     private final long timeoutNs;
     private final boolean isFollowing;
-    /** The commands printed. A poll's result would include the duplicates skipped in an atomic appender's target. */
+    /**
+     * The number of commands printed. The result of a poll cannot be used instead. If the log is an atomic appender's
+     * target, that result also counts the duplicates that were skipped.
+     */
     private long printed;
 
     TailRun(
@@ -89,7 +92,7 @@ final class TailRun
         }
     }
 
-    /** Like {@link #run}, from a start that has to be looked up. */
+    /** Like {@link #run}, but from a start that the cluster must look up, such as a time. */
     int runFrom(final Start start, final long limit, final long endSequence) throws InterruptedException
     {
         return withSubscription(() -> log.subscribe(start, printer), open -> print(open, limit, endSequence));
@@ -98,14 +101,16 @@ final class TailRun
     /**
      * Like {@link #run}, but resumes a named subscription and saves its position.
      *
-     * @param start where a new name starts; null to use {@code fromSequence}, which may also skip forward.
+     * @param start where the subscription starts if its name is new. If null, {@code fromSequence} is used, which can
+     *     also move an existing subscription forward.
      */
     int runNamed(
         final String name, final Start start, final long fromSequence, final long limit, final long endSequence)
         throws InterruptedException
     {
         final boolean[] isPrinted = new boolean[1];
-        // The position moves when the handler returns, so the command must have left the buffer by then.
+        // Flush each command (checkError does that), because the subscription's position advances as soon as the
+        // handler returns.
         final CommandHandler flushing = (sequence, timeNs, sessionId, buffer, offset, length) ->
         {
             printer.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
@@ -171,7 +176,7 @@ final class TailRun
 
     /**
      * Subscribes on another thread, because the lookup of a start ignores both the timeout and Ctrl-C. Returns null
-     * after either; closing the log then ends the lookup.
+     * after a timeout or Ctrl-C. The lookup then ends when the log is closed.
      */
     private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
     {

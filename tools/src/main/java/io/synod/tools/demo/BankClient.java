@@ -19,7 +19,10 @@ import io.synod.support.Daemon;
 import io.synod.testkit.JavaProcess;
 import io.synod.transactions.TransactionOutcome;
 
-/** Drives a {@link BankClientMain}, and records its transactions. Those in flight when it is killed stay unknown. */
+/**
+ * The demo's handle on one {@link BankClientMain} process. It sends the process transactions to run, and records their
+ * outcomes. Transactions that are in flight when the process is killed keep an unknown outcome.
+ */
 final class BankClient extends JavaProcess
 {
     private static final int IN_FLIGHT = 4;
@@ -87,7 +90,10 @@ final class BankClient extends JavaProcess
         }
     }
 
-    /** Reads a line; null if it is incomplete. Half a line from a killed process would look like a shorter list. */
+    /**
+     * Reads a line, or returns null if it is incomplete. A killed process may leave half a line, which would be misread
+     * as a result with fewer elements.
+     */
     private static String wholeLine(final BufferedReader in) throws IOException
     {
         final StringBuilder line = new StringBuilder();

@@ -21,9 +21,9 @@ import io.synod.transactions.TransactionAbortedException;
 import io.synod.transactions.TransactionOutcome;
 
 /**
- * A client of the bank demo, in a process that the demo can kill. Each input line {@code ID PLAN} has a plan: reads of
- * lists and appends to them. The client runs the plan and a random transfer in one transaction, and prints {@code ID
- * OUTCOME RESULTS}.
+ * A client of the bank demo, in a process that the demo can kill. Each input line has the form {@code ID PLAN}, where
+ * the plan is a series of reads of lists and appends to lists. The client runs the plan and a random transfer in one
+ * transaction, and prints {@code ID OUTCOME RESULTS}.
  */
 final class BankClientMain
 {
@@ -64,7 +64,10 @@ final class BankClientMain
                 TransactionOutcome.ABORTED : TransactionOutcome.UNKNOWN) + " " + encode(plan));
     }
 
-    /** An append is {@code a,KEY,ELEMENT}; a read is {@code q,KEY} before it has run, then {@code r,KEY,ELEMENTS}. */
+    /**
+     * Encodes accesses as text, separated by semicolons. An append is {@code a,KEY,ELEMENT}. A read is {@code q,KEY}
+     * before it has run, and {@code r,KEY,ELEMENTS} afterwards.
+     */
     static String encode(final List<Access> accesses)
     {
         return accesses.stream().map(access ->

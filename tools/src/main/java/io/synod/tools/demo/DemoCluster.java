@@ -24,7 +24,10 @@ final class DemoCluster implements AutoCloseable
     final List<String> options = new ArrayList<>();
     final ClusterLauncher<DemoMember> launcher;
 
-    /** Chooses ports and creates the directory, a temporary one if {@code given} is null. Starts no process. */
+    /**
+     * Chooses ports and creates the data directory, but starts no process. If {@code given} is null, the directory is a
+     * temporary one.
+     */
     DemoCluster(final int count, final Path given)
     {
         members = FreePorts.members(count);
@@ -46,12 +49,15 @@ final class DemoCluster implements AutoCloseable
         return synod(arguments);
     }
 
-    /** Starts this program in another process. If it runs from its jar, the manifest has the main class and flags. */
+    /**
+     * Builds the command that runs {@code synod} in another process. When this program runs from its jar, the jar's
+     * manifest supplies the main class and the required JVM flags.
+     */
     private static ProcessBuilder synod(final List<String> arguments)
     {
-        // Several of these share the user's machine: use little memory and few threads.
+        // Several such processes share the user's machine, so each uses little memory and few threads.
         final List<String> flags = new ArrayList<>(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        // The class archive that the synod script has given to this process.
+        // Pass on the class data sharing archive that the synod script has given to this process.
         Stream.of(ProcessHandle.current().info().arguments().orElse(new String[0]))
             .filter(flag -> flag.matches("-XX:(SharedArchiveFile|AOTCache)=.*|-Xlog:(cds|aot).*"))
             .forEach(flags::add);

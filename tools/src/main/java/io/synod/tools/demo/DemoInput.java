@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 
 import io.synod.tools.cli.LineFeed;
 
-/** Supplies the demo's commands: the piped lines, and generated commands until the first line. Not thread-safe. */
+/**
+ * Supplies the demo's commands. They are the lines piped to standard input, or generated commands until the first line
+ * arrives. Not thread-safe.
+ */
 final class DemoInput
 {
     private static final int ACCOUNTS = 100;
@@ -15,7 +18,7 @@ final class DemoInput
     private boolean isGenerating;
     private int generated;
 
-    /** With {@code isGenerating}, it generates commands until a line arrives. {@code lines} may then be null. */
+    /** If {@code isGenerating} is true, commands are generated until a line arrives, and {@code lines} may be null. */
     DemoInput(final LineFeed lines, final boolean isGenerating)
     {
         this.lines = lines;

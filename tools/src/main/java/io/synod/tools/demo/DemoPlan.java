@@ -47,7 +47,10 @@ final class DemoPlan
         }
     }
 
-    /** Whether the input is known to be a terminal. An undetected one acts as an empty pipe until the user types. */
+    /**
+     * Whether standard input is known to be a terminal. A terminal that is not detected is treated as a pipe, which
+     * stays empty until the user types.
+     */
     private static boolean isTerminal()
     {
         try
@@ -60,7 +63,10 @@ final class DemoPlan
         }
     }
 
-    /** Chooses the source of commands. Call it once the members are up, when the first piped lines have arrived. */
+    /**
+     * Chooses the source of commands. Call it once the members are up, because the first piped lines have arrived by
+     * then.
+     */
     DemoInput source()
     {
         isPiped = lines != null && lines.waiting() > 0;

@@ -115,7 +115,7 @@ final class FailOver
         }
         else if (load.isDone())
         {
-            // The outcome of that command is unknown, so there is no time to measure.
+            // The first command after the kill has an unknown outcome, so the fail-over time cannot be measured.
             stage = Stage.ANSWERED;
         }
     }

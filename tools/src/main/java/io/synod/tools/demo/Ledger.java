@@ -5,7 +5,10 @@ import java.util.Arrays;
 
 import org.agrona.DirectBuffer;
 
-/** The commands that were offered, with their outcomes, by request id. */
+/**
+ * Records each command that the demo has offered, and its outcome, by request id. {@link OrderCheck} compares the log
+ * with these records.
+ */
 final class Ledger
 {
     private static final long PENDING = 0;

@@ -53,7 +53,7 @@ final class Load implements AckHandler
         isEnding = true;
     }
 
-    /** Whether a command was taken from the source but not offered. */
+    /** Whether the load has ended with a command that was taken from the source but not offered. */
     boolean isCutShort()
     {
         return isEnding && next != null;

@@ -18,9 +18,9 @@ import io.synod.support.MessageDigests;
 import io.synod.tools.cli.CommandText;
 
 /**
- * Reads the log from one member, and compares it with the {@link Ledger}: from the first acknowledged command on there
- * are no gaps, each acknowledged command is at its sequence and nowhere else, and there is no command that was not
- * offered.
+ * Reads the log from one member, starting at the first acknowledged command, and compares it with the {@link Ledger}.
+ * The log must have no gaps, and no command that was not offered. Each acknowledged command must appear exactly once,
+ * at the sequence with which it was acknowledged.
  */
 final class OrderCheck implements CommandHandler
 {
@@ -110,7 +110,7 @@ final class OrderCheck implements CommandHandler
         match(sequence, Ledger.hash(buffer, offset, length));
     }
 
-    /** Finds the request that belongs to this sequence. Requests with an unknown outcome may be missing. */
+    /** Finds the request that belongs to this sequence. Requests with an unknown outcome may be absent from the log. */
     private void match(final long sequence, final long hash)
     {
         while (nextRequest <= ledger.offered())

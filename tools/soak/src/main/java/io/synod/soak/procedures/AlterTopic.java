@@ -7,7 +7,10 @@ import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Changes the retention and the replicas of the topic under load, and changes them back. No record may be deleted. */
+/**
+ * Changes the retention and the replica count of the orders topic under load, and then changes them back. The limits
+ * are so high that no record may be deleted.
+ */
 final class AlterTopic implements Procedure
 {
     @Override

@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Restarts a member with its directory at another address. */
+/** Restarts a member at another network address. The member keeps its data directory. */
 final class ChangeAddress implements Procedure
 {
     @Override

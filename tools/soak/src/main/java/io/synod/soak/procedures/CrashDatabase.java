@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.testkit.TestDatabase;
 
-/** Crashes PostgreSQL or MariaDB under the sink and the XA transactions, and starts it again. */
+/** Crashes PostgreSQL or MariaDB while the JDBC sink and the XA transactions are running, and starts it again. */
 final class CrashDatabase implements Procedure
 {
     @Override

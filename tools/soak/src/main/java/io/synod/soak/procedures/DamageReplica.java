@@ -12,7 +12,10 @@ import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.NamedStore;
 import io.synod.soak.workloads.Orders;
 
-/** A member restarts with a damaged replica of a named log or of the catalog. No operator does anything about it. */
+/**
+ * Restarts a member with a damaged replica of a named log or of the catalog. The cluster must replace the replica
+ * without an operator's help.
+ */
 final class DamageReplica implements Procedure
 {
     private static final int CATALOG = 1;

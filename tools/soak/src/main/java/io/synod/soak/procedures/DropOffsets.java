@@ -4,7 +4,10 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Drops the log with the offsets of the topic's groups. They may repeat records, but must not skip any. */
+/**
+ * Drops the log that stores the offsets of the orders topic's consumer groups. The groups may then receive records
+ * again, but must not skip any.
+ */
 final class DropOffsets implements Procedure
 {
     @Override

@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Drops one partition of the topic. The errors of its clients must say how to continue. */
+/** Drops one partition of the orders topic. The errors that its clients get must explain how to continue. */
 final class DropPart implements Procedure
 {
     @Override
@@ -13,7 +13,8 @@ final class DropPart implements Procedure
         final String partition = Orders.logOf(rig.random().nextInt(AddPartitions.partitionsOfOrders(rig)));
         rig.drop("log", partition);
         rig.expectUnhealthySoon(partition + " is missing");
-        // Deployment scripts repeat this command. Whether it succeeds or not, no consumer may skip a record.
+        // Run "topic create" again, as a deployment script would. Whether it succeeds or not, no consumer may skip a
+        // record.
         rig.cluster().synod(Orders.CREATE);
     }
 }

@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Drops the topic while its clients are running, and creates it again. */
+/** Drops the orders topic while its clients are running, and creates it again. */
 final class DropTopic implements Procedure
 {
     @Override

@@ -19,7 +19,7 @@ final class ExceedRights implements Procedure
     {
         if (!rig.areMembersUpgraded())
         {
-            // The last release has no such credentials.
+            // The last release has no credentials with --grant.
             return;
         }
         final String other = Orders.GROUPS.get(0);

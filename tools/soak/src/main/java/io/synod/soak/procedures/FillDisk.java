@@ -7,7 +7,10 @@ import java.util.List;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Fills the disk of one member or of all, until the main log has used up its preallocated files, and frees it. */
+/**
+ * Fills the disk of one member or of all members, and appends until the main log has used up its preallocated files.
+ * Then frees the space again.
+ */
 final class FillDisk implements Procedure
 {
     @Override

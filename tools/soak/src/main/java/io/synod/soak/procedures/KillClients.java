@@ -3,7 +3,7 @@ package io.synod.soak.procedures;
 
 import io.synod.soak.rig.Rig;
 
-/** Kills the application, and starts it again. */
+/** Kills the application (the process that runs all workloads), and starts it again. */
 final class KillClients implements Procedure
 {
     @Override

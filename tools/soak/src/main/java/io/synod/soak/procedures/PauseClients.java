@@ -4,7 +4,10 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.ClientProcess;
 import io.synod.soak.rig.Rig;
 
-/** Pauses the application until a second process has taken over. Both then run for a while, and the second dies. */
+/**
+ * Pauses the application's process until a second process has taken over its work. Then lets both run for a while, and
+ * kills the second.
+ */
 final class PauseClients implements Procedure
 {
     @Override

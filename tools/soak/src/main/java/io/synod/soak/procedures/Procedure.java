@@ -6,7 +6,10 @@ import java.util.Locale;
 
 import io.synod.soak.rig.Rig;
 
-/** An operator's action, or a failure of a machine. Add a new one to {@link #all} to run it with every workload. */
+/**
+ * An operator's action or a machine failure that the soak test applies while all workloads run. List each new procedure
+ * in {@link #all}.
+ */
 public interface Procedure
 {
     static List<Procedure> all()
@@ -20,12 +23,15 @@ public interface Procedure
             new Split(), new CrashDatabase(), new ExceedRights(), new SetZones());
     }
 
-    /** The name of its class, as in {@code drop-part}. */
+    /** The class name in lower case with hyphens, such as {@code drop-part}. */
     default String name()
     {
         return getClass().getSimpleName().replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** Runs on a healthy cluster of three members. Must leave three members running, but need not wait for them. */
+    /**
+     * Runs on a healthy cluster of three members. Must leave three members running, but need not wait until they are
+     * healthy.
+     */
     void apply(Rig rig) throws Exception;
 }

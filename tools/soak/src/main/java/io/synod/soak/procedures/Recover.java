@@ -9,13 +9,15 @@ import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
 
 /**
- * Two of the three members are lost for good under load, and the operator recovers from the survivor, as
- * docs/operating/recovery.md says. The workloads cannot correct partial transactions or batches, so if the report lists
- * any, the operator restores a backup instead.
+ * Two of the three members are lost for good under load, and the operator recovers from the survivor, as described in
+ * docs/operating/recovery.md. If the report of {@code synod recover} lists partly applied transactions or batches, the
+ * operator restores a backup instead, because the workloads cannot correct them.
  */
 final class Recover implements Procedure
 {
-    /** The ledger permits the loss only of records confirmed at most this long before the failure, or after it. */
+    /**
+     * How far the survivor may lag. No record that was confirmed more than this long before the failure may be lost.
+     */
     private static final int MAX_LAG_SECONDS = 10;
     private static final int INCOMPLETE = 5;
 

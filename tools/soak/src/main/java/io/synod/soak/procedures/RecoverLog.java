@@ -9,9 +9,9 @@ import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
 /**
- * Two replicas of one log are damaged, and the operator continues it from the third, as docs/operating/membership.md
- * says. The survivor was part of the quorum for the last acknowledgements, so it has every record, and none may be
- * lost.
+ * Two replicas of one log are damaged, and the operator recovers the log from the third, as described in
+ * docs/operating/membership.md. No record may be lost, because the surviving replica was part of the quorum for the
+ * last acknowledgements.
  */
 final class RecoverLog implements Procedure
 {

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** A member loses its disk, and is replaced as docs/operating/membership.md says: by an operator, or automatically. */
+/** A member loses its disk, and is replaced by an operator or automatically. See docs/operating/membership.md. */
 final class ReplaceMember implements Procedure
 {
     private static final String READY = "/readyz passes too early";
@@ -42,7 +42,7 @@ final class ReplaceMember implements Procedure
         lacking.removeAll(member.replicas());
         rig.awaitHealthy();
         rig.awaitNoMoves();
-        // Other logs were dropped meanwhile, or have moved away.
+        // Ignore the logs that were dropped or moved to other members in the meantime.
         lacking.retainAll(member.replicas());
         if (!lacking.isEmpty())
         {
@@ -50,7 +50,10 @@ final class ReplaceMember implements Procedure
         }
     }
 
-    /** Polls often, to see the member as Kubernetes does when it evicts the next pod. */
+    /**
+     * Waits up to 10 seconds for the member to report that it is ready. Polls often, to see the member's state at the
+     * moment when Kubernetes would evict the next pod.
+     */
     private static boolean becomesReady(final Member member) throws InterruptedException
     {
         for (int i = 0; i < 100; i++)

@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/** Stops the consumers, and moves a group back, as docs/programming/consumers.md says. */
+/** Stops the consumers, and resets a group's offsets to the beginning. See docs/programming/consumers.md. */
 final class ResetGroup implements Procedure
 {
     @Override

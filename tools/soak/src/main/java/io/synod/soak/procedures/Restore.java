@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Takes a backup under load, and restores it a few seconds later, as docs/operating/backup.md says. */
+/** Takes a backup under load, and restores it a few seconds later, as described in docs/operating/backup.md. */
 class Restore implements Procedure
 {
     @Override
@@ -39,7 +39,7 @@ class Restore implements Procedure
         rig.synodUntilDone("backup --replace " + backup);
     }
 
-    /** Derives further restore options from the output of {@code restore --check}. Each starts with a space. */
+    /** Derives further restore options from the output of {@code restore --check}. Each option starts with a space. */
     String restoreOptions(final String check)
     {
         return "";
@@ -47,10 +47,10 @@ class Restore implements Procedure
 
     void onRestored(final Rig rig, final long stoppedNs)
     {
-        // By default, only the records after the backup are lost, which the ledger knows already.
+        // By default, only the records after the backup are lost, and the ledger already permits that loss.
     }
 
-    /** Leaves no member running. */
+    /** Shuts the cluster down before the restore. Must leave no member running. */
     void endCluster(final Rig rig) throws Exception
     {
         rig.cluster().members().forEach(member -> member.process().terminate());

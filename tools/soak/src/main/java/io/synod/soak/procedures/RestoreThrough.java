@@ -14,7 +14,7 @@ final class RestoreThrough extends Restore
         Pattern.compile("(?m)^  " + LOG + ": ends at \\d+; --through can be from (\\d+) to (\\d+)$");
 
     private long mistakeNs;
-    /** The log's last command before the mistake; 0 if the log is restored whole. */
+    /** The sequence number of the last command that the restore should keep, or 0 if the whole log is restored. */
     private long lastGood;
 
     @Override
@@ -26,7 +26,7 @@ final class RestoreThrough extends Restore
             rig.shell().print("  release 0.1.0 has no --through for named logs: restoring everything");
             return;
         }
-        // A backup of the log reaches every command that was acknowledged before it began.
+        // Find the log's current end by backing it up. A backup contains every command acknowledged before it began.
         final String mark = rig.newName("mark");
         mistakeNs = System.nanoTime();
         rig.synodUntilDone("backup --replace --log " + LOG + " " + mark);
@@ -40,7 +40,10 @@ final class RestoreThrough extends Restore
             .orElseThrow(() -> new IllegalStateException("there is no range for " + LOG + " in:\n" + check));
     }
 
-    /** Adjusts {@code --through}, because a snapshot may by now be newer than the last good command. */
+    /**
+     * Returns the {@code --through} option. If the backup's snapshot is newer than {@code lastGood}, the option names
+     * the earliest point that can be restored instead.
+     */
     @Override
     String restoreOptions(final String check)
     {

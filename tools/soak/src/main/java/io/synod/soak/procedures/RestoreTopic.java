@@ -10,8 +10,9 @@ import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
 /**
- * Backs up the topic under load, and restores it under another name, as docs/operating/restore-one-log.md says. The
- * copy's records and offsets must lie between the original's before and after the backup.
+ * Backs up the orders topic under load, and restores it under another name, as described in
+ * docs/operating/restore-one-log.md. The restored topic must have all records that the original had before the backup,
+ * and none that the original lacks afterwards. Its group offsets must not be lower than before the backup.
  */
 final class RestoreTopic implements Procedure
 {

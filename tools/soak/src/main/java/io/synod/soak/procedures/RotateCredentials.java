@@ -8,7 +8,7 @@ import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Grant;
 
-/** Rotates the cluster secret as docs/operating/security.md says, while all clients stay open. */
+/** Rotates the cluster secret as described in docs/operating/security.md, while all clients stay open. */
 final class RotateCredentials implements Procedure
 {
     @Override
@@ -26,7 +26,10 @@ final class RotateCredentials implements Procedure
         distribute(rig);
     }
 
-    /** Copies the changed key file to all members. Halfway, {@code doctor} must report that their files differ. */
+    /**
+     * Copies the changed key file to all members. While only the first member has the new file, {@code doctor} must
+     * report a problem.
+     */
     static void distribute(final Rig rig) throws Exception
     {
         final List<Member> members = rig.cluster().members();

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Gives each member a zone, replaces a member within its zone, loses that zone, and removes the zones again. */
+/**
+ * Gives each member a zone, replaces a member within its zone, takes that zone down for a while, and then removes the
+ * zone settings.
+ */
 final class SetZones implements Procedure
 {
     private static final Pattern PLACE = Pattern.compile("\"members\"\\s*:\\s*\\[\\s*([0-9, ]+?)\\s*]");
@@ -40,7 +43,7 @@ final class SetZones implements Procedure
         added.start("--set", zone);
         rig.awaitHealthy();
 
-        // Other procedures start members without a zone.
+        // Remove the zone settings, because the other procedures start members without a zone.
         for (final Member member : rig.cluster().members())
         {
             member.stop();
@@ -49,7 +52,7 @@ final class SetZones implements Procedure
         }
     }
 
-    /** Reports a problem until each log is on exactly one of the two members that share a zone. */
+    /** Returns a problem if a log is on both members, which share a zone, or if no log is on the added member yet. */
     private static List<String> crowdedLogs(final Rig rig, final Member old, final Member added) throws IOException
     {
         final String logs = rig.synod("log list --json");

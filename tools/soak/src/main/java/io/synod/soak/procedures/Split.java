@@ -4,7 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Bank;
 
-/** Splits a partition of the bank while transfers run. */
+/** Splits a partition of the {@link Bank}'s store while transfers run. */
 final class Split implements Procedure
 {
     @Override

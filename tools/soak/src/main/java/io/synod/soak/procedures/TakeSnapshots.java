@@ -4,7 +4,10 @@ package io.synod.soak.procedures;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/** Reloads the options and takes snapshots, so that later restarts, moves and backups begin with a snapshot. */
+/**
+ * Makes the members reload their options, and takes snapshots, so that later restarts, moves and backups begin with a
+ * snapshot.
+ */
 final class TakeSnapshots implements Procedure
 {
     @Override

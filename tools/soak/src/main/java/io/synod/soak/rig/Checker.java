@@ -17,7 +17,11 @@ import io.synod.soak.cluster.Outcome;
 import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.XaTransfers;
 
-/** Checks the three rules of docs/internals/soak.md after a procedure, and does what clients' errors advise. */
+/**
+ * Checks after each procedure that no record is lost or duplicated, that every consumer has received every record, and
+ * that the cluster is healthy (see docs/internals/soak.md). If a client has stopped, this class follows the advice in
+ * the client's error message, as an operator would.
+ */
 public final class Checker
 {
     private static final Pattern RESTORED_BRANCH =
@@ -28,8 +32,9 @@ public final class Checker
     /** The recovery steps that the current check has printed, so that none is printed twice. */
     private final Set<String> printed = new HashSet<>();
     /**
-     * How many drops and restores there had been when the check before the previous one ended. A client may notice a
-     * loss only after a lease has expired, so one loss may stop clients in two consecutive checks.
+     * The number of drops and restores up to the end of the check before the previous one. Only a later drop or restore
+     * excuses a stopped client. The window spans two checks, because a client may notice a loss only after a lease has
+     * expired.
      */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;
@@ -110,7 +115,10 @@ public final class Checker
         return all;
     }
 
-    /** Decides the XA branches whose decision a restore may have lost, and returns what is still in doubt. */
+    /**
+     * Commits or rolls back the XA branches whose decision a restore may have lost. Returns a problem if any branch was
+     * in doubt.
+     */
     private List<String> resolveBranches() throws IOException
     {
         final Outcome list = rig.cluster().synod("xa list --json");
@@ -124,8 +132,8 @@ public final class Checker
     }
 
     /**
-     * Whether the other database has committed rows that this one lacks. It checks several times, because the databases
-     * also differ briefly while a transaction commits.
+     * Whether the other database has committed rows that this one lacks. The rows are counted several times, because
+     * the databases also differ briefly while a transaction commits.
      */
     private boolean isCommittedElsewhere(final String database)
     {

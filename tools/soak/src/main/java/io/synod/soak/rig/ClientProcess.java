@@ -22,7 +22,10 @@ import io.synod.testkit.JavaProcess;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** One process of the {@link Application}, whose reports go to the ledger. */
+/**
+ * One process of the {@link Application}. This class sends it orders, and passes the events that it reports to the
+ * ledger.
+ */
 public final class ClientProcess extends JavaProcess
 {
     private static final long TIMEOUT_SECONDS = 300;
@@ -82,7 +85,8 @@ public final class ClientProcess extends JavaProcess
             {
                 final String[] fields = line.split("\t", -1);
                 final Event event = Event.valueOf(fields[0]);
-                // Omit the ids of audits, whose total size would be quadratic in the run's length.
+                // Omit the record ids that an audit found. Every audit lists all records, so the file would grow
+                // quadratically.
                 out.write((event == Event.FOUND ? line.substring(0, line.lastIndexOf('\t')) : line) + "\n");
                 out.flush();
                 onEvent(event, Long.parseLong(fields[1]), List.of(fields).subList(2, fields.length));

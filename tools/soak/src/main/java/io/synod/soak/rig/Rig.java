@@ -32,7 +32,10 @@ import io.synod.testkit.MariaDb;
 import io.synod.testkit.Postgres;
 import io.synod.testkit.TestDatabase;
 
-/** All that a procedure acts on: the cluster, the databases, the application and the ledger. */
+/**
+ * Everything that a procedure of the soak test acts on: the cluster, the databases, the application that runs the
+ * workloads, and the ledger that accounts for every record.
+ */
 public final class Rig
 {
     private static final Pattern LEADER = Pattern.compile("(?m)^(\\d+)=\\S+  leads");
@@ -49,13 +52,19 @@ public final class Rig
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
     private boolean areMembersUpgraded;
-    /** Whether clients get {@link Grant#least}. It changes only at a restart, as an open client keeps its rights. */
+    /**
+     * Whether clients get the {@link Grant#least} rights rather than {@link Grant#rights}. This changes only while the
+     * application is down, because an open client keeps its rights.
+     */
     private boolean usesLeastRights;
     private ClientProcess clients;
     private int names;
     private int losses;
 
-    /** Starts nothing yet. The cluster is founded with one version, and may be upgraded to the one under test. */
+    /**
+     * Creates the rig without starting anything. The cluster will be founded with the version {@code first}, and may be
+     * upgraded to {@code tested}.
+     */
     public Rig(
         final Shell shell, final Installation first, final Installation tested, final long seed, final Duration timeout)
     {
@@ -74,7 +83,7 @@ public final class Rig
     {
         databases.put("postgres", Postgres.launch());
         databases.put("mariadb", MariaDb.launch());
-        // This lets the script create its class archive, for all later commands.
+        // Let the synod script create its class data sharing archive, which speeds up all later commands.
         cluster.local("doctor --help").orThrow();
         cluster.local("keys new " + Cluster.KEYS).orThrow();
         for (final Grant grant : grants())
@@ -131,7 +140,7 @@ public final class Rig
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr"));
         settings.forEach((key, value) -> options.add("-Dsoak." + key + "=" + value));
-        // This module's classes and the libraries of other projects, but only that version of Synod.
+        // Take Synod's jars from the client version. Keep this module's classes and the third-party libraries.
         final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("synod-"))
             .collect(Collectors.joining(File.pathSeparator, clientVersion.clientClassPath() + File.pathSeparator, ""));
@@ -152,7 +161,7 @@ public final class Rig
         return process;
     }
 
-    /** Replaces the application's process, which has been killed, with one of the cluster's version. */
+    /** Starts the application again after it has been killed. The new process uses the cluster's version of Synod. */
     public void restartClients() throws IOException, InterruptedException
     {
         clientVersion = cluster.installation();
@@ -203,7 +212,7 @@ public final class Rig
         return databases.get(name);
     }
 
-    /** The source of all choices of the procedures. */
+    /** The seeded generator for all random choices of the procedures. */
     public Random random()
     {
         return random;
@@ -247,7 +256,7 @@ public final class Rig
         cluster.discard(member);
     }
 
-    /** Drops a log or a topic with a command, and permits the loss of its records in the ledger. */
+    /** Runs {@code synod log drop} or {@code synod topic drop}, and tells the ledger that the records may be lost. */
     public void drop(final String kind, final String name) throws IOException
     {
         shell.print("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
@@ -255,7 +264,7 @@ public final class Rig
         losses++;
     }
 
-    /** Permits, in the ledger, the losses of a successful restore. Call it before any member starts. */
+    /** Tells the ledger that a successful restore may have lost records. Call it before any member starts. */
     public void onRestored(final long backupNs, final long stoppedNs) throws IOException, InterruptedException
     {
         clients.require("restored");
@@ -263,7 +272,10 @@ public final class Rig
         losses++;
     }
 
-    /** Recovers a log whose survivor has every acknowledged record. Clients may stop, but no record may be lost. */
+    /**
+     * Recovers a log whose surviving replica has every acknowledged record. Clients may stop, but no record may be
+     * lost.
+     */
     public void recoverLog(final String name) throws IOException
     {
         shell.print("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
@@ -322,7 +334,10 @@ public final class Rig
         });
     }
 
-    /** Requires that {@code synod doctor} does not call the cluster healthy now, after a fault that it sees at once. */
+    /**
+     * Records a violation if {@code synod doctor} reports a healthy cluster. Use it after a fault that is visible at
+     * once.
+     */
     public void expectUnhealthy(final String fault) throws IOException, InterruptedException
     {
         expectUnhealthy(fault, Duration.ZERO);

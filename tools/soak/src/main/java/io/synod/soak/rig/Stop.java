@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  */
 record Stop(String task, String reason, String message)
 {
-    /** The reasons that name a drop or a restore as the cause. */
+    /** The reasons that identify a drop or a restore as the cause of the error. */
     private static final Set<String> AFTER_LOSS =
         Set.of("NO_SUCH_LOG", "CLUSTER_REPLACED", "INVALID_POSITION", "TRUNCATED");
     private static final Pattern COMMAND = Pattern.compile("['`]synod ((?:topic repair|group reset) [^'`]+)['`]");

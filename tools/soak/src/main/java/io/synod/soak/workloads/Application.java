@@ -29,8 +29,9 @@ import io.synod.soak.ledger.Guarantee;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The client process. It takes the orders {@code create}, {@code start}, {@code audit}, {@code restored} and
- * {@code resume TASK} from its standard input, answers each with {@link Event#DONE}, and exits when the input ends.
+ * The soak test's client process, which runs all workloads. It takes the orders {@code create}, {@code start}, {@code
+ * audit}, {@code restored} and {@code resume TASK} from its standard input, answers each with {@link Event#DONE}, and
+ * exits when the input ends.
  */
 public final class Application
 {
@@ -116,7 +117,7 @@ public final class Application
         return Objects.requireNonNull(System.getProperty("soak." + name), name);
     }
 
-    /** Whether this process has the jars of the last release, and so must not call newer API. */
+    /** Whether this process runs with the jars of the last release, and so must not call any newer API. */
     static boolean isReleased()
     {
         return Boolean.parseBoolean(setting("released"));
@@ -127,7 +128,7 @@ public final class Application
         return future.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Polls until an audit has read all that it must. */
+    /** Calls {@code poll} until an audit's reader is complete. Throws if the polls return no records for too long. */
     static void pollUntil(final Callable<Boolean> isComplete, final Callable<Integer> poll) throws Exception
     {
         long progressNs = System.nanoTime();
@@ -152,7 +153,8 @@ public final class Application
 
     private static SynodClient connect(final Grant grant, final String members)
     {
-        // With the default intervals, the retries of so many clients take a slow machine's CPU from the members.
+        // Retry less often than by default. On a slow machine, so many clients would otherwise starve the members of
+        // CPU.
         return SynodClient.builder(members).keys(Path.of(grant.file())).option("times.connectInterval", "500ms")
             .option("times.keepAliveInterval", "1s").option("times.retryInterval", "2s")
             .option("times.memberTimeout", "5s").connect();

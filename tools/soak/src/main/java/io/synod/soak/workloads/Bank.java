@@ -17,7 +17,10 @@ import io.synod.store.KeyValue;
 import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.Transaction;
 
-/** Transfers between accounts in a partitioned store. Each leaves a receipt, from which the balances follow. */
+/**
+ * A workload that transfers money between accounts in a partitioned store. Each transfer also writes a receipt, and the
+ * audit checks the balances against the receipts.
+ */
 public final class Bank implements Workload
 {
     public static final String STORE = "bank";
@@ -82,7 +85,10 @@ public final class Bank implements Workload
         return Map.of(STORE, checkedReceipts(bank.transact(tx -> tx.list(KeyRange.all()))));
     }
 
-    /** Returns the ids of the receipts among all keys, and reports a violation unless they explain the balances. */
+    /**
+     * Returns the ids of the receipts, given all keys of the store. Reports a violation if the balances do not match
+     * the receipts.
+     */
     static List<String> checkedReceipts(final List<KeyValue> keys)
     {
         final Map<String, Long> unexplained = new TreeMap<>();

@@ -15,13 +15,13 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.Transaction;
 
 /**
- * Uses what release 0.2.0 has added on the {@link Bank}: transfers with adds, reverse scans and range deletes, and
- * snapshot reads with read-only credentials.
+ * Runs the store features that are new in release 0.2.0 against the {@link Bank}'s store. Its transfers use atomic
+ * adds, reverse scans and range deletes. Its reports use snapshot reads with read-only credentials.
  */
 public final class BankReports implements Workload
 {
     private static final Grant READER = new Grant("bank-reader", "--may read --logs " + Bank.STORE + "/");
-    /** The reasons that mean that the members are not upgraded yet, or that the read should be retried. */
+    /** The failures after which a step is simply retried, for example because the members are not upgraded yet. */
     private static final Set<Reason> EXPECTED = Set.of(Reason.UNSUPPORTED, Reason.TRUNCATED, Reason.CLUSTER_REPLACED);
 
     private interface Step
@@ -57,7 +57,10 @@ public final class BankReports implements Workload
         });
     }
 
-    /** Also deletes the account's receipts and writes them again, which must not lose any. */
+    /**
+     * Makes one transfer. Also deletes some receipts of the paying account and writes them again, which must not lose
+     * any.
+     */
     private static String transfer(final Transaction tx, final String from, final String to, final String id)
     {
         final KeyRange range = KeyRange.prefix(from + "/");

@@ -16,7 +16,10 @@ import io.synod.topics.Producer;
 import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
-/** Copies each order into another topic exactly once, with {@code Topic.transform}. It starts after the upgrade. */
+/**
+ * Copies each order into another topic exactly once, with {@code Topic.transform}. This workload does not run with the
+ * jars of the last release.
+ */
 final class Copies implements Workload
 {
     static final String GROUP = "copier";

@@ -39,8 +39,9 @@ final class DeadLetters implements Workload
         }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
-            // A failure that stops only its partition provides just a message. So the second listener stops as a whole,
-            // and its exception reaches the operator.
+            // The first listener confines a failure to its partition, where only the message is available. After an
+            // unexpected failure, a second listener therefore runs that stops as a whole, so that its exception reaches
+            // the operator.
             for (final boolean isConfined : List.of(true, false))
             {
                 new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)

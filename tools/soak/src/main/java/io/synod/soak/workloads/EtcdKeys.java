@@ -125,7 +125,7 @@ final class EtcdKeys implements Workload
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        // A put that was applied twice leaves version 2.
+        // List each id once per version of its key, so that a put that was applied twice appears as a duplicate.
         return Map.of(STREAM, KEY.matcher(call("kv/range", RANGE)).results()
             .flatMap(key -> Collections.nCopies(Integer.parseInt(key.group(3)), idOf(key)).stream()).toList());
     }

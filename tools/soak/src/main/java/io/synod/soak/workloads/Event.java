@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** What the application reports. A line has the event, the time, and the fields named here, separated by tabs. */
+/**
+ * The events that the application reports on its standard output. Each is one line of tab-separated fields: the event's
+ * name, the time, and the fields listed in the constant's comment.
+ */
 public enum Event
 {
     /** Consumer, stream, guarantee. */

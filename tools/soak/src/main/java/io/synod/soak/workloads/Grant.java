@@ -5,15 +5,15 @@ package io.synod.soak.workloads;
  * The credentials of one client.
  *
  * @param name   the client's name.
- * @param rights the options of {@code synod keys client} that the last release knows.
- * @param least  the options for the least rights, once no member or client runs that release.
+ * @param rights the client's rights, as options of {@code synod keys client} that the last release supports.
+ * @param least  the options for the narrowest rights. They are used once no member or client runs the last release.
  */
 public record Grant(String name, String rights, String least)
 {
-    /** For creating objects that only the Java API can create. */
+    /** The client that creates the objects that only the Java API can create. */
     public static final Grant CREATOR = new Grant("creator", "--may append,read,administer --logs *");
 
-    /** For audits. Even a transaction that only reads a partitioned store needs {@code append}. */
+    /** The client that runs the audits. Even a transaction that only reads a partitioned store needs {@code append}. */
     public static final Grant AUDITOR = new Grant("auditor", "--may append,read --logs *");
 
     /** Credentials that are the same in every release. */

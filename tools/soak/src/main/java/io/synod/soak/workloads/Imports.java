@@ -19,8 +19,9 @@ import io.synod.node.SynodClient;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Appends pairs of commands atomically to a named log, as a producer with a stable identity. After each opening it
- * resends its last numbers with other contents, which the ledger would report as records that were never sent.
+ * Appends pairs of commands atomically to a named log, as a producer with a stable identity. Each time it opens the
+ * producer, it sends different commands under the last numbers that the producer has used. The log must discard them as
+ * duplicates, or the ledger reports records that were never sent.
  */
 final class Imports implements Workload
 {
@@ -28,7 +29,9 @@ final class Imports implements Workload
     private static final Grant GRANT = new Grant(LOG, "--may append --logs " + LOG);
     /** Precedes the id in the first command of a pair. */
     private static final String FIRST = "first:";
-    /** Precedes the id in a command that was appended while the cluster had no producers. */
+    /**
+     * Precedes the id in a single command, which is appended while the client or a member does not support producers.
+     */
     private static final String ALONE = "alone:";
     private static final int PAIRS_PER_EPOCH = 20;
     private static final int RESENT = 6;
@@ -65,7 +68,9 @@ final class Imports implements Workload
     /** One opening of the producer. It is a separate class, because the last release has no producers. */
     private static final class Epoch
     {
-        /** Returns false if a member is too old. */
+        /**
+         * Opens the producer, appends pairs and closes it. Returns false if a member is too old to support producers.
+         */
         static boolean tryRun(final Application application, final OrderedLog log) throws Exception
         {
             try (LogProducer producer = log.openProducer(LOG).get())

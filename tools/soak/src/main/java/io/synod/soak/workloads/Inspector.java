@@ -17,9 +17,9 @@ import io.synod.topics.TopicListener;
 import io.synod.topics.TopicRecord;
 
 /**
- * One listener of {@link DeadLetters}, with two threads. Its handler fails for some orders, and pauses the partition at
- * others. Some dead letters are rejected once, which stops their partition. It checks that no order overtakes an
- * unfinished one.
+ * One listener of {@link DeadLetters}, with two threads. Its handler fails for some orders, and pauses the partition
+ * after others. Sending a dead letter sometimes fails once on purpose, which stops the order's partition. The handler
+ * checks that no order overtakes a failed one whose dead letter is not acknowledged yet.
  */
 final class Inspector
 {
@@ -33,7 +33,10 @@ final class Inspector
     // Guarded by this object's monitor. The maps are keyed by partition.
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
-    /** The thread that paused each partition. Another thread that has lost its lease may still get one record. */
+    /**
+     * For each paused partition, the thread that paused it, which must get no further record from it. Another thread
+     * that has lost its lease on the partition may still get one record.
+     */
     private final Map<Integer, Thread> pausedBy = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();
     private TopicListener listener;
@@ -55,7 +58,10 @@ final class Inspector
         this.isConfined = isConfined;
     }
 
-    /** Throws if the listener stops, and returns if a partition stops for a reason that is not deliberate. */
+    /**
+     * Runs the listener. Throws if the whole listener stops. Returns if a partition stops for any reason but a
+     * deliberate rejection.
+     */
     void consume(final Topic orders) throws Exception
     {
         final ErrorPolicy policy = ErrorPolicy.deadLetter(this::sendDeadLetter).withRetries(1);

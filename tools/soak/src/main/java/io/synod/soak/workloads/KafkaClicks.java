@@ -23,8 +23,9 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.SaslLogin;
 
 /**
- * An idempotent Kafka producer, and two Kafka consumers in a group. They start after the upgrade. As the manual says,
- * they are replaced after a restore, and when their password has been retired.
+ * Runs an idempotent Kafka producer, and two Kafka consumers in a group. As the manual requires, these clients are
+ * replaced after a restore and when their password has been retired. This workload does not run with the jars of the
+ * last release.
  */
 final class KafkaClicks implements Workload
 {
@@ -75,7 +76,7 @@ final class KafkaClicks implements Workload
             "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" +
             login.user() + "\" password=\"" + login.password() + "\";",
             "group.id", GROUP, "auto.offset.reset", "earliest", "session.timeout.ms", 15_000,
-            // Short pauses between retries would take a slow machine's CPU from the members.
+            // Retry slowly, or the clients would starve the members of CPU on a slow machine.
             "retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000);
     }
 

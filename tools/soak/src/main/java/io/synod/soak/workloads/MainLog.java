@@ -16,13 +16,16 @@ import io.synod.node.SynodClient;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** Appends to the main log, and reads it through a named subscription. The gateways' commands are in the same log. */
+/**
+ * Appends to the main log, and reads it through a named subscription. The reader skips other commands, such as the
+ * gateways', which share this log.
+ */
 final class MainLog implements Workload
 {
     private static final String STREAM = "main";
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
-    /** Includes {@code read}: in 0.1.0, the main log's store replaces the commands of a client without that right. */
+    /** Includes {@code read}. In 0.1.0, the main log's store rejects the commands of a client that lacks this right. */
     private static final Grant GRANT = new Grant(STREAM, "--may append,read");
 
     @Override

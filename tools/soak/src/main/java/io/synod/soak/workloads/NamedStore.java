@@ -68,7 +68,7 @@ public final class NamedStore implements Workload
     {
         try (Store store = open(auditor))
         {
-            // A put that was applied twice leaves version 2.
+            // List each key once per version, so that a put that was applied twice appears as a duplicate.
             return Map.of(LOG, Application.await(store.list(KeyRange.all())).stream()
                 .flatMap(found -> Collections.nCopies((int)found.version(), found.key()).stream()).toList());
         }

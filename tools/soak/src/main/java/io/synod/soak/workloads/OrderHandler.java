@@ -21,7 +21,8 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 
 /**
- * Handles each order once, by storing the position in its partition together with its results.
+ * Consumes the orders topic, and handles each order exactly once. To do so, it stores its position in a partition
+ * atomically with the results of the orders up to that position.
  *
  * @param <P> the type of a stored position.
  */
@@ -30,7 +31,7 @@ final class OrderHandler<P>
     /** Stores results and a position atomically. */
     interface ResultWriter<P>
     {
-        /** Returns false if the stored position in the log is not {@code expected}, so that nothing was written. */
+        /** Returns false, and writes nothing, if the position stored for {@code log} is not {@code expected}. */
         boolean write(List<String> ids, String log, P expected, P next) throws Exception;
     }
 
@@ -50,14 +51,17 @@ final class OrderHandler<P>
         this.writer = writer;
     }
 
-    /** Stores a {@link LogPosition}, as the manual describes. {@code reader} returns the stored position in a log. */
+    /**
+     * Creates a handler that stores each position as a {@link LogPosition}, as the manual describes. Given a
+     * partition's log name, {@code reader} returns the stored position.
+     */
     static OrderHandler<LogPosition> byPosition(
         final Function<String, Future<LogPosition>> reader, final ResultWriter<LogPosition> writer)
     {
         return new OrderHandler<>(reader, Assignment::seek, TopicRecord::logPosition, writer);
     }
 
-    /** Stores a sequence, as the manual of the last release describes. */
+    /** Creates a handler that stores plain sequence numbers, as the manual of the last release describes. */
     static OrderHandler<Long> bySequence(final Function<String, Future<Long>> reader, final ResultWriter<Long> writer)
     {
         return new OrderHandler<>(
@@ -65,8 +69,8 @@ final class OrderHandler<P>
     }
 
     /**
-     * Consumes the orders until a record cannot be handled. The caller, a task with the group's name, then starts again
-     * at the stored positions.
+     * Consumes the orders until a record cannot be handled. The caller must be the task that is named after the group.
+     * That task then starts again at the stored positions.
      */
     void consume(final Application application, final String group) throws Exception
     {
@@ -116,7 +120,7 @@ final class OrderHandler<P>
                 return false;
             }
         }
-        // Larger batches use less CPU on a slow machine.
+        // Let orders accumulate. Larger batches use less CPU, which matters on a slow machine.
         Thread.sleep(700);
         return true;
     }
@@ -129,7 +133,7 @@ final class OrderHandler<P>
         }
         catch (final PartitionException ex)
         {
-            // The error names the sequence at which to resume. The next result then replaces the stored position.
+            // The error names the sequence at which to resume. The next write replaces the stored position.
             task.stop(ex);
             consumer.assignment(ex.partition()).ifPresent(assignment -> assignment.seek(ex.resumeSequence()));
         }

@@ -24,7 +24,10 @@ import io.synod.topics.Topics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A topic with one producer and two consumer groups. The processor, the sink and the XA consumer read it too. */
+/**
+ * The workload for the topic {@code orders}, with one producer and two consumer groups. Other workloads, such as {@link
+ * Processor}, {@link Sink} and {@link XaTransfers}, read this topic too.
+ */
 public final class Orders implements Workload
 {
     public static final String TOPIC = "orders";
@@ -69,7 +72,8 @@ public final class Orders implements Workload
                 final EncodedRecord record = producer.encode(id, id, Map.of());
                 Application.write(TOPIC, id, logOf(record.partition()), () ->
                 {
-                    // The ledger has noted the partition, so the record must go there even if the topic has grown.
+                    // The ledger has noted the partition, so the record must go there even if partitions were added
+                    // since.
                     final Future<?> sent = topic.partitionOf(id.getBytes(UTF_8)) == record.partition() ?
                         producer.send(id, id) : topic.partitionLog(record.partition()).append(record.command());
                     Application.await(sent);

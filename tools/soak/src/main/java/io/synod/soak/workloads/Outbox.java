@@ -16,8 +16,9 @@ import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
 
 /**
- * A numbered producer that keeps acting as if it had crashed: it closes with a record in flight, opens its name again,
- * and resends its last records. It starts after the upgrade.
+ * Runs a numbered producer that repeatedly simulates a crash. The producer closes with a record in flight, is opened
+ * again under the same name, and resends its last records. This workload does not run with the jars of the last
+ * release.
  */
 final class Outbox implements Workload
 {
@@ -64,7 +65,10 @@ final class Outbox implements Workload
             this.application = application;
         }
 
-        /** A restore restarts this with nothing to resend, as the ledger expects lost records to stay lost. */
+        /**
+         * Sends records until a permanent failure, such as a restore. The next call starts with nothing to resend,
+         * because the ledger expects lost records to stay lost.
+         */
         void run() throws Exception
         {
             final Topic topic = Orders.open(application.client(GRANT), TOPIC);
@@ -78,7 +82,7 @@ final class Outbox implements Workload
                 }
                 catch (final Exception ex)
                 {
-                    // The clients may be upgraded before the members.
+                    // Also retry after UNSUPPORTED, because the clients may be upgraded before the members.
                     if (!Task.isTransient(ex) &&
                         SynodException.failureOf(ex).filter(each -> each.reason() == Reason.UNSUPPORTED).isEmpty())
                     {

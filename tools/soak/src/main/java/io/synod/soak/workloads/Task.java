@@ -18,9 +18,9 @@ import org.apache.zookeeper.KeeperException;
 import io.synod.SynodException;
 
 /**
- * A writer or a consumer, on a dedicated thread. Its body opens the clients that it needs, and uses them until they
- * fail. After a permanent failure the task reports the error, and runs its body again only when the operator has done
- * what the error says.
+ * Runs a writer or a consumer on a dedicated thread. The task's body opens the clients that it needs, and uses them
+ * until they fail. After a transient failure, the body runs again. After a permanent failure, the task reports the
+ * error, and first waits until the operator has followed the error's advice.
  */
 final class Task implements Runnable
 {

@@ -7,7 +7,7 @@ import java.util.Map;
 import io.synod.NamedLogs;
 import io.synod.node.SynodClient;
 
-/** One way to use Synod. Add a new one to {@link #all} to run it with every procedure. */
+/** A set of clients that use one feature of Synod throughout the soak test. List each new workload in {@link #all}. */
 public interface Workload
 {
     static List<Workload> all()
@@ -35,15 +35,20 @@ public interface Workload
         // Most workloads need nothing.
     }
 
-    /** Registers its consumers, and starts its tasks. */
+    /** Registers the workload's consumers with the ledger, and starts its tasks. */
     void start(Application application) throws Exception;
 
-    /** Does what the manual requires of its clients between a restore and the start of the members. */
+    /**
+     * Prepares the workload's clients as the manual requires after a restore. Called before the members start again.
+     */
     default void onRestored()
     {
         // Native clients notice a restore automatically.
     }
 
-    /** Reads back all that the workload has stored. Returns the ids by stream, or by consumer for a copy. */
+    /**
+     * Reads back all that the workload has stored. Returns the record ids, keyed by the name of their stream. Records
+     * that a consumer has copied elsewhere are keyed by the consumer's name.
+     */
     Map<String, List<String>> audit(Application application, SynodClient auditor) throws Exception;
 }

@@ -21,8 +21,9 @@ import io.synod.store.Store;
 import io.synod.xa.SynodXa;
 
 /**
- * Writes rows to PostgreSQL and MariaDB in XA transactions: generated transfers, and each order together with the
- * consumer's offset. Only one transaction is open at a time, so {@link #isCommittedElsewhere} can judge a branch.
+ * Writes rows to PostgreSQL and MariaDB in XA transactions. One task writes generated transfers. Another writes each
+ * order together with its consumer offset. Only one transaction is open at a time, so {@link #isCommittedElsewhere} can
+ * tell from the row counts whether a branch in doubt must commit.
  */
 public final class XaTransfers implements Workload
 {
@@ -34,7 +35,7 @@ public final class XaTransfers implements Workload
 
     private SynodXa xa;
 
-    /** Whether the other database has committed rows that this one lacks. */
+    /** Whether the other of the two databases has committed rows that {@code database} lacks. */
     public static boolean isCommittedElsewhere(final String database, final Rows rows) throws SQLException
     {
         final String other = DATABASES.get(1 - DATABASES.indexOf(database));

@@ -80,7 +80,8 @@ final class ZooKeeperNodes implements Workload
             else if (event.getType() == Watcher.Event.EventType.None &&
                 event.getState() != Watcher.Event.KeeperState.Disconnected)
             {
-                // A persistent watch does not report what has changed while its client was disconnected.
+                // List all nodes after connecting, because a persistent watch does not report what changed while its
+                // client was disconnected.
                 idsOf(session.getChildren("/", false)).forEach(id -> Event.DELIVERED.report(WATCH, id));
             }
         }
@@ -98,7 +99,8 @@ final class ZooKeeperNodes implements Workload
         final List<String> ids = new ArrayList<>();
         inSession((session, events) ->
         {
-            // One of the addresses is unused, and a request fails if the client tries that one first.
+            // Wait until the client is connected. No gateway listens at one of the addresses, and a request would fail
+            // if the client tried that address first.
             if (events.poll(SESSION_MS, TimeUnit.MILLISECONDS) == null)
             {
                 throw new TimeoutException("no ZooKeeper gateway accepts a session");
