@@ -15,6 +15,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
+import io.synod.support.Causes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -78,13 +79,15 @@ final class Imports implements Workload
                 produce(application, producer);
                 return true;
             }
-            catch (final ExecutionException ex)
+            catch (final ExecutionException | SynodException ex)
             {
-                if (SynodException.failureOf(ex).filter(failure -> failure.reason() == Reason.UNSUPPORTED).isEmpty())
+                // While a second application process runs, each one fences the other's producer, and opens it again.
+                final boolean isFenced = Causes.hasReason(ex, Reason.PRODUCER_FENCED);
+                if (!isFenced && !Causes.hasReason(ex, Reason.UNSUPPORTED))
                 {
                     throw ex;
                 }
-                return false;
+                return isFenced;
             }
         }
 
