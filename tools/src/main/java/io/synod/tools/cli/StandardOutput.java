@@ -43,7 +43,7 @@ public final class StandardOutput extends FilterOutputStream
         final PrintWriter err = writer(new FileOutputStream(FileDescriptor.err));
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         final CommandLine command = commandLine.get().setOut(out).setErr(err);
-        final int exitCode = command.execute(args);
+        final int exitCode = Mistakes.execute(command, args);
         out.flush();
         if (output.problem == null || isPipe())
         {
