@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.memory;
 
+import java.util.Arrays;
+
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,14 +27,10 @@ public final class Memberships
         return 1000L + memberId;
     }
 
-    /** Returns {@link #digestOf} for every member id. */
     public static long[] digests()
     {
         final long[] digests = new long[Long.SIZE];
-        for (int id = 0; id < digests.length; id++)
-        {
-            digests[id] = digestOf(id);
-        }
+        Arrays.setAll(digests, Memberships::digestOf);
         return digests;
     }
 

@@ -42,7 +42,6 @@ public final class MemoryJournal implements Journal
         this(record -> {});
     }
 
-    /** Creates an empty journal that passes each appended record to a listener. */
     public MemoryJournal(final Consumer<MemoryRecord> listener)
     {
         this.listener = listener;
@@ -245,7 +244,6 @@ public final class MemoryJournal implements Journal
         damaged.add(at(slot));
     }
 
-    /** Makes a record unreadable. */
     public void damage(final MemoryRecord record)
     {
         damaged.add(record);

@@ -29,7 +29,6 @@ public final class BatchDescriptor
 {
     public static final int HEADER_LENGTH = 24;
 
-    /** Length of the body of a {@link EntryKind#SESSION_CLOSE} entry. */
     public static final int CLOSE_LENGTH = 16;
 
     /** Length of the body of a {@link EntryKind#SESSION_OPEN} entry that has an owner. */

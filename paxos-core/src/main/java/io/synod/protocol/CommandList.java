@@ -12,7 +12,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 @Internal
 public final class CommandList
 {
-    /** The length of the header before each command. */
     public static final int HEAD_LENGTH = Integer.BYTES;
 
     private CommandList()

@@ -55,7 +55,6 @@ public final class EntryChecksum
         return crc.value();
     }
 
-    /** Whether an entry's {@code checksum} field matches its contents. */
     public boolean matches(final Entry entry)
     {
         return compute(entry) == entry.checksum();

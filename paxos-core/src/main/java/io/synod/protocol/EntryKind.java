@@ -10,7 +10,6 @@ public final class EntryKind
     /** Only in a promise: the slot has an entry, but its body is damaged. */
     public static final byte FAULTY = 0;
 
-    /** A batch of commands. */
     public static final byte BATCH = 1;
 
     /** No commands. Each new leader proposes one, so that an entry of its own ballot is decided soon. */

@@ -126,7 +126,6 @@ public final class MembershipDescriptor
         buffer.putByte(offset + PLAN_OFFSET, (byte)1);
     }
 
-    /** The length of a member's record, given the length of its address. */
     public static int memberLength(final int addressLength)
     {
         return BitUtil.align(ADDRESS_OFFSET + addressLength, 8);

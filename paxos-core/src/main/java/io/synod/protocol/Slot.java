@@ -10,7 +10,6 @@ public final class Slot
     /** No slot: lower than the first one. */
     public static final long NONE = 0;
 
-    /** The first slot of every log. */
     public static final long FIRST = 1;
 
     private Slot()

@@ -36,7 +36,6 @@ public final class SubscriptionDescriptor
     {
     }
 
-    /** Length of a body whose name has this many bytes. */
     public static int alignedLength(final int nameLength)
     {
         return BitUtil.align(HEADER_LENGTH + nameLength, 8);

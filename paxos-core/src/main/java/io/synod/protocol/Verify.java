@@ -19,7 +19,6 @@ public final class Verify
         }
     }
 
-    /** As {@link #that(boolean, String)}, with the two numbers that were compared. */
     public static void that(final boolean condition, final String what, final long a, final long b)
     {
         if (!condition)

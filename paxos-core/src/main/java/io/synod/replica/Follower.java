@@ -230,7 +230,6 @@ final class Follower extends ReplicaPart
         elector.deferToCandidate(step.nowNs(), MemberSet.of(candidate));
     }
 
-    /** Sends the leader the slot that this member expects, if a gap message is due. */
     int sendGap()
     {
         if (gapBallot == Ballot.NONE ||

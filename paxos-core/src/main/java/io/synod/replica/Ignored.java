@@ -15,7 +15,6 @@ public enum Ignored
     BELOW_PROMISE,
     /** A response for a ballot at which this member neither leads nor campaigns. */
     OTHER_BALLOT,
-    /** The journal is full. */
     JOURNAL_FULL,
     /** The maximum number of acknowledgements is waiting for the disk. */
     GATE_FULL,

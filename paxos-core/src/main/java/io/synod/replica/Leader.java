@@ -32,7 +32,7 @@ final class Leader extends ReplicaPart
     final Pipeline pipeline;
     private final PeerStreams streams;
     private final MembershipRules rules;
-    private final PositionRules positions;
+    final PositionRules positions;
     private final HandOver handOver;
     private final Successor successor;
     final Preference preference;
@@ -237,11 +237,6 @@ final class Leader extends ReplicaPart
             return Proposal.NOT_LEADER;
         }
         return positions.save(name, offset, length, nextSequence, claimant);
-    }
-
-    long assignSubscription(final DirectBuffer name, final int offset, final int length, final String owner)
-    {
-        return positions.assign(name, offset, length, owner);
     }
 
     private long proposePosition(final long nextSequence, final DirectBuffer name, final int offset, final int length)

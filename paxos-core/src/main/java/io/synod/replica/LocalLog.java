@@ -214,7 +214,6 @@ final class LocalLog
         return learner.decidedThrough() >= group.fromSlot();
     }
 
-    /** Sends the responses whose records are durable. */
     int sendDurable()
     {
         return gate.flush(acceptor, learner.decidedThrough());

@@ -27,7 +27,6 @@ final class PeerStreams extends ReplicaPart
         super(replica);
     }
 
-    /** Starts the stream to each peer at {@code fromSlot}. */
     void start(final long fromSlot)
     {
         if (isMembershipNew())

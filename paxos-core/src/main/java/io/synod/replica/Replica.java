@@ -257,7 +257,7 @@ public final class Replica extends ReplicaPart
     {
         leader.beginInput();
         return step.end(memberRole.isLeader() ?
-            leader.assignSubscription(name, offset, length, owner) : Proposal.NOT_LEADER);
+            leader.positions.assign(name, offset, length, owner) : Proposal.NOT_LEADER);
     }
 
     /**
@@ -424,7 +424,6 @@ public final class Replica extends ReplicaPart
         return memberRole.isLeader() && leader.isJournalFull();
     }
 
-    /** Returns a view of the replica's state for metrics, tools and checkers. */
     public ReplicaView view()
     {
         return new ReplicaView(this, leader);

@@ -56,7 +56,6 @@ abstract class ReplicaPart
         lease = new ReadLease(memberId, group, links);
     }
 
-    /** Shares another part's components. */
     ReplicaPart(final ReplicaPart other)
     {
         config = other.config;

@@ -26,7 +26,6 @@ final class Step
         isRunning = false;
     }
 
-    /** Ends the input and passes its result through. */
     long end(final long result)
     {
         end();

@@ -27,7 +27,6 @@ public final class Campaign
 {
     public enum Stage
     {
-        /** No campaign. */
         IDLE,
         /** Promises are being collected. */
         PREPARING,
@@ -240,7 +239,6 @@ public final class Campaign
         return recovered.ballot(nextSlot);
     }
 
-    /** Called when the next recovered slot has been stored. */
     public void onStored(final long nowNs)
     {
         nextSlot++;
@@ -257,7 +255,6 @@ public final class Campaign
         return recovered.holders(slot);
     }
 
-    /** Records that a member no longer has the value of a slot. */
     public void onValueLost(final int memberId, final long slot)
     {
         if (slot >= fromSlot && slot <= recoveryEnd)

@@ -35,7 +35,6 @@ final class ChainDamage
         first = Slot.NONE;
     }
 
-    /** Looks for damage from a slot on. */
     void findFrom(final long fromSlot, final long chainFrom, final long acceptedThrough)
     {
         long slot = Math.max(fromSlot, Math.max(chainFrom, journal.firstSlotKept()));

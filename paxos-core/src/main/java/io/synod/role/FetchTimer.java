@@ -51,7 +51,6 @@ public final class FetchTimer
         isResponding = false;
     }
 
-    /** Called when the next entry has arrived and been stored. */
     public void onStored(final int from, final long nowNs)
     {
         isResponding |= from == peer && times.isMeasured(peer);

@@ -68,7 +68,6 @@ public final class FillSource
         }
     }
 
-    /** Sends the next few entries to each peer with an outstanding fetch. */
     public int work(final long decidedThrough)
     {
         int sent = 0;

@@ -38,7 +38,6 @@ public final class Learner
      * clock is set before 1970.
      */
     private long lastTimeNs;
-    /** The greatest ballot of the entries up to {@code decidedThrough}. */
     private long greatestBallot = Ballot.NONE;
 
     public Learner(

@@ -30,7 +30,6 @@ public final class LinkTimes
     /** The maximum number of times that a timeout doubles. */
     public static final int MAX_BACKOFF = 4;
 
-    /** The upper limit of {@link #fetchFactor}. */
     public static final int MAX_FETCH_FACTOR = 64;
 
     private static final long ROUND_TRIP_PER_FETCH_NS = 4_000_000L;

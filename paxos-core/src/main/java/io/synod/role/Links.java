@@ -139,7 +139,6 @@ public final class Links
         return good;
     }
 
-    /** Whether a peer is among {@link #good}. */
     public boolean isGood(final int peer, final long nowNs)
     {
         return isHeard(peer, nowNs) && MemberSet.contains(heardBy[peer], memberId);

@@ -111,7 +111,6 @@ public final class PeerCursor
         startStream(firstUndecided, nowNs);
     }
 
-    /** Called when the peer acknowledges the stream up to a slot. */
     public void onAccepted(final long acceptedThrough, final long nowNs)
     {
         ackedThrough = Math.max(ackedThrough, acceptedThrough);

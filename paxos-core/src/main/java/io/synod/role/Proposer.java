@@ -232,9 +232,7 @@ public final class Proposer
         return entry;
     }
 
-    /**
-     * Creates an entry that opens a session for an owner. For the owner's meaning, see {@link SessionTable#ownerOf}.
-     */
+    /** For the owner's meaning, see {@link SessionTable#ownerOf}. */
     public Entry makeOpen(final long slot, final long owner, final long timeNs)
     {
         if (owner == 0)
@@ -262,10 +260,7 @@ public final class Proposer
         return entry;
     }
 
-    /**
-     * Creates an entry that closes a session. The reason is {@link BatchDescriptor#CLOSED} or {@link
-     * BatchDescriptor#EXPIRED}.
-     */
+    /** The reason is {@link BatchDescriptor#CLOSED} or {@link BatchDescriptor#EXPIRED}. */
     public Entry makeClose(final long slot, final long sessionId, final int reason, final long timeNs)
     {
         final int offset = journal.openBody(BatchDescriptor.CLOSE_LENGTH);

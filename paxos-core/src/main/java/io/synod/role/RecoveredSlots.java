@@ -18,23 +18,17 @@ import io.synod.protocol.Verify;
 final class RecoveredSlots
 {
     private long fromSlot;
-    private long[] ballots;
-    private long[] origins;
-    private long[] holders;
-    private long[] faulty;
-    private int[] checksums;
-    private boolean[] unknown;
-    private boolean[] memberships;
+    private long[] ballots = {};
+    private long[] origins = {};
+    private long[] holders = {};
+    private long[] faulty = {};
+    private int[] checksums = {};
+    private boolean[] unknown = {};
+    private boolean[] memberships = {};
 
     RecoveredSlots(final int initialSlots)
     {
-        ballots = new long[initialSlots];
-        origins = new long[initialSlots];
-        holders = new long[initialSlots];
-        faulty = new long[initialSlots];
-        checksums = new int[initialSlots];
-        unknown = new boolean[initialSlots];
-        memberships = new boolean[initialSlots];
+        grow(initialSlots);
     }
 
     void reset(final long newFromSlot)

@@ -84,7 +84,6 @@ final class StagedChain
         return from;
     }
 
-    /** The last staged slot. */
     long through()
     {
         return through;

@@ -29,7 +29,6 @@ public final class StandingLinks
         this.logId = logId;
     }
 
-    /** Sets whether the replica campaigns now. */
     public void campaigning(final boolean isCandidate)
     {
         if (isCandidate != isCampaigning)
@@ -39,7 +38,6 @@ public final class StandingLinks
         }
     }
 
-    /** Whether the node is running so many campaigns that another one must wait. */
     public boolean isCampaignLimitReached()
     {
         return campaigns.isReached();

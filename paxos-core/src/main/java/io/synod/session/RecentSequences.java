@@ -23,7 +23,6 @@ public final class RecentSequences
     private int runCount;
     private long lastNumber;
 
-    /** Starts without any sequence. */
     public RecentSequences(final long lastNumber)
     {
         this.lastNumber = lastNumber;

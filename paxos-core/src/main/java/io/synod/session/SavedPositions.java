@@ -20,7 +20,6 @@ public final class SavedPositions
     /** The maximum number of subscriptions. Every member ignores an entry that would exceed it. */
     public static final int MAX_NAMES = 1024;
 
-    /** Returned by {@link #find} for an unknown name. */
     public static final int NOT_FOUND = -1;
 
     private static final int MAX_COPIED_LENGTH =

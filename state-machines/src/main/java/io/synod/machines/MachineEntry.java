@@ -119,7 +119,6 @@ final class MachineEntry
         return isChangedLast || isChangedSince ? (machine.digest() ^ name.key) * HASH : 0;
     }
 
-    /** Returns the machine's status tables, with its name before each title. */
     List<StateTable> tables()
     {
         return machine.tables().stream().map(table ->

@@ -128,17 +128,8 @@ final class MachinesLimit implements StateLimit
     {
         final MachineEntry machine = find(buffer, offset, length);
         final StateLimit limit = machine == null ? main : machine.limit();
-        if (limit == null)
-        {
-            return null;
-        }
-        if (machine == null)
-        {
-            return upToDate(limit).refusalOf(buffer, offset, length);
-        }
-        final DirectBuffer refusal = upToDate(limit).refusalOf(
-            buffer, offset + MachineName.PREFIX_LENGTH, length - MachineName.PREFIX_LENGTH);
-        return refusal == null ? null : address(machine.name, refusal);
+        final int skip = machine == null ? 0 : MachineName.PREFIX_LENGTH;
+        return limit == null ? null : address(machine, upToDate(limit).refusalOf(buffer, offset + skip, length - skip));
     }
 
     @Override
@@ -155,13 +146,9 @@ final class MachinesLimit implements StateLimit
         {
             return StateLimit.super.authorize(caller, request, offset, length, refusals);
         }
-        if (machine == null)
-        {
-            return limit.authorize(caller, request, offset, length, refusals);
-        }
-        final DirectBuffer allowed = limit.authorize(caller, request,
-            offset + MachineName.PREFIX_LENGTH, length - MachineName.PREFIX_LENGTH, refusals);
-        return allowed == null || allowed == request ? allowed : address(machine.name, allowed);
+        final int skip = machine == null ? 0 : MachineName.PREFIX_LENGTH;
+        final DirectBuffer allowed = limit.authorize(caller, request, offset + skip, length - skip, refusals);
+        return allowed == request ? request : address(machine, allowed);
     }
 
     @Override
@@ -178,20 +165,22 @@ final class MachinesLimit implements StateLimit
         {
             return StateLimit.super.confined(prefix, request, offset, length, refusals);
         }
-        if (machine == null)
-        {
-            return limit.confined(prefix, request, offset, length, refusals);
-        }
-        final DirectBuffer allowed = limit.confined(prefix, request,
-            offset + MachineName.PREFIX_LENGTH, length - MachineName.PREFIX_LENGTH, refusals);
-        return allowed == null || allowed == request ? allowed : address(machine.name, allowed);
+        final int skip = machine == null ? 0 : MachineName.PREFIX_LENGTH;
+        final DirectBuffer allowed = limit.confined(prefix, request, offset + skip, length - skip, refusals);
+        return allowed == request ? request : address(machine, allowed);
     }
 
-    private static DirectBuffer address(final MachineName name, final DirectBuffer command)
+    /** Prefixes a command with a machine's name. Returns the command itself if either argument is null. */
+    private static DirectBuffer address(final MachineEntry machine, final DirectBuffer command)
     {
+        if (machine == null || command == null)
+        {
+            return command;
+        }
+
         final byte[] bytes = new byte[command.capacity()];
         command.getBytes(0, bytes);
-        return new UnsafeBuffer(name.address(bytes));
+        return new UnsafeBuffer(machine.name.address(bytes));
     }
 
     /** Returns a command that a limit wants appended. Skips unused machines, which some members may not have yet. */

@@ -14,21 +14,12 @@ import org.agrona.CloseHelper;
 import io.synod.ReplicatedStateMachine;
 
 /** The snapshot of a {@link StateMachines}: the concatenated snapshots of all its machines. */
-final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
+record MachinesSnapshot(List<MachinePart> parts, long restoredNs) implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSM" and the version. */
     private static final long FIRST_FORMAT = 0x53594e4f44534d01L;
     /** The second format, which adds the time at which the cluster was restored from a backup. */
     private static final long FORMAT = 0x53594e4f44534d02L;
-
-    private final List<MachinePart> parts = new ArrayList<>();
-    private final long restoredNs;
-    private boolean isComplete;
-
-    private MachinesSnapshot(final long restoredNs)
-    {
-        this.restoredNs = restoredNs;
-    }
 
     /** Returns a snapshot without any parts, which means that all machines are unused. */
     static byte[] ofNothing()
@@ -42,7 +33,8 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
      */
     static MachinesSnapshot take(final MachineEntry[] machines, final long restoredNs)
     {
-        final MachinesSnapshot taken = new MachinesSnapshot(restoredNs);
+        final MachinesSnapshot taken = new MachinesSnapshot(new ArrayList<>(), restoredNs);
+        boolean isComplete = false;
         try
         {
             for (final MachineEntry machine : machines)
@@ -55,12 +47,12 @@ final class MachinesSnapshot implements ReplicatedStateMachine.Snapshot
                 taken.parts.add(part);
                 machine.checkRestores();
             }
-            taken.isComplete = true;
+            isComplete = true;
             return taken;
         }
         finally
         {
-            if (!taken.isComplete)
+            if (!isComplete)
             {
                 taken.close();
             }

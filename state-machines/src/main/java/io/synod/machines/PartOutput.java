@@ -58,7 +58,6 @@ final class PartOutput extends OutputStream
         length = 0;
     }
 
-    /** Writes the last chunk and the terminator. */
     void finish() throws IOException
     {
         if (length > 0)

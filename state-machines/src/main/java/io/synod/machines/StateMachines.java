@@ -136,7 +136,6 @@ public final class StateMachines implements ReplicatedStateMachine
         return limit;
     }
 
-    /** Whether a command or query begins with the name of one of these machines. */
     boolean isFor(final DirectBuffer buffer, final int offset, final int length)
     {
         return find(buffer, offset, length) != null;

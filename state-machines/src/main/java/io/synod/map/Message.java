@@ -68,7 +68,6 @@ final class Message
         return out.array();
     }
 
-    /** Encodes a kind, followed by raw bytes. */
     static byte[] ofBytes(final int kind, final byte[] bytes)
     {
         return ByteBuffer.allocate(1 + bytes.length).put((byte)kind).put(bytes).array();
@@ -79,7 +78,6 @@ final class Message
         return ofBytes(kind, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Reads all remaining fields. */
     static List<byte[]> readFields(final ByteBuffer in)
     {
         final List<byte[]> fields = new ArrayList<>();
@@ -95,13 +93,11 @@ final class Message
         return fields;
     }
 
-    /** Reads all remaining bytes. */
     static byte[] readBytes(final ByteBuffer in)
     {
         return readBytes(in, in.remaining());
     }
 
-    /** Reads all remaining bytes as text. */
     static String readText(final ByteBuffer in)
     {
         return new String(readBytes(in), StandardCharsets.UTF_8);

@@ -129,7 +129,6 @@ final class Table implements AutoCloseable
         }
     }
 
-    /** Visits all keys with their values. */
     void forEach(final BiConsumer<byte[], byte[]> action)
     {
         for (int segment = 0; segment < segments; segment++)

@@ -95,19 +95,14 @@ public class Acquirable extends StoreUser
         try
         {
             return Optional.of(Outcomes.await(acquireAsync(false), ANSWER_TIME, Acquirable::giveBack)
-                .orElseThrow(this::noAnswer));
+                .orElseThrow(() -> new UnknownOutcomeException("the cluster did not respond within " +
+                    ANSWER_TIME.toSeconds() + " s, so it is unknown whether " + prefix + " is free. " +
+                    "If the lock is granted later, it is released. Try again when the cluster is reachable")));
         }
         catch (final LostLockException ex)
         {
             return Optional.empty();
         }
-    }
-
-    private UnknownOutcomeException noAnswer()
-    {
-        return new UnknownOutcomeException("the cluster did not respond within " + ANSWER_TIME.toSeconds() +
-            " s, so it is unknown whether " + prefix +
-            " is free. If the lock is granted later, it is released. Try again when the cluster is reachable");
     }
 
     /**

@@ -26,7 +26,6 @@ final class Callers
         }
     }
 
-    /** Whether the current thread is inside a callback. */
     boolean isInside()
     {
         return inside.contains(Thread.currentThread());

@@ -86,10 +86,8 @@ public final class ClaimedElement implements AutoCloseable
      */
     public CompletableFuture<Void> release()
     {
-        return end(false).thenAccept(wasThere ->
-        {
-            // Ignore the result: others can also get the element if the claim was already lost.
-        });
+        // Ignore the result: others can also get the element if the claim was already lost.
+        return end(false).thenAccept(Outcomes::forget);
     }
 
     /** As {@link #release}, but waits for it to complete. */

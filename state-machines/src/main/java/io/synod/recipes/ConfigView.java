@@ -24,7 +24,6 @@ final class ConfigView
     /** The merged values. The map is replaced, never modified. */
     private volatile Map<String, String> merged = Map.of();
 
-    /** Sets the cluster's values as of a revision. */
     synchronized void onReceived(final Map<String, String> texts, final long revision)
     {
         received = texts;

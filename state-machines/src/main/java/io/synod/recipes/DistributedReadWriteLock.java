@@ -21,10 +21,11 @@ public final class DistributedReadWriteLock
     private final Acquirable readers;
     private final Acquirable writers;
 
-    private DistributedReadWriteLock(final Acquirable readers, final Acquirable writers)
+    private DistributedReadWriteLock(final Store store, final String prefix)
     {
-        this.readers = readers;
-        this.writers = writers;
+        readers = new Acquirable(store, prefix, "read", "",
+            ahead -> Acquirable.last(1, ahead.stream().filter(other -> other.text().startsWith(WRITER)).toList()));
+        writers = new Acquirable(store, prefix, "write", "");
     }
 
     /**
@@ -34,11 +35,7 @@ public final class DistributedReadWriteLock
      */
     public static DistributedReadWriteLock of(final Store store, final String name)
     {
-        final String prefix = KeyPrefixes.of("read-write-locks", name);
-        return new DistributedReadWriteLock(
-            new Acquirable(store, prefix, "read", "",
-                ahead -> Acquirable.last(1, ahead.stream().filter(other -> other.text().startsWith(WRITER)).toList())),
-            new Acquirable(store, prefix, "write", ""));
+        return new DistributedReadWriteLock(store, KeyPrefixes.of("read-write-locks", name));
     }
 
     /** The lock for processes that only read what is protected. */

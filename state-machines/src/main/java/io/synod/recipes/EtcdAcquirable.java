@@ -11,10 +11,7 @@ final class EtcdAcquirable extends Acquirable
 {
     private final byte[] value;
 
-    /**
-     * Creates the lock. Each waiter puts a key under the prefix, and stores {@code value} in it for other clients to
-     * read.
-     */
+    /** Each waiter puts a key under the prefix, and stores {@code value} in it for other clients to read. */
     EtcdAcquirable(final Store store, final String prefix, final String value)
     {
         super(store, prefix, "", value);

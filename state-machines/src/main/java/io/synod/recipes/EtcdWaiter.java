@@ -21,21 +21,18 @@ import io.synod.store.Watch;
  * Waits for a lock as etcd clients do, by putting a key whose name ends with the waiter's lease id. The oldest key
  * holds the lock. Only the lease distinguishes waiters, so each has a dedicated lease, which it revokes when it leaves.
  */
-final class EtcdWaiter extends StoreUser implements LockWaiter
+final class EtcdWaiter extends LockWaiter
 {
     private static final int HEX = 16;
 
-    private final HeldLease lease;
     private final String key;
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final AtomicBoolean isLeaving = new AtomicBoolean();
     private volatile long created;
 
-    /** Creates a waiter, which does nothing until {@link #join}. The keys of all waiters begin with {@code prefix}. */
+    /** Creates a waiter, which does nothing until {@link #join}. */
     EtcdWaiter(final Store store, final String prefix, final HeldLease lease)
     {
-        super(store, prefix);
-        this.lease = lease;
+        super(store, prefix, lease);
         key = prefix + Long.toString(lease.id(), HEX);
         Outcomes.then(lease.lost(), (nothing, thrown) -> over.complete(null));
     }
@@ -102,12 +99,6 @@ final class EtcdWaiter extends StoreUser implements LockWaiter
     public boolean isHeld()
     {
         return !over.isDone() && lease.isHeld();
-    }
-
-    @Override
-    public CompletableFuture<Void> over()
-    {
-        return over;
     }
 
     /** Leaves by revoking the lease, which deletes the key. */

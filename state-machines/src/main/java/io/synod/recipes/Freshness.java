@@ -40,7 +40,6 @@ final class Freshness implements AutoCloseable
         checks = store.executor().scheduleWithFixedDelay(this::tryCheck, CHECK_MS, CHECK_MS, TimeUnit.MILLISECONDS);
     }
 
-    /** The time since the copy was last known to be up to date. */
     synchronized Duration age()
     {
         if (keys.readRevision() > 0)

@@ -35,7 +35,7 @@ public final class HeldLock implements AutoCloseable
     /** Completes as soon as the lock is lost or released. Callbacks must not block. */
     public CompletableFuture<Void> lost()
     {
-        return waiter.over();
+        return waiter.over;
     }
 
     /**

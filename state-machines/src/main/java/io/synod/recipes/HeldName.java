@@ -49,10 +49,8 @@ public final class HeldName implements AutoCloseable
      */
     public CompletableFuture<Void> release()
     {
-        return leasedKey.release(Op.delete(key)).thenAccept(wasThere ->
-        {
-            // Ignore the result: others can also take the name if it was already lost.
-        });
+        // Ignore the result: others can also take the name if it was already lost.
+        return leasedKey.release(Op.delete(key)).thenAccept(Outcomes::forget);
     }
 
     /** As {@link #release}, but waits for it to complete. */

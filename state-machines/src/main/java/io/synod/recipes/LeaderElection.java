@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.Consistency;
 import io.synod.store.KeyRange;
-import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Store;
 
@@ -65,11 +64,6 @@ public final class LeaderElection extends StoreUser
     public CompletableFuture<Optional<String>> leader()
     {
         return store.read(Op.list(KeyRange.prefix(prefix)).first(1), Consistency.LINEARIZABLE)
-            .thenApply(found -> found.keys().stream().findFirst().map(LeaderElection::candidateOf));
-    }
-
-    private static String candidateOf(final KeyValue key)
-    {
-        return key.text().split(" ", TEXT)[TEXT - 1];
+            .thenApply(found -> found.keys().stream().findFirst().map(key -> key.text().split(" ", TEXT)[TEXT - 1]));
     }
 }

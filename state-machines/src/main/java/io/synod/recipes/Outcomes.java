@@ -42,7 +42,6 @@ final class Outcomes
         return text.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Whether the outcome of a command is unknown. */
     static boolean isUnknown(final Throwable thrown)
     {
         return Causes.unwrap(thrown) instanceof UnknownOutcomeException;
@@ -54,7 +53,6 @@ final class Outcomes
         stage.whenComplete((result, thrown) -> next.accept(result, Causes.unwrap(thrown)));
     }
 
-    /** Calls {@code onResult} with the result of a stage, or {@code onFailure} with its unwrapped exception. */
     static <T> void then(
         final CompletionStage<T> stage, final Consumer<? super T> onResult, final Consumer<Throwable> onFailure)
     {
@@ -225,7 +223,6 @@ final class Outcomes
         return CompletableFuture.failedFuture(closed());
     }
 
-    /** Runs a task after the retry delay, or calls {@code onClosed} if the store was closed. */
     static void later(final Store store, final Runnable task, final Consumer<Throwable> onClosed)
     {
         then(pause(store), nothing -> task.run(), onClosed);

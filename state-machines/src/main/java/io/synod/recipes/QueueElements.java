@@ -105,7 +105,6 @@ final class QueueElements extends StoreUser
                 results.isEmpty() ? takeUnclaimed() : Attempt.done(results.get(0).key(), 0)));
     }
 
-    /** Claims the first unclaimed element. */
     CompletableFuture<Attempt<ClaimedElement>> claim()
     {
         return Outcomes.withLease(store, lease -> free().thenCompose(free -> free.names.isEmpty() ?

@@ -100,10 +100,9 @@ public final class Registration implements AutoCloseable
             isClosed = true;
             last = leasedKey;
         }
-        return last == null ? CompletableFuture.completedFuture(null) : last.release(Op.delete(key)).thenAccept(done ->
-        {
-            // If the lease had already ended, the address was deleted with it.
-        });
+        // If the lease had already ended, the address was deleted with it.
+        return last == null ? CompletableFuture.completedFuture(null) :
+            last.release(Op.delete(key)).thenAccept(Outcomes::forget);
     }
 
     /** As {@link #unregister}, but waits for it to complete. */

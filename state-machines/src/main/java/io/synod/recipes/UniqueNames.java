@@ -93,10 +93,7 @@ public final class UniqueNames extends StoreUser
         final String key = prefix + name;
         return Outcomes.untilKnown(() ->
             store.commit(Txn.when(Condition.hasValue(key, Outcomes.bytes(owner))).then(Op.delete(key))))
-            .thenAccept(done ->
-            {
-                // The result is not needed.
-            });
+            .thenAccept(Outcomes::forget);
     }
 
     /**

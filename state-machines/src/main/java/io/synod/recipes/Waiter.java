@@ -28,14 +28,12 @@ import io.synod.store.WatchListener;
  * earlier waiters. It watches only its immediate predecessors, so that a release wakes few waiters. When woken, it
  * checks who is still ahead. Once granted, the lock is held until the waiter leaves or loses the lease.
  */
-final class Waiter extends StoreUser implements WatchListener, LockWaiter
+final class Waiter extends LockWaiter implements WatchListener
 {
-    private final HeldLease lease;
     private final String value;
     private final UnaryOperator<List<KeyValue>> awaited;
     /** Completed when this waiter has the lock; fails if it will never have it. */
     final CompletableFuture<Waiter> granted = new CompletableFuture<>();
-    private final CompletableFuture<Void> over = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private final Runnable onLost = this::onLost;
     /** If false, this waiter leaves immediately when it would have to wait. */
@@ -59,19 +57,11 @@ final class Waiter extends StoreUser implements WatchListener, LockWaiter
         final UnaryOperator<List<KeyValue>> awaited,
         final boolean mayWait)
     {
-        super(store, prefix);
-        this.lease = lease;
+        super(store, prefix, lease);
         this.value = value;
         this.awaited = awaited;
         this.mayWait = mayWait;
         lease.addListener(onLost);
-    }
-
-    /** Completes when the lock is released or lost, and also if it will never be granted. */
-    @Override
-    public CompletableFuture<Void> over()
-    {
-        return over;
     }
 
     @Override

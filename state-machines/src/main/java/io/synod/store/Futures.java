@@ -27,14 +27,12 @@ final class Futures
         });
     }
 
-    /** Calls {@code next} on the executor with the result of a stage, or with its exception. */
     static <T> void then(
         final CompletionStage<T> stage, final Executor executor, final BiConsumer<? super T, Throwable> next)
     {
         stage.whenCompleteAsync(next, executor);
     }
 
-    /** Returns the store's refusal, or null for any other exception. */
     static Refusal refusalOf(final Throwable ex)
     {
         final Throwable cause = Causes.unwrap(ex);

@@ -138,7 +138,6 @@ public final class KeyRange
             new KeyRange(first, ranges.stream().map(range -> range.limit).max(Arrays::compareUnsigned).orElseThrow());
     }
 
-    /** Whether the key is in this range. */
     boolean has(final byte[] key)
     {
         return Arrays.compareUnsigned(from, key) <= 0 && (limit == null || Arrays.compareUnsigned(key, limit) < 0);
@@ -150,7 +149,6 @@ public final class KeyRange
         return has(other.from) && other.limit != null && Arrays.compareUnsigned(other.limit, limit) <= 0;
     }
 
-    /** The changes whose keys are in this range. */
     List<Change> of(final List<Change> changes)
     {
         return changes.stream().filter(change -> has(change.keyBytes())).toList();

@@ -213,15 +213,10 @@ final class LeaseKeeper
         {
             isRenewing = true;
             final byte[] command = Request.renew(due.stream().map(HeldLease::id).toList());
-            Futures.then(log.submit(command, LeaseKeeper::readAlive),
+            // The response has each lease's time to live, or 0 if the lease no longer exists.
+            Futures.then(log.submit(command, (revision, in) -> in.readList(Long.BYTES, item -> item.readLong() != 0)),
                 threads.executor(), (alive, ex) -> onRenewed(due, askedNs, alive, ex));
         }
-    }
-
-    /** Reads, for each lease in the renewal, whether it still exists. */
-    private static List<Boolean> readAlive(final long revision, final MessageReader in)
-    {
-        return in.readList(Long.BYTES, item -> item.readLong() != 0);
     }
 
     /** Handles the response to a renewal. A failed renewal is retried for as long as the leases are held. */

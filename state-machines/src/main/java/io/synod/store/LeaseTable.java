@@ -66,7 +66,6 @@ public final class LeaseTable
         return status(id, null, new ArrayList<>());
     }
 
-    /** Fetches the keys page by page. */
     private CompletableFuture<LeaseStatus> status(final long id, final byte[] after, final List<byte[]> found)
     {
         final boolean[] hasMore = new boolean[1];

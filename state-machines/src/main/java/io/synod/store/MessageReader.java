@@ -78,7 +78,6 @@ final class MessageReader extends BoundedReader
         return count;
     }
 
-    /** Reads a count and that many items, each at least {@code leastLength} bytes long. */
     <T> List<T> readList(final int leastLength, final Function<MessageReader, T> readItem)
     {
         final int count = readCount(leastLength);

@@ -22,25 +22,14 @@ final class OldValues
     /** The oldest revision known to be readable. */
     private long oldest;
 
-    private OldValues(final StoreLog log, final List<Change> earlier, final ChangesPage page)
+    OldValues(final StoreLog log, final List<Change> earlier, final ChangesPage page)
     {
         this.log = log;
         this.earlier = earlier;
         this.page = page;
     }
 
-    /**
-     * Fills in the missing previous values.
-     *
-     * @param earlier changes from the previous page whose revision continues in this page.
-     */
-    static CompletableFuture<ChangesPage> complete(
-        final StoreLog log, final List<Change> earlier, final ChangesPage page)
-    {
-        return new OldValues(log, earlier, page).completeFrom(0);
-    }
-
-    private CompletableFuture<ChangesPage> completeFrom(final int from)
+    CompletableFuture<ChangesPage> completeFrom(final int from)
     {
         for (int i = from; i < page.changes().size(); i++)
         {

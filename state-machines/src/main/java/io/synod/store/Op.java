@@ -16,7 +16,6 @@ public abstract class Op
     static final int READ = 3;
     static final int TXN = 4;
     static final int ADD = 5;
-    /** How deeply transactions may be nested. */
     static final int MAX_NESTED = 8;
 
     Op()

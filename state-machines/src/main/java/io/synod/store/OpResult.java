@@ -15,7 +15,6 @@ public final class OpResult
     private final List<KeyValue> keys;
     private final List<OpResult> results;
 
-    /** Decodes a result. */
     OpResult(final MessageReader in)
     {
         succeeded = in.readBoolean();

@@ -94,18 +94,13 @@ final class PrefixRule
         return new UnsafeBuffer(Request.noRight(why));
     }
 
-    private static void add(final Txn txn, final List<KeyRange> used)
-    {
-        txn.conditions.forEach(condition -> used.add(condition.range));
-        txn.steps(true).forEach(step -> add(step, used));
-        txn.steps(false).forEach(step -> add(step, used));
-    }
-
     private static void add(final Op step, final List<KeyRange> used)
     {
         if (step instanceof Txn inside)
         {
-            add(inside, used);
+            inside.conditions.forEach(condition -> used.add(condition.range));
+            inside.steps(true).forEach(each -> add(each, used));
+            inside.steps(false).forEach(each -> add(each, used));
         }
         else
         {

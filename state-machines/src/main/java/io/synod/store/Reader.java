@@ -36,7 +36,6 @@ final class Reader
         this.keyspace = keyspace;
     }
 
-    /** Throws {@link Refused} if a revision cannot be read. */
     void check(final long revision)
     {
         if (revision > keyspace.revision())

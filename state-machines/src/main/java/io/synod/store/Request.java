@@ -84,7 +84,6 @@ final class Request
             .writeInt(key.value().length).toBytes();
     }
 
-    /** Encodes a request whose only field is a number. */
     static byte[] of(final int kind, final long number)
     {
         return begin(kind).writeLong(number).toBytes();

@@ -177,7 +177,6 @@ final class StoreLog
             Request.of(read), consistency, (revision, in) -> made.apply(ReadPage.read(read, revision, in)));
     }
 
-    /** The highest revision seen in a response. */
     long lastRevision()
     {
         return lastRevision.get();
@@ -198,7 +197,16 @@ final class StoreLog
         final MessageReader in = MessageReader.of(bytes);
         try
         {
-            final T found = read(in, answer);
+            final int code = in.readByte();
+            final long revision = in.readLong();
+            if (code != 0)
+            {
+                final String text = in.readText();
+                throw new StoreException(Refusal.of(in.isAtEnd() ? code : in.readByte()), revision, text);
+            }
+
+            lastRevision.accumulateAndGet(revision, Math::max);
+            final T found = answer.read(revision, in);
             CompletableFuture<T> whole = CompletableFuture.completedFuture(found);
             for (final KeyValue key : in.longValues)
             {
@@ -211,19 +219,6 @@ final class StoreLog
             throw new StoreException(Refusal.MALFORMED, 0, "the reply is not from a store: check that the members " +
                 "host a StoreMachine of this release or an earlier one: " + ex.getMessage());
         }
-    }
-
-    private <T> T read(final MessageReader in, final Answer<T> answer)
-    {
-        final int code = in.readByte();
-        final long revision = in.readLong();
-        if (code != 0)
-        {
-            final String text = in.readText();
-            throw new StoreException(Refusal.of(in.isAtEnd() ? code : in.readByte()), revision, text);
-        }
-        lastRevision.accumulateAndGet(revision, Math::max);
-        return answer.read(revision, in);
     }
 
     private CompletableFuture<Void> complete(final KeyValue key, final Refusal ifForgotten)

@@ -26,7 +26,6 @@ import io.synod.support.FieldWriter;
  */
 public final class StoreMachine implements ReplicatedStateMachine
 {
-    /** The bounds of a lease's time to live. */
     static final long MIN_TTL_NS = 1_000_000_000L;
     static final long MAX_TTL_NS = 9_000_000_000L * 1_000_000_000L;
     private static final long TIMER = 1;
@@ -157,17 +156,13 @@ public final class StoreMachine implements ReplicatedStateMachine
             case Request.COMPACT -> compact(lastLong(in));
             case Request.KEEP_HISTORY -> keyspace.keepHistory(Math.max(0, lastLong(in)));
             case Request.ALLOW_VALUES ->
-            {
                 keyspace.allowValues((int)Math.max(0, Math.min(lastLong(in), Store.MAX_LONG_VALUE_LENGTH)));
-            }
             case Request.GRANT -> grant(in.readLong(), lastLong(in), command.sequence());
             case Request.REVOKE -> end(leaseOf(lastLong(in)));
             case Request.RENEW -> renew(in, lease -> true);
             case Request.NO_SPACE ->
-            {
                 throw new Refused(Refusal.NO_SPACE, keyspace.revision(), StoreLimit.text(in.readLong(), lastLong(in)) +
                     ": delete what is not needed, or start the members with a larger -Xmx");
-            }
             case Request.REPLACE_USERS -> replaceUsers(in.readBytes());
             case Request.BELOW -> end(leaseBelow(in, Request.REVOKE));
             case Request.OF_TENANT -> run(Tenant.read(in), in, command);

@@ -77,7 +77,6 @@ record StoreThreads(
         return CompletableFuture.completedFuture(request).thenComposeAsync(Supplier::get, sender);
     }
 
-    /** Runs a task on the store's thread after a delay. */
     void later(final long delayMs, final Runnable task)
     {
         final Future<?> unused = executor.schedule(task, delayMs, TimeUnit.MILLISECONDS);

@@ -121,7 +121,7 @@ final class WatchGroup
         final List<Change> earlier = List.copyOf(partial);
         Futures.then(
             log.query(query, Consistency.LOCAL, ChangesPage::read).thenCompose(page ->
-                hasOld ? OldValues.complete(log, earlier, page) : CompletableFuture.completedFuture(page)),
+                hasOld ? new OldValues(log, earlier, page).completeFrom(0) : CompletableFuture.completedFuture(page)),
             threads.executor(), (page, ex) -> onAnswer(askedNs, page, ex));
     }
 

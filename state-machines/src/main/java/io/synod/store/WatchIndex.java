@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
 /** Indexes watches by their keys, so that a change costs nothing for the many watches that it does not affect. */
 final class WatchIndex
 {
-    /** The watches of single keys, sorted by key. */
     private final TreeMap<KeyRange, Set<Watch>> singleKeys =
         new TreeMap<>(Comparator.comparing((KeyRange range) -> range.from, Arrays::compareUnsigned));
     private final Map<KeyRange, Set<Watch>> ranges = new HashMap<>();
@@ -56,7 +55,6 @@ final class WatchIndex
         return singleKeys.isEmpty() && ranges.isEmpty();
     }
 
-    /** Whether any watch wants previous values. */
     boolean hasOld()
     {
         return withOld > 0;

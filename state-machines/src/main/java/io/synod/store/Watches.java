@@ -90,7 +90,6 @@ final class Watches implements AutoCloseable
         upToDate.add(watch);
     }
 
-    /** Lets a watch catch up in a new group. */
     void follow(final Watch watch)
     {
         final WatchGroup alone = new WatchGroup(log, threads, this);

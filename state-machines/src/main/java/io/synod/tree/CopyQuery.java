@@ -23,7 +23,6 @@ record CopyQuery(long step, long digest, boolean isComplete, byte[] lastKey, int
     // Response kinds.
     /** Steps and nodes. */
     static final int UPDATES = 1;
-    /** Nothing has changed. */
     static final int UNCHANGED = 2;
     /** The member is not retaining steps, because it knows of no copy. */
     static final int NOT_KEPT = 3;

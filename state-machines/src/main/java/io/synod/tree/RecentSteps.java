@@ -53,7 +53,6 @@ final class RecentSteps
         untilNs = timeNs + KEPT_NS;
     }
 
-    /** Drops all steps. */
     void forget(final TreeView now, final long digest)
     {
         steps.clear();
@@ -81,7 +80,6 @@ final class RecentSteps
         }
     }
 
-    /** Frees the steps once retention has expired. */
     void dropOld(final long timeNs)
     {
         if (!areKept(timeNs))

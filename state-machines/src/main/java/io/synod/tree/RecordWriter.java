@@ -3,6 +3,7 @@ package io.synod.tree;
 
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 
@@ -32,9 +33,7 @@ public final class RecordWriter
 
     public byte[] toBytes()
     {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(0, bytes);
-        return bytes;
+        return Arrays.copyOf(array(), length);
     }
 
     public RecordWriter writeByte(final int value)
@@ -69,7 +68,6 @@ public final class RecordWriter
         return this;
     }
 
-    /** Appends the contents of another writer. */
     public RecordWriter writeRecord(final RecordWriter other)
     {
         buffer.putBytes(length, other.buffer, 0, other.length);

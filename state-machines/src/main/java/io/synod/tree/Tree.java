@@ -91,7 +91,6 @@ final class Tree
         return nodes.get(TreePath.keyOf(path));
     }
 
-    /** Sets the savepoint to which {@link #rollBack} rolls back. */
     void save()
     {
         saved = new Saved(nodes.freeze(), owned.freeze(), digest, nodeCount, size, heap);

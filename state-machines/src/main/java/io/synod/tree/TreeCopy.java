@@ -66,7 +66,6 @@ public final class TreeCopy implements AutoCloseable
         this(log, loop, clock, MAX_AGE_MS);
     }
 
-    /** As the public constructor, with the age at which the copy counts as stale. */
     TreeCopy(
         final OrderedLog log, final ScheduledExecutorService loop, final NanoClock clock, final long maxAgeMs)
     {

@@ -48,11 +48,14 @@ final class TreeSnapshot
             out.writeInt(all.size());
             for (final Session session : all)
             {
-                write(out, sessionRecord(session));
+                write(out, new RecordWriter().writeLong(session.id()).writeBytes(session.password())
+                    .writeInt(session.timeoutMs()).writeLong(session.attachment()).writeLong(session.logSession())
+                    .writeLong(session.deadlineNs()).writeBoolean(session.isLost()));
             }
             try
             {
-                view.forEach(node -> write(out, nodeRecord(node)));
+                view.forEach(node -> write(out, new RecordWriter().writeBytes(node.key()).writeBytes(node.data())
+                    .writeAcl(node.acl()).writeStat(node.stat()).writeInt(node.creations())));
             }
             catch (final UncheckedIOException ex)
             {
@@ -61,19 +64,6 @@ final class TreeSnapshot
             out.writeInt(0);
             out.flush();
         };
-    }
-
-    private static RecordWriter sessionRecord(final Session session)
-    {
-        return new RecordWriter().writeLong(session.id()).writeBytes(session.password()).writeInt(session.timeoutMs())
-            .writeLong(session.attachment()).writeLong(session.logSession()).writeLong(session.deadlineNs())
-            .writeBoolean(session.isLost());
-    }
-
-    private static RecordWriter nodeRecord(final Znode node)
-    {
-        return new RecordWriter().writeBytes(node.key()).writeBytes(node.data()).writeAcl(node.acl())
-            .writeStat(node.stat()).writeInt(node.creations());
     }
 
     private static void write(final DataOutputStream out, final RecordWriter record)

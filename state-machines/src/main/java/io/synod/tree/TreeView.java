@@ -51,7 +51,6 @@ public record TreeView(
         return names;
     }
 
-    /** Counts all descendants of a node. */
     public int countBelow(final String path)
     {
         if (path.equals(TreePath.ROOT))

@@ -139,7 +139,6 @@ public final class Znode implements KeyTree.Item
         return data == other.data && czxid == other.czxid && ctime == other.ctime && owner == other.owner;
     }
 
-    /** Returns a node with the same data and new metadata. */
     Znode withAllButData(final List<Acl> newAcl, final Stat stat, final int newCreations)
     {
         final Znode next = copy();
@@ -159,7 +158,6 @@ public final class Znode implements KeyTree.Item
         children = stat.children();
     }
 
-    /** Rebuilds a node from its serialized fields. */
     static Znode restored(
         final byte[] key, final byte[] data, final List<Acl> acl, final Stat stat, final int creations)
     {
@@ -255,7 +253,6 @@ public final class Znode implements KeyTree.Item
             (data == null ? 0 : data.length < HUMONGOUS ? data.length : REGION);
     }
 
-    /** This node's contribution to the tree's digest. */
     long digest()
     {
         long mixed = checksum ^ mzxid * 0x9e3779b97f4a7c15L ^ pzxid * 0xc2b2ae3d27d4eb4fL ^ czxid << 32 ^ owner;

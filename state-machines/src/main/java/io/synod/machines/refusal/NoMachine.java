@@ -17,7 +17,6 @@ public final class NoMachine
     {
     }
 
-    /** Sends this response with the given message. */
     public static void reply(final ReplicatedStateMachine.Reply reply, final String text)
     {
         final byte[] words = text.getBytes(StandardCharsets.US_ASCII);

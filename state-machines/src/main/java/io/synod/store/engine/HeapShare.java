@@ -65,7 +65,6 @@ public final class HeapShare
 
     // The following methods are called by the thread that applies commands.
 
-    /** Sets the state's current size. */
     public void onUsed(final long bytes)
     {
         used = bytes;
@@ -95,7 +94,6 @@ public final class HeapShare
 
     // The following methods may also be called by other threads.
 
-    /** Sets the bytes used by the other state machines of this log. */
     public void onOthers(final long bytes)
     {
         others = bytes;
@@ -151,7 +149,6 @@ public final class HeapShare
         return memberId;
     }
 
-    /** Whether the state is close to this member's limit. */
     public boolean isFilling()
     {
         return used >= ownLimit() * NEAR;
@@ -170,7 +167,6 @@ public final class HeapShare
         return true;
     }
 
-    /** Builds the message for a state that has reached its limit. */
     public static String text(final String state, final long used, final long limit)
     {
         return state + " uses " + size(used) + " of heap, and the smallest member allows it " + size(limit);

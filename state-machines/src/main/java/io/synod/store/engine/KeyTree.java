@@ -85,7 +85,7 @@ public final class KeyTree<T extends KeyTree.Item>
     public void replace(final T item)
     {
         // If the leaf belongs to the current edition, so do all its ancestors, and nothing needs to be copied.
-        if (foundIn.isOf(edition))
+        if (foundIn.edition == edition)
         {
             foundIn.items[foundAt] = item;
         }

@@ -20,7 +20,6 @@ public final class Keyspace
     /** Each commit may forget this many more old versions than it has created. */
     private static final int FORGOTTEN_AT_ONCE = 8;
     private static final int RECLAIMED_AT_ONCE = 1 << 10;
-    /** The revision of an empty store. */
     private static final long FIRST_REVISION = 1;
     /**
      * How far a restore from a backup advances the revision if the clock was set back. This exceeds the number of

@@ -56,7 +56,7 @@ public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
     {
         static LeaseState of(final Lease lease)
         {
-            return new LeaseState(lease.id(), lease.ttlNs(), lease.deadlineNs(), lease.isRenewable(), lease.owner());
+            return new LeaseState(lease.id(), lease.ttlNs(), lease.deadlineNs, lease.isRenewable(), lease.owner());
         }
     }
 

@@ -12,7 +12,8 @@ public final class Lease
     private final long ttlNs;
     private final TreeSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
     private final boolean isRenewable;
-    private long deadlineNs;
+    /** The expiry time on the {@link LeaseClock}. */
+    long deadlineNs;
     private String owner;
 
     Lease(final long id, final long ttlNs, final long deadlineNs, final boolean isRenewable)
@@ -53,17 +54,6 @@ public final class Lease
         owner = newOwner;
     }
 
-    /** The expiry time on the {@link LeaseClock}. */
-    long deadlineNs()
-    {
-        return deadlineNs;
-    }
-
-    void deadlineNs(final long newDeadlineNs)
-    {
-        deadlineNs = newDeadlineNs;
-    }
-
     /** Returns the keys in byte order. */
     public Collection<byte[]> keys()
     {
@@ -74,15 +64,5 @@ public final class Lease
     public Collection<byte[]> keysAfter(final byte[] key)
     {
         return keys.tailSet(key, false);
-    }
-
-    void attach(final byte[] key)
-    {
-        keys.add(key);
-    }
-
-    void detach(final byte[] key)
-    {
-        keys.remove(key);
     }
 }

@@ -13,7 +13,7 @@ public final class Leases
     private final LeaseClock clock = new LeaseClock();
     private final TreeMap<Long, Lease> byId = new TreeMap<>();
     private final TreeSet<Lease> byDeadline =
-        new TreeSet<>(Comparator.<Lease>comparingLong(Lease::deadlineNs).thenComparingLong(Lease::id));
+        new TreeSet<>(Comparator.<Lease>comparingLong(lease -> lease.deadlineNs).thenComparingLong(Lease::id));
     private boolean hasOwners;
 
     /**
@@ -73,11 +73,10 @@ public final class Leases
         return lease;
     }
 
-    /** Resets the lease to its full time to live. */
     public void renew(final Lease lease)
     {
         byDeadline.remove(lease);
-        lease.deadlineNs(clock.nowNs() + lease.ttlNs());
+        lease.deadlineNs = clock.nowNs() + lease.ttlNs();
         byDeadline.add(lease);
     }
 
@@ -92,20 +91,20 @@ public final class Leases
             byDeadline.remove(lease);
             final Lease ending = add(lease.id(), lease.ttlNs(), clock.nowNs() + lease.ttlNs(), false);
             ending.owner(lease.owner());
-            lease.keys().forEach(ending::attach);
+            ending.keys().addAll(lease.keys());
         }
     }
 
     /** The time until the lease expires, unless it is renewed. */
     public long leftNs(final Lease lease)
     {
-        return Math.max(0, lease.deadlineNs() - clock.nowNs());
+        return Math.max(0, lease.deadlineNs - clock.nowNs());
     }
 
     /** Returns the next expired lease, or null. */
     public Lease ended()
     {
-        return byDeadline.isEmpty() || byDeadline.first().deadlineNs() > clock.nowNs() ? null : byDeadline.first();
+        return byDeadline.isEmpty() || byDeadline.first().deadlineNs > clock.nowNs() ? null : byDeadline.first();
     }
 
     /** Removes a lease whose keys have been deleted. */
@@ -126,7 +125,7 @@ public final class Leases
             final Lease lease = byId.get(older.lease());
             if (lease != null)
             {
-                lease.detach(older.key());
+                lease.keys().remove(older.key());
             }
         }
         if (next.lease() != 0)
@@ -134,7 +133,7 @@ public final class Leases
             final Lease lease = byId.get(next.lease());
             if (lease != null)
             {
-                lease.attach(next.key());
+                lease.keys().add(next.key());
             }
         }
     }

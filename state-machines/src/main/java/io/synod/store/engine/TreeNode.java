@@ -11,7 +11,7 @@ final class TreeNode
 {
     static final int CAPACITY = 64;
 
-    private final Object edition;
+    final Object edition;
     final boolean isLeaf;
     final byte[][] keys;
     final Object[] items;
@@ -40,35 +40,11 @@ final class TreeNode
         return copy;
     }
 
-    /** Whether this node belongs to the current edition, and so may be changed in place. */
-    boolean isOf(final Object presentEdition)
-    {
-        return edition == presentEdition;
-    }
-
     /** Returns the index of the last key at or below the given key, or -1 if there is none. */
     int floor(final byte[] key)
     {
-        int low = 0;
-        int high = count - 1;
-        while (low <= high)
-        {
-            final int middle = (low + high) >>> 1;
-            final int order = Arrays.compareUnsigned(keys[middle], key);
-            if (order == 0)
-            {
-                return middle;
-            }
-            if (order < 0)
-            {
-                low = middle + 1;
-            }
-            else
-            {
-                high = middle - 1;
-            }
-        }
-        return high;
+        final int found = Arrays.binarySearch(keys, 0, count, key, Arrays::compareUnsigned);
+        return found >= 0 ? found : ~found - 1;
     }
 
     int childOf(final byte[] key)
@@ -125,7 +101,6 @@ final class TreeNode
         items[count] = null;
     }
 
-    /** Appends the entries of another node, from an index on. */
     void append(final TreeNode other, final int from)
     {
         final int added = other.count - from;

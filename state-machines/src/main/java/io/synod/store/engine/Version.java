@@ -149,7 +149,6 @@ public final class Version implements KeyTree.Item
         return (older == null || older.isDeleted() ? 0 : older.heapSize()) + (isDeleted() ? heapSize() : 0);
     }
 
-    /** This version's contribution to the keyspace's digest. */
     long digest()
     {
         long mixed = checksum ^ revision * 0x9e3779b97f4a7c15L ^ lease * 0xc2b2ae3d27d4eb4fL ^ number << 40 ^ created;
