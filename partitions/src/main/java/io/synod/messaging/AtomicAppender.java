@@ -233,7 +233,7 @@ public final class AtomicAppender
         @Override
         public ReplicatedStateMachine create(final MachineContext context)
         {
-            return Messaging.hostWithState(context, outbox -> new AppenderMachine(context.logId(), outbox));
+            return new MessagingWrapper(context, outbox -> new AppenderMachine(context.logId(), outbox));
         }
     }
 

@@ -39,7 +39,6 @@ public final class AtomicBatch
     /** Creates an empty batch. */
     public AtomicBatch()
     {
-        // The fields have their initial values.
     }
 
     /**

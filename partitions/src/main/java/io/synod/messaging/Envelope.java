@@ -63,7 +63,6 @@ final class Envelope
         return new FieldReader(buffer, offset + Long.BYTES, length - Long.BYTES);
     }
 
-    /** Sends the contents of a writer as a reply. */
     static void send(final FieldWriter out, final ReplicatedStateMachine.Reply reply)
     {
         reply.reply(out.buffer(), 0, out.length());

@@ -121,7 +121,13 @@ public final class MessageLinks
         }
         if (!wrappers.containsKey(sender))
         {
-            replayed.acknowledged.forEach((target, number) -> acknowledge(linkOf(sender, target, byTarget), number));
+            replayed.acknowledged.forEach((target, number) ->
+            {
+                final MessageLink link = linkOf(sender, target, byTarget);
+                link.acknowledged = Math.max(link.acknowledged, number);
+                link.sent = Math.max(link.sent, number);
+                link.sentMessages.clear();
+            });
         }
         receivers.values().stream().filter(target -> scanned.get(target).received.containsKey(sender.id()))
             .forEach(target -> linkOf(sender, target.name(), byTarget));
@@ -131,13 +137,6 @@ public final class MessageLinks
             link.received = link.target == null ? link.acknowledged : link.received;
             links.add(link);
         }
-    }
-
-    private static void acknowledge(final MessageLink link, final long number)
-    {
-        link.acknowledged = Math.max(link.acknowledged, number);
-        link.sent = Math.max(link.sent, number);
-        link.sentMessages.clear();
     }
 
     private ReplayedLog replay(final LogCopy sender, final MachineKind kind, final Map<String, MessageLink> byTarget)

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.messaging;
 
+import io.synod.NamedLogs;
+import io.synod.support.Names;
+
 /**
  * Stores the messages of a {@link MessagingMachine} until their targets have them. The outbox is replicated state, and
  * Synod includes it in snapshots. Send only while the state machine applies a command, a message or a timer.
@@ -73,6 +76,6 @@ public interface MessageOutbox
      */
     static boolean isName(final String target)
     {
-        return OutboxState.isName(target);
+        return Names.isPath(target, NamedLogs.MAX_NAME_LENGTH);
     }
 }

@@ -103,17 +103,6 @@ public final class Messaging
     public static ReplicatedStateMachine host(
         final MachineContext context, final Function<MessageOutbox, ? extends MessagingMachine> factory)
     {
-        return hostWithState(context, factory);
-    }
-
-    static ReplicatedStateMachine hostWithState(
-        final MachineContext context, final Function<? super OutboxState, ? extends MessagingMachine> factory)
-    {
-        if (!hasOutbox(context.options()))
-        {
-            throw new IllegalArgumentException("log " + context.logName() + " lacks the property outbox=true, " +
-                "which its state machine needs: drop it, and create it with Messaging.options");
-        }
         return new MessagingWrapper(context, factory);
     }
 

@@ -38,6 +38,11 @@ final class MessagingWrapper implements ReplicatedStateMachine
     MessagingWrapper(
         final MachineContext context, final Function<? super OutboxState, ? extends MessagingMachine> factory)
     {
+        if (!Messaging.hasOutbox(context.options()))
+        {
+            throw new IllegalArgumentException("log " + context.logName() + " lacks the property outbox=true, " +
+                "which its state machine needs: drop it, and create it with Messaging.options");
+        }
         logId = context.logId();
         machine = Objects.requireNonNull(factory.apply(outbox), "the factory returned null");
         courier = new Courier(context, outbox);
@@ -117,7 +122,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
     private LongSupplier decodeRepair(final int kind, final FieldReader in, final long timeNs)
     {
         final String other = in.readText();
-        FieldReader.require(OutboxState.isName(other), "the name of a log is invalid");
+        FieldReader.require(MessageOutbox.isName(other), "the name of a log is invalid");
         if (kind == Envelope.RENUMBER)
         {
             final long discardedThrough = in.readLong();

@@ -5,12 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
-import io.synod.support.Names;
 
 /**
  * The replicated state of a log's outbox: a queue for each target, and whether a {@link ConsistentCut} has paused
@@ -31,11 +29,6 @@ final class OutboxState implements MessageOutbox
     private long digest;
     private boolean isApplying;
     private boolean hasCourierWork;
-
-    static boolean isName(final String target)
-    {
-        return Names.isPath(target, NamedLogs.MAX_NAME_LENGTH);
-    }
 
     @Override
     public boolean hasRoom(final String target)
@@ -73,7 +66,7 @@ final class OutboxState implements MessageOutbox
         OutboxQueue queue = byTarget.get(target);
         if (queue == null)
         {
-            if (!isName(target))
+            if (!MessageOutbox.isName(target))
             {
                 throw new IllegalArgumentException("the target of a message must be a valid name for a log");
             }

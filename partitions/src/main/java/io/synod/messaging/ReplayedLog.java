@@ -33,13 +33,11 @@ final class ReplayedLog implements ReplicatedStateMachine
         @Override
         public void onCommand(final Command command, final Reply reply)
         {
-            // Ignored.
         }
 
         @Override
         public void onMessage(final String sender, final byte[] message, final long timeNs)
         {
-            // Ignored.
         }
 
         @Override

@@ -42,7 +42,6 @@ final class TargetCheck
         this.appender = appender;
     }
 
-    /** Returns whether a log accepts the commands of an appender. */
     static boolean accepts(final LogOptions target, final String appender)
     {
         return target.machine().equals(Optional.of(TargetMachine.KIND)) &&

@@ -46,8 +46,8 @@ final class TargetMachine implements ReplicatedStateMachine
     @Override
     public void onCommand(final Command command, final Reply reply)
     {
-        final Delivery delivery = Envelope.isEnvelope(command.buffer(), command.offset(), command.length()) ?
-            Delivery.read(command.buffer(), command.offset(), command.length()) : null;
+        final Batch delivery = Envelope.isEnvelope(command.buffer(), command.offset(), command.length()) ?
+            Batch.readSingle(command.buffer(), command.offset(), command.length()) : null;
         if (delivery == null)
         {
             return;

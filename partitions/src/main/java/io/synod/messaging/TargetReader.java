@@ -61,7 +61,7 @@ final class TargetReader implements CommandHandler
             handler.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             return;
         }
-        final Delivery delivery = Delivery.read(buffer, offset, length);
+        final Batch delivery = Batch.readSingle(buffer, offset, length);
         if (delivery == null)
         {
             return;
@@ -69,10 +69,10 @@ final class TargetReader implements CommandHandler
         final Long last = received.get(delivery.senderId());
         if (last == null ? isValid.test(sequence) : delivery.isNextAfter(last))
         {
-            unwrapped.wrap(delivery.command());
+            unwrapped.wrap(delivery.messages().get(0));
             handler.onCommand(sequence, timeNs, sessionId, unwrapped, 0, unwrapped.capacity());
             // Record the number only now: if the handler throws, the subscription delivers this envelope again.
-            received.put(delivery.senderId(), delivery.number());
+            received.put(delivery.senderId(), delivery.firstNumber());
         }
         else if (last != null)
         {

@@ -164,11 +164,7 @@ public final class Assignment
      */
     public Op offsetStep(final long nextSequence)
     {
-        return offsetStep(offsetAt(nextSequence));
-    }
-
-    Op offsetStep(final GroupOffset next)
-    {
+        final GroupOffset next = offsetAt(nextSequence);
         return group().keys().putOffset(partition, next);
     }
 

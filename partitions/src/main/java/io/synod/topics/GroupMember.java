@@ -379,7 +379,14 @@ final class GroupMember
         final HeldLease last = lease;
         try (store; live; last)
         {
-            await(commitLast());
+            final Throwable failure =
+                commitLast().orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS).handle((done, ex) -> ex).join();
+            if (failure != null && Causes.reasonOf(failure) != Reason.NO_SUCH_LOG)
+            {
+                System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic +
+                    " has closed without its last commit, so the group '" + keys.group() +
+                    "' may receive some records again: " + Causes.unwrapAll(failure));
+            }
         }
     }
 
@@ -401,16 +408,5 @@ final class GroupMember
             held.stream().filter(each -> each.unstoredErrors().isPresent() && !moved.contains(each)).toList();
         return CompletableFuture.allOf(
             offsets.commitPositions(moved), offsets.storeErrors(failed).exceptionally(lost -> null));
-    }
-
-    private void await(final CompletableFuture<Void> lastCommit)
-    {
-        final Throwable failure = lastCommit.orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS).handle((done, ex) -> ex).join();
-        if (failure != null && Causes.reasonOf(failure) != Reason.NO_SUCH_LOG)
-        {
-            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " has closed " +
-                "without its last commit, so the group '" + keys.group() + "' may receive some records again: " +
-                Causes.unwrapAll(failure));
-        }
     }
 }

@@ -81,7 +81,6 @@ final class PartitionFeed implements CommandHandler
         return commands.isEmpty() && end == null ? subscription : null;
     }
 
-    /** Starts again at the assignment's offset. */
     void restart()
     {
         commands.clear();

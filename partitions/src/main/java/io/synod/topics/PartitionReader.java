@@ -134,7 +134,6 @@ final class PartitionReader<T>
         }
     }
 
-    /** Performs the error policy's next step for the failed record. */
     private Attempts.Step applyErrorPolicy()
     {
         final boolean wasSending = attempts.sending().isPresent();

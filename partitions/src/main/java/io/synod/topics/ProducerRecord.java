@@ -74,7 +74,6 @@ public final class ProducerRecord<T>
         return new ProducerRecord<>(key, value, headers, OptionalLong.empty(), OptionalInt.empty());
     }
 
-    /** Creates a record with the key, the headers and the timestamp of a stored record. */
     static <T> ProducerRecord<T> like(final RecordFormat parts, final T value)
     {
         return new ProducerRecord<>(parts.key(), value, parts.headers(), parts.timestampMs(), OptionalInt.empty());

@@ -29,7 +29,6 @@ final class Readers<T>
     private final ConsumerOptions options;
     private final Delivery<T> delivery;
     private final ErrorReports reports;
-    private final AssignmentListener listener;
     private final List<PartitionReader<T>> readers = new ArrayList<>();
     private final Set<Integer> paused = ConcurrentHashMap.newKeySet();
     /** The new assignments for which {@link AssignmentListener#onAssigned} has not yet returned. */
@@ -54,7 +53,6 @@ final class Readers<T>
         this.options = options;
         this.delivery = delivery;
         this.reports = reports;
-        listener = options.listener();
     }
 
     ErrorReports reports()
@@ -119,7 +117,7 @@ final class Readers<T>
             {
                 final boolean hasFailed = isInCallback;
                 isInCallback = true;
-                listener.onRevoked(announced);
+                options.listener().onRevoked(announced);
                 isInCallback = hasFailed;
             }
         }
@@ -152,7 +150,7 @@ final class Readers<T>
         if (!unannounced.isEmpty() && !isStopped)
         {
             isInCallback = true;
-            listener.onAssigned(List.copyOf(unannounced));
+            options.listener().onAssigned(List.copyOf(unannounced));
             isInCallback = false;
             unannounced.forEach(
                 each -> readers.add(new PartitionReader<>(topic, each, options, delivery, reports, this)));
@@ -172,7 +170,6 @@ final class Readers<T>
         return delivered;
     }
 
-    /** The subscriptions to wait for. */
     List<Subscription> subscriptions()
     {
         final List<Subscription> open = new ArrayList<>(readers.size());

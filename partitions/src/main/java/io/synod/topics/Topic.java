@@ -83,7 +83,6 @@ public final class Topic implements DeadLetter.Target
         return known;
     }
 
-    /** The number of partitions with which the topic was created. */
     int initialPartitions()
     {
         return TopicLogs.initialPartitionsOf(known.info().options());
@@ -285,7 +284,6 @@ public final class Topic implements DeadLetter.Target
         return PartitionEnd.of(partitionLog(partition), Duration.ofSeconds(Futures.TIMEOUT_S));
     }
 
-    /** Sends a request to one of the topic's logs, and waits for the result. */
     <R> R await(final Supplier<CompletableFuture<R>> request, final String action) throws InterruptedException
     {
         try
@@ -349,7 +347,6 @@ public final class Topic implements DeadLetter.Target
         return partition;
     }
 
-    /** Resolves {@code start} to an offset in each of these partitions. */
     List<GroupOffset> offsetsOf(final int[] selected, final Start start) throws InterruptedException
     {
         if (start.kind() == Start.Kind.SEQUENCE)

@@ -36,7 +36,6 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
         return logs.list(names.prefix()).thenApply(listed -> new TopicParts(names, listed));
     }
 
-    /** Like {@link #list}, but fails if the topic has no log. */
     private CompletableFuture<TopicParts> listExisting()
     {
         return list().thenApply(parts -> Optional.of(parts).filter(found -> !found.isAbsent())

@@ -24,7 +24,6 @@ import io.synod.topics.format.TopicParts;
  */
 record TopicGrowth(TopicAssembly assembly, int wanted)
 {
-    /** Adds the partitions, and returns the topic's logs afterwards. */
     CompletableFuture<TopicParts> run()
     {
         return assembly.whole().thenCompose(parts ->

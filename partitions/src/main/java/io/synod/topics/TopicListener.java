@@ -77,7 +77,6 @@ public final class TopicListener implements AutoCloseable
         catch (final IllegalStateException ex)
         {
             // The JVM is already exiting. The shutdown hook that started this listener must close it.
-            hook = null;
         }
     }
 

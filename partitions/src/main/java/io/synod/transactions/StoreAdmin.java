@@ -78,7 +78,6 @@ record StoreAdmin(StoreClient client)
         return logs().thenCompose(found -> StoreSurvey.take(client, found, DISCOVERY_NS, false));
     }
 
-    /** Like {@link #discover}, but fails if any partition is missing. */
     CompletableFuture<?> discoverWhole()
     {
         return survey(DISCOVERY_NS).thenCompose(survey -> survey.gaps().isEmpty() ?

@@ -73,7 +73,6 @@ final class StoreClient
         return starts.floorEntry(key).getValue();
     }
 
-    /** Returns the partition of the span's last key. */
     PartitionLink linkOfLast(final Span span)
     {
         return (span.limit() == null ? starts.lastEntry() : starts.lowerEntry(span.limit())).getValue();
@@ -87,7 +86,6 @@ final class StoreClient
             .map(start -> span.within(new Span(start, known.higherKey(start)))).takeWhile(Objects::nonNull).toList();
     }
 
-    /** Returns whether no known partition starts inside the span. */
     boolean isInOnePartition(final Span span)
     {
         final byte[] next = starts.higherKey(span.from());

@@ -73,12 +73,12 @@ final class RegistryMeters
         }
         present.clear();
         present.addAll(registry.getMeters());
-        final Set<Series> shown = new HashSet<>();
+        final Set<Series> gone = new HashSet<>(entries.keySet());
         for (final Sample sample : samples)
         {
             final Series series = new Series(sample.name(), sample.labels());
             final Entry entry = entries.computeIfAbsent(series, key -> new Entry());
-            shown.add(series);
+            gone.remove(series);
             if (sample.kind() == Kind.HISTOGRAM)
             {
                 showTimer(sample, entry);
@@ -88,15 +88,7 @@ final class RegistryMeters
                 showValue(sample, entry);
             }
         }
-        entries.entrySet().removeIf(entry ->
-        {
-            final boolean isGone = !shown.contains(entry.getKey());
-            if (isGone)
-            {
-                remove(entry.getValue());
-            }
-            return isGone;
-        });
+        gone.forEach(series -> remove(entries.remove(series)));
     }
 
     private void showValue(final Sample sample, final Entry entry)

@@ -31,7 +31,6 @@ final class TimerCopy
         sumNs = sumSeconds * NANOS;
     }
 
-    /** Converts the bucket limits to the durations that a timer's builder takes. */
     static Duration[] buckets(final long... limitsNs)
     {
         return LongStream.of(limitsNs).mapToObj(Duration::ofNanos).toArray(Duration[]::new);

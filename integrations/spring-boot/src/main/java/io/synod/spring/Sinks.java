@@ -11,7 +11,6 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
@@ -22,25 +21,19 @@ import io.synod.support.Causes;
  * Watches the {@link JdbcSink} beans, and closes them before the data source and the client. A sink cannot be
  * restarted, so it keeps running in a context that is only stopped or paused.
  */
-final class Sinks extends BackgroundLifecycle
-    implements ApplicationContextAware, ApplicationListener<ContextClosedEvent>, MeterBinder
+final class Sinks extends BackgroundLifecycle implements ApplicationListener<ContextClosedEvent>, MeterBinder
 {
     static final String FAILED = "failed: ";
 
     private final ConfigurableListableBeanFactory beans;
-    private volatile ApplicationContext context;
+    private final ApplicationContext context;
     private volatile Map<String, JdbcSink> sinks = Map.of();
     private volatile boolean isClosing;
 
-    Sinks(final ConfigurableListableBeanFactory beans)
+    Sinks(final ConfigurableListableBeanFactory beans, final ApplicationContext context)
     {
         this.beans = beans;
-    }
-
-    @Override
-    public void setApplicationContext(final ApplicationContext ownContext)
-    {
-        context = ownContext;
+        this.context = context;
     }
 
     /** Notes that this context is closing. The events of child contexts also arrive here, and are ignored. */

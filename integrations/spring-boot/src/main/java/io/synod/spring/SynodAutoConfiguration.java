@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandi
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -145,9 +146,9 @@ public final class SynodAutoConfiguration
     }
 
     @Bean
-    Sinks synodStarterSinks(final ConfigurableListableBeanFactory beans)
+    Sinks synodStarterSinks(final ConfigurableListableBeanFactory beans, final ApplicationContext context)
     {
-        return new Sinks(beans);
+        return new Sinks(beans, context);
     }
 
     @Bean

@@ -95,11 +95,6 @@ record Branch(String owner, long transaction, String id, String xid)
         return bytes == null ? "" : HexFormat.of().formatHex(bytes);
     }
 
-    BranchRecord toRecord(final String resource, final String database, final Verdict verdict)
-    {
-        return toRecord(resource, database, verdict, false);
-    }
-
     BranchRecord toRecord(final String resource, final String database, final Verdict verdict, final boolean isForeign)
     {
         return new BranchRecord(

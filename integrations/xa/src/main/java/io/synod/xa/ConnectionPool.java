@@ -148,29 +148,22 @@ final class ConnectionPool implements DataSource
     private PooledConnection take() throws SQLException
     {
         acquire();
-        PooledConnection taken = null;
         try
         {
-            while (taken == null)
+            for (PooledConnection next = nextIdle(); next != null; next = nextIdle())
             {
-                final PooledConnection next = nextIdle();
-                if (next == null || next.isUsable())
+                if (next.isUsable())
                 {
-                    taken = next == null ? PooledConnection.open(source) : next;
+                    return next;
                 }
-                else
-                {
-                    next.discard();
-                }
+                next.discard();
             }
-            return taken;
+            return PooledConnection.open(source);
         }
-        finally
+        catch (final Throwable ex)
         {
-            if (taken == null)
-            {
-                permits.release();
-            }
+            permits.release();
+            throw ex;
         }
     }
 

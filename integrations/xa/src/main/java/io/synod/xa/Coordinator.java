@@ -92,7 +92,7 @@ final class Coordinator
             refusals.increment();
             throw XaErrors.of(XAException.XAER_RMFAIL, log.fenced().cause());
         }
-        final BranchRecord record = branch.toRecord(resource, database, Verdict.COMMIT);
+        final BranchRecord record = branch.toRecord(resource, database, Verdict.COMMIT, false);
         attempts.computeIfAbsent(branch.transaction(), key -> new Attempt(current)).open
             .put(branch.id(), STORE.equals(resource) ? record.finishedAt(record.sinceMs()) : record);
         inFlight.add(branch.id());

@@ -116,7 +116,6 @@ final class DecisionLog
     {
         final long startNs = System.nanoTime();
         final HeldLease lease = store.newLease(ttl).orTimeout(timeoutNs, TimeUnit.NANOSECONDS).get();
-        boolean isRegistered = false;
         try
         {
             final Txn touch = Txn.when(Condition.isMissing(keys.id()))
@@ -127,15 +126,12 @@ final class DecisionLog
             final String name = Branch.ownerName(id.results().get(1).key().orElseThrow().text(), id.revision());
             store.put(keys.owner(name), new byte[0], lease)
                 .get(timeoutNs - (System.nanoTime() - startNs), TimeUnit.NANOSECONDS);
-            isRegistered = true;
             return new Owner(name, lease);
         }
-        finally
+        catch (final Throwable ex)
         {
-            if (!isRegistered)
-            {
-                lease.close();
-            }
+            lease.close();
+            throw ex;
         }
     }
 
@@ -203,7 +199,7 @@ final class DecisionLog
             }
             catch (final ExecutionException ex)
             {
-                if (isClosed() || store.isClosed() || SynodException.failureOf(ex)
+                if (isClosed || store.isClosed() || SynodException.failureOf(ex)
                     .filter(failure -> failure.isRetrySafe() && !failure.reason().isTransient()).isPresent())
                 {
                     return new Result(Outcome.UNKNOWN, "the decision may have been logged: " + XaErrors.describe(ex));
@@ -226,7 +222,7 @@ final class DecisionLog
      */
     void forget(final List<String> ids)
     {
-        if (!ids.isEmpty() && !isClosed())
+        if (!ids.isEmpty() && !isClosed)
         {
             final CompletableFuture<Void> unused = store.commitWithoutResult(
                 Txn.of(ids.stream().map(id -> Op.delete(keys.branch(id))).toArray(Op[]::new)));
@@ -271,7 +267,7 @@ final class DecisionLog
                     wasInterrupted |= ex instanceof InterruptedException;
                 }
             }
-            while (!isClosed());
+            while (!isClosed);
             throw new UnknownOutcomeException("SynodXa was closed before the cluster responded");
         }
         catch (final RuntimeException ex)
@@ -285,11 +281,6 @@ final class DecisionLog
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    boolean isClosed()
-    {
-        return isClosed;
     }
 
     void close()

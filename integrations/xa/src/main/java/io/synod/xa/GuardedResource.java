@@ -218,7 +218,7 @@ final class GuardedResource implements XAResource
         }
         catch (final XAException | RuntimeException ex)
         {
-            onError(xid, prepared.toRecord(name, link.database(), verdict), coordinator.isExclusive(prepared), ex);
+            onError(xid, prepared, verdict, ex);
         }
         finally
         {
@@ -239,9 +239,11 @@ final class GuardedResource implements XAResource
     }
 
     /** Handles a failed commit or rollback. Throws only if the data may contradict the verdict. */
-    private void onError(final Xid xid, final BranchRecord record, final boolean isExclusive, final Exception ex)
+    private void onError(final Xid xid, final Branch prepared, final Verdict verdict, final Exception ex)
         throws XAException
     {
+        final BranchRecord record = prepared.toRecord(name, link.database(), verdict, false);
+        final boolean isExclusive = coordinator.isExclusive(prepared);
         if (XaErrors.contradicts(ex, record.verdict()))
         {
             coordinator.log.recordHeuristic(record, XaErrors.describe(ex));

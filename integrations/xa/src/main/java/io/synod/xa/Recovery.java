@@ -163,7 +163,6 @@ final class Recovery implements Worker.Task
         return !table.isLive(owner) || owner.equals(coordinator.owner().name());
     }
 
-    /** The records of this resource's branches that this process may finish. */
     private List<BranchRecord> recordsOf(final BranchTable table)
     {
         return table.records().stream()

@@ -39,7 +39,6 @@ public record GroupKeys(String group)
     private static final String AHEAD = "+";
     private static final String FOLLOWS_GROWTH = "+";
 
-    /** Throws {@link IllegalArgumentException} for an invalid name. */
     public GroupKeys
     {
         if (!isName(Objects.requireNonNull(group, "group must not be null")))
@@ -125,14 +124,12 @@ public record GroupKeys(String group)
             Op.put(metadata(partition), (sequence + " " + text).getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The operation that deletes all keys of one partition's offset. */
     public Op deleteOffset(final int partition)
     {
         return Txn.of(Op.delete(offset(partition)), Op.delete(position(partition)), Op.delete(errors(partition)),
             Op.delete(metadata(partition)));
     }
 
-    /** The operation that stores an offset, unless the partition has one. */
     public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)
     {
         return Txn.when(Condition.isMissing(offset(partition))).then(putOffset(partition, offset));

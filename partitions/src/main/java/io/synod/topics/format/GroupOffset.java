@@ -20,7 +20,6 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
      */
     public static final int LOST_LOG = 0;
 
-    /** Throws {@link IllegalArgumentException} for a negative sequence. */
     public GroupOffset
     {
         if (sequence < GroupKeys.BEGINNING)

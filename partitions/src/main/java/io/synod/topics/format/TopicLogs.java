@@ -37,7 +37,6 @@ public record TopicLogs(String topic)
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - GROUPS.length();
     private static final Pattern COUNT = Pattern.compile("[1-9][0-9]{0,3}");
 
-    /** Throws {@link IllegalArgumentException} for an invalid name. */
     public TopicLogs
     {
         Objects.requireNonNull(topic, "the name of a topic must not be null");

@@ -20,7 +20,6 @@ public final class PartitionKind implements MachineKind
     private static final Duration MAX_HISTORY = Duration.ofDays(1);
     private static final Pattern MILLIS = Pattern.compile("[0-9]{1,8}");
 
-    /** Returns the options with the time for which partitions keep old versions for snapshot reads. */
     public static LogOptions withHistory(final LogOptions options, final Duration history)
     {
         if (history.isNegative() || history.compareTo(MAX_HISTORY) > 0)

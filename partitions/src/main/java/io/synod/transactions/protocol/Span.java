@@ -27,15 +27,11 @@ public record Span(byte[] from, byte[] limit)
         return limit == null || Arrays.compareUnsigned(key, limit) < 0;
     }
 
-    public static byte[] lowerLimit(final byte[] first, final byte[] second)
-    {
-        return first != null && isBelow(first, second) ? first : second;
-    }
-
     /** Returns the intersection of the two spans; null if it is empty. */
     public Span within(final Span other)
     {
-        final Span both = new Span(isBelow(from, other.from) ? other.from : from, lowerLimit(limit, other.limit));
+        final byte[] lowerLimit = limit != null && isBelow(limit, other.limit) ? limit : other.limit;
+        final Span both = new Span(isBelow(from, other.from) ? other.from : from, lowerLimit);
         return isBelow(both.from, both.limit) ? both : null;
     }
 

@@ -115,7 +115,6 @@ public final class Wire
         return partition;
     }
 
-    /** Returns what the names of a store's logs start with. */
     public static String prefixOf(final String store)
     {
         return store + INFIX;

@@ -24,7 +24,7 @@ class AtomicAppendMutantTest
 
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("An offset is not compared", RULE, APPENDER, "== move.getValue().expected()", ">= 0"),
-        Mutant.of("A duplicate counts", RULE, "messaging/Delivery.java", "return number == ", "return number <= "),
+        Mutant.of("A duplicate counts", RULE, "messaging/Batch.java", "firstNumber == ", "firstNumber <= "),
         Mutant.of("A target does not note what it drops", RULE, TARGET, "if (!delivery.isNextAfter(last))",
             "if (last < 0)"),
         Mutant.of("A snapshot lacks the dropped sequences", RULE, TARGET, "in.readMap(dropped,",
