@@ -66,12 +66,9 @@ public final class ApplierAgent implements Agent
     private boolean hasNewDigests;
 
     /**
-     *
      * @param mailbox        shared with the replica thread.
      * @param decidedThrough the last slot that this thread may read.
      * @param onApplied      gets the last applied sequence.
-     * @param divergences    creates the exception for states that differ.
-     * @param skips          the commands that are withheld from the machine.
      */
     public ApplierAgent(
         final EntryReader reader,

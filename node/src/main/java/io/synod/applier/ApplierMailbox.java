@@ -123,7 +123,6 @@ public final class ApplierMailbox
         return new GrowingRing(isSmall ? SMALL_RING_LENGTH : capacity, capacity);
     }
 
-    /** Sets the function that {@link #applyShort} calls. */
     void shortWork(final LongPredicate newShortWork)
     {
         shortWork = newShortWork;

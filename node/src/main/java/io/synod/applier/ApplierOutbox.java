@@ -124,10 +124,10 @@ final class ApplierOutbox implements ReplySink
     }
 
     /**
-     * Sends an answer to the replica thread, or keeps it if the ring is full. Call this only after {@link #ensureSpace}
-     * succeeded.
+     * Sends an answer and its header to the replica thread, or keeps it if the ring is full. Call this only after
+     * {@link #ensureSpace} succeeded.
      */
-    private void put(
+    void put(
         final int type,
         final long first,
         final long second,
@@ -204,18 +204,6 @@ final class ApplierOutbox implements ReplySink
         {
             put(RESULT, sessionId, requestId, sequence, buffer, offset, length);
         }
-    }
-
-    /** Passes on the answer to a query. Call this only after {@link #ensureSpace} succeeded. */
-    void putReply(
-        final long connectionId,
-        final long nonce,
-        final long result,
-        final DirectBuffer buffer,
-        final int offset,
-        final int length)
-    {
-        put(ANSWERED, connectionId, nonce, result, buffer, offset, length);
     }
 
     /** Passes on a {@link DigestMessage}. Returns false if the ring is full. */

@@ -162,7 +162,7 @@ final class MachineQueries
             mailbox.report(new IllegalStateException("the state machine threw " + ex + " when it was asked", ex));
             if (!isAnswered)
             {
-                mailbox.outbox().putReply(connectionId, nonce, MachineReplies.FAILED, EMPTY, 0, 0);
+                mailbox.outbox().put(ApplierOutbox.ANSWERED, connectionId, nonce, MachineReplies.FAILED, EMPTY, 0, 0);
             }
         }
         return true;
@@ -175,7 +175,7 @@ final class MachineQueries
             throw new IllegalArgumentException("an answer of " + length + " bytes must be the only one, and have " +
                 "from 0 to " + ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
-        mailbox.outbox().putReply(connectionId, nonce, machine.sequence(), buffer, offset, length);
+        mailbox.outbox().put(ApplierOutbox.ANSWERED, connectionId, nonce, machine.sequence(), buffer, offset, length);
         isAnswered = true;
     }
 }

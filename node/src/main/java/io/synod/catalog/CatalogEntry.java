@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -55,11 +55,8 @@ public record CatalogEntry(
     public LogInfo info()
     {
         final long members = isCreating() ? wanted.members() : actual.members();
-        final List<Integer> replicas = new ArrayList<>();
-        for (int node = MemberSet.first(members); node != MemberSet.NOBODY; node = MemberSet.next(members, node))
-        {
-            replicas.add(node);
-        }
+        final List<Integer> replicas =
+            IntStream.range(0, Long.SIZE).filter(node -> MemberSet.contains(members, node)).boxed().toList();
         final LogInfo.State formed = isSettled() ? LogInfo.State.LIVE : LogInfo.State.MOVING;
         return new LogInfo(name, id, options, replicas, isCreating() ? LogInfo.State.CREATING : formed);
     }

@@ -14,7 +14,7 @@ sealed interface Request
      */
     default boolean needsUpgrade()
     {
-        return false;
+        return this instanceof Alter || this instanceof OfRecovery;
     }
 
     /** Whether this query should wait for the catalog to change, instead of getting this answer. */
@@ -43,11 +43,6 @@ sealed interface Request
     /** A command that replaces a log's options, unless they were altered after the revision that the client read. */
     record Alter(String name, long token, long revision, LogOptions options) implements Administration
     {
-        @Override
-        public boolean needsUpgrade()
-        {
-            return true;
-        }
     }
 
     /** A command that drops a log. The token keeps a retry from dropping a later log of the same name. */
@@ -105,11 +100,6 @@ sealed interface Request
 
     sealed interface OfRecovery extends Administration
     {
-        @Override
-        default boolean needsUpgrade()
-        {
-            return true;
-        }
     }
 
     /** A command that begins an inquiry into a log's replicas. */

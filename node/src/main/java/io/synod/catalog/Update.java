@@ -9,17 +9,12 @@ sealed interface Update
     /** As {@link Request#needsUpgrade}. An agent sends such an update only if {@link Catalog#isUpgraded}. */
     default boolean needsUpgrade()
     {
-        return false;
+        return this instanceof Locate || this instanceof OfRecovery;
     }
 
     /** A node reports its zone and its priority. */
     record Locate(int node, Site site) implements Update
     {
-        @Override
-        public boolean needsUpgrade()
-        {
-            return true;
-        }
     }
 
     /** The planner places a log, provided that its entry still has the revision that the planner saw. */
@@ -69,12 +64,6 @@ sealed interface Update
     sealed interface OfRecovery extends Update
     {
         int id();
-
-        @Override
-        default boolean needsUpgrade()
-        {
-            return true;
-        }
     }
 
     /** A node describes its replica, in response to the inquiry that begins a {@link Recovery}. */

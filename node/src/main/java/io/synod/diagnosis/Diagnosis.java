@@ -3,7 +3,6 @@ package io.synod.diagnosis;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.StringJoiner;
 
 import io.synod.annotation.Internal;
 import io.synod.transport.client.MemberStatus;
@@ -169,15 +168,10 @@ public final class Diagnosis
         final Symptom probed = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
             (lacksMajority() ? "it can be replaced only while a majority of the members runs" :
             "start it with --join and an empty directory, and run " + replace(answer)));
-        if (probed != null)
+        final Symptom known = probed != null ? probed : new KeyDiagnosis(now).ofSilent(answer, who);
+        if (known != null)
         {
-            symptoms.add(probed);
-            return;
-        }
-        final Symptom unknownSecret = new KeyDiagnosis(now).ofSilent(answer, who);
-        if (unknownSecret != null)
-        {
-            symptoms.add(unknownSecret);
+            symptoms.add(known);
         }
         else if (!answer.isThere() || !isRefused())
         {
@@ -234,24 +228,15 @@ public final class Diagnosis
 
     private void checkDurability()
     {
-        final StringJoiner written = new StringJoiner(", ");
-        int flushed = 0;
-        for (final MemberAnswer answer : now)
-        {
-            final MemberStatus status = answer.status();
-            if (status != null && status.durability() == MemberStatus.Durability.FLUSHED)
-            {
-                flushed++;
-            }
-            else if (status != null)
-            {
-                written.add(Integer.toString(answer.address().memberId()));
-            }
-        }
-        if (flushed > 0 && written.length() > 0)
+        final List<MemberAnswer> answering = now.stream().filter(answer -> answer.status() != null).toList();
+        final List<String> written = answering.stream()
+            .filter(answer -> answer.status().durability() != MemberStatus.Durability.FLUSHED)
+            .map(answer -> Integer.toString(answer.address().memberId())).toList();
+        if (!written.isEmpty() && written.size() < answering.size())
         {
             symptoms.add(new Symptom(
-                "the members differ in durability: written on " + written + ", flushed on the others",
+                "the members differ in durability: written on " + String.join(", ", written) +
+                    ", flushed on the others",
                 "an acknowledged command is only as durable as the weakest member of its majority",
                 "start all members with the same --durability"));
         }

@@ -29,7 +29,9 @@ record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long d
                 symptoms.add(symptom(who, new Alarm(alarm.kind(), alarm.ageMs(), alarm.cause() + blocker), lag));
             }
         }
-        final boolean isDiskToBlame = isDiskToBlame();
+        // The consequences of a reported disk problem are not separate findings.
+        final boolean isDiskToBlame = now.alarms.stream()
+            .anyMatch(alarm -> alarm.kind() == AlarmKind.DISK_FULL || alarm.kind() == AlarmKind.DISK_STALLED);
         if (!isDiskToBlame)
         {
             checkDisk();
@@ -68,13 +70,6 @@ record MemberDiagnosis(String who, MemberStatus before, MemberStatus now, long d
             .filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM && alarm.cause().contains("; "))
             .map(alarm -> alarm.cause().substring(alarm.cause().indexOf("; ")))
             .findFirst().orElse("");
-    }
-
-    /** Whether the member has reported a disk problem. Its consequences are then not separate findings. */
-    private boolean isDiskToBlame()
-    {
-        return now.alarms.stream().anyMatch(
-            alarm -> alarm.kind() == AlarmKind.DISK_FULL || alarm.kind() == AlarmKind.DISK_STALLED);
     }
 
     private void checkDisk()

@@ -22,13 +22,8 @@ final class MemberLists
 
     MemberLists(final List<MemberAnswer> answers)
     {
-        for (final MemberAnswer answer : answers)
-        {
-            if (answer.status() != null && !answer.status().members.isEmpty())
-            {
-                add(answer);
-            }
-        }
+        answers.stream().filter(answer -> answer.status() != null && !answer.status().members.isEmpty())
+            .forEach(this::add);
     }
 
     private void add(final MemberAnswer answer)

@@ -188,17 +188,11 @@ public final class MemberPages implements AutoCloseable
     private void sendCluster(final HttpExchange exchange) throws IOException
     {
         final NodeProcess running = process;
-        final ClusterState state;
-        if (running == null)
-        {
-            // Nothing is hidden, because nothing is known yet.
-            state = new ClusterState(memberId, clusterName, PageAccess.Names.SHOWN).add(List.of(), List::of);
-        }
-        else
-        {
-            state = new ClusterState(memberId, clusterName, namesFor(exchange, running))
+        // While the member starts, nothing is hidden, because nothing is known yet.
+        final ClusterState state = running == null ?
+            new ClusterState(memberId, clusterName, PageAccess.Names.SHOWN).add(List.of(), List::of) :
+            new ClusterState(memberId, clusterName, namesFor(exchange, running))
                 .add(running.leaderChanges(), running::stateTables).add(cluster.get());
-        }
         PageServer.send(exchange, PageServer.OK, "application/json", state.toString());
     }
 

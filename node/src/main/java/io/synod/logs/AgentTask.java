@@ -87,7 +87,18 @@ class AgentTask extends Task
         }
         try
         {
-            return step(current, nowNs);
+            if (!isStarted)
+            {
+                isStarted = true;
+                workedNs = nowNs;
+                current.onStart();
+            }
+            final int workCount = current.doWork();
+            if (workCount > 0)
+            {
+                workedNs = nowNs;
+            }
+            return workCount;
         }
         catch (final Throwable ex)
         {
@@ -100,22 +111,6 @@ class AgentTask extends Task
             // Clear the interrupt flag. If one state machine left it set, the shared thread would silently stop.
             Thread.interrupted();
         }
-    }
-
-    private int step(final Agent current, final long nowNs) throws Exception
-    {
-        if (!isStarted)
-        {
-            isStarted = true;
-            workedNs = nowNs;
-            current.onStart();
-        }
-        final int workCount = current.doWork();
-        if (workCount > 0)
-        {
-            workedNs = nowNs;
-        }
-        return workCount;
     }
 
     @Override

@@ -11,8 +11,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.journal.DiskReserves;
 import io.synod.journal.WriteAhead;
@@ -48,7 +46,6 @@ public final class LogThreads
     /** Opens, forms, closes and deletes replicas. Has no threads while it is idle. */
     final ThreadPoolExecutor disk;
     private final List<SharedAgent> agents = new ArrayList<>();
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private final int memberId;
 
     /** Null until the {@link ReplicaManager} starts. */
@@ -64,7 +61,7 @@ public final class LogThreads
         snapshots = new SnapshotThreads(memberId);
         background = ReplicaExecutor.newThread(memberId);
         feeders = addThread("feeder", () -> reserves == null ? 0 : reserves.refill());
-        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(clock.nanoTime()));
+        syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(System.nanoTime()));
         disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), task -> newDiskThread(task, context),
             // When the node closes, it closes all logs itself.
@@ -92,7 +89,7 @@ public final class LogThreads
             @Override
             public int doWork()
             {
-                return scheduler.work(clock.nanoTime()) + afterVisits.getAsInt();
+                return scheduler.work(System.nanoTime()) + afterVisits.getAsInt();
             }
 
             @Override
@@ -145,7 +142,7 @@ public final class LogThreads
     /** Watches the threads that run the application's code. Call this every 20 ms. */
     public void check()
     {
-        final long nowNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
         appliers.check(nowNs);
         snapshots.check(nowNs);
     }

@@ -3,8 +3,7 @@ package io.synod.logs;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.IntStream;
 
 import org.agrona.BitUtil;
 
@@ -100,11 +99,7 @@ public final class NamedConfig
      */
     private static MemberAddresses placeholders(final long members)
     {
-        final List<MemberAddress> addresses = new ArrayList<>();
-        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
-        {
-            addresses.add(new MemberAddress(id, "member-" + id + ".invalid", 1));
-        }
-        return MemberAddresses.of(addresses);
+        return MemberAddresses.of(IntStream.range(0, Long.SIZE).filter(id -> MemberSet.contains(members, id))
+            .mapToObj(id -> new MemberAddress(id, "member-" + id + ".invalid", 1)).toList());
     }
 }

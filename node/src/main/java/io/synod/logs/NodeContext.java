@@ -14,7 +14,6 @@ import io.synod.member.config.MemberConfig;
  *
  * @param node        the configuration of log 0.
  * @param heap        the heap that the state machines of all logs share.
- * @param divergences creates the exception to throw when the members' states differ.
  * @param reports     receives errors that do not stop the node.
  * @param nodeFaults  receives errors that stop the node.
  * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.

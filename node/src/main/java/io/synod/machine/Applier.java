@@ -59,12 +59,6 @@ public final class Applier
      */
     private long skippedDigest;
 
-    /**
-     *
-     * @param digests keeps the digests of the machine's state.
-     * @param skips the commands and timers that are not passed to the machine.
-     * @param answers caches the machine's replies, for clients that ask for them again.
-     */
     public Applier(
         final EntryReader reader,
         final ReplicatedStateMachine machine,

@@ -19,7 +19,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * snapshot.
  *
  * @param appliedThrough the last applied slot.
- * @param lastSequence   the last applied sequence.
  * @param timeNs         the replicated time of that slot.
  * @param machineDigest  the machine's digest after the last command that it applied.
  * @param skippedDigest  the digest of all skipped commands and timers.

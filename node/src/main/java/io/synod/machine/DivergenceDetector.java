@@ -125,12 +125,8 @@ public final class DivergenceDetector
     /** The last command for which a majority may have sent digests. */
     private long lastReportedByMajority()
     {
-        final long[] last = new long[digestsOfPeer.length];
-        for (int peer = 0; peer < last.length; peer++)
-        {
-            last[peer] = digestsOfPeer[peer] == null ? 0 : digestsOfPeer[peer].lastSequence;
-        }
-        Arrays.sort(last);
+        final long[] last =
+            Arrays.stream(digestsOfPeer).mapToLong(peer -> peer == null ? 0 : peer.lastSequence).sorted().toArray();
         return Math.min(last[last.length - (memberCount / 2 + 1)], own.lastSequence());
     }
 

@@ -85,7 +85,6 @@ final class MachineInput extends InputStream
         }
     }
 
-    /** Rethrows the underlying stream's exception, if there was one. */
     void throwFailure()
     {
         if (failure != null)

@@ -78,7 +78,6 @@ final class MachineOutput extends OutputStream
         return writes.get();
     }
 
-    /** Rethrows the underlying stream's exception, if there was one. */
     void throwFailure()
     {
         if (failure != null)
@@ -87,7 +86,6 @@ final class MachineOutput extends OutputStream
         }
     }
 
-    /** Writes the buffered bytes, and flushes. */
     void finish() throws IOException
     {
         drain();

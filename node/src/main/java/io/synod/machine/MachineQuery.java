@@ -36,7 +36,6 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
     /**
      * Passes a query to the machine. If the machine replies, the result goes to {@code reply}.
      *
-     * @param isWaitAllowed whether the machine may defer the query.
      * @return false if the machine has deferred the query. The caller must then repeat it when the state has changed.
      * @throws RuntimeException if the machine throws it.
      */

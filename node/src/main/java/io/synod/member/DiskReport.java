@@ -19,6 +19,7 @@ import io.synod.member.storage.OpenFiles;
 import io.synod.retention.DiskGrowth;
 import io.synod.retention.LowDiskDetector;
 import io.synod.retention.RetentionConfig;
+import io.synod.retention.SizeCap;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogStatus;
@@ -68,22 +69,15 @@ final class DiskReport
     private long measuredState;
     private long backups;
 
-    DiskReport(
-        final MemberConfig config,
-        final SnapshotStore store,
-        final Supplier<RetentionConfig> configuredRetention,
-        final JournalReader reader,
-        final LowDiskDetector lowWater,
-        final boolean hasMachine,
-        final MemberMetrics metrics)
+    DiskReport(final Member member, final JournalReader reader, final boolean hasMachine)
     {
-        this.config = config;
-        this.store = store;
-        this.configuredRetention = configuredRetention;
+        config = member.config;
+        store = member.snapshots.store;
+        configuredRetention = () -> SizeCap.forecast(member.options().retention(), member.options().maxBytes());
         this.reader = reader;
-        this.lowWater = lowWater;
+        lowWater = new LowDiskDetector(member.journal.segmentLength(), member.snapshots.diskBytes());
         this.hasMachine = hasMachine;
-        this.metrics = metrics;
+        metrics = member.metrics;
         journal = new OpenDirectory(config.directory().resolve(Member.JOURNAL));
         metrics.set(Metric.FREE_BYTES, LogStatus.UNKNOWN);
         metrics.set(Metric.DISK_GROWTH, LogStatus.UNKNOWN);

@@ -7,6 +7,7 @@ import org.agrona.concurrent.Agent;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
+import io.synod.journal.JournalReader;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
@@ -21,6 +22,8 @@ import io.synod.retention.SnapshotTransfer;
 final class FeederAgent implements Agent
 {
     private static final long HEARTBEAT_NS = 200_000_000L;
+    /** This many segments stay mapped, so that subscriptions at different positions rarely remap. */
+    private static final int MAPPED_SEGMENTS = 8;
 
     private final EntryReader reader;
     private final FeedTable feeds;
@@ -31,22 +34,16 @@ final class FeederAgent implements Agent
     private final BackupSender backups;
     private final Runnable onWork;
 
-    FeederAgent(
-        final EntryReader reader,
-        final AeronResponseLinks links,
-        final MemberMetrics metrics,
-        final SnapshotTransfer snapshots,
-        final DiskReport disk,
-        final BackupSender backups,
-        final Runnable onWork)
+    FeederAgent(final Member member, final boolean hasMachine, final Runnable onWork)
     {
-        this.reader = reader;
-        this.feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS, links.isNamedLog());
-        this.links = links;
-        this.metrics = metrics;
-        this.snapshots = snapshots;
-        this.disk = disk;
-        this.backups = backups;
+        final JournalReader journal = member.journal.newReader(MAPPED_SEGMENTS);
+        reader = member.entries(journal);
+        links = member.links;
+        metrics = member.metrics;
+        disk = new DiskReport(member, journal, hasMachine);
+        snapshots = member.snapshots.newTransfer(hasMachine);
+        backups = member.snapshots.newBackupSender(reader, hasMachine);
+        feeds = new FeedTable(reader, MemberConfig.MAX_PART_LENGTH, HEARTBEAT_NS, links.isNamedLog());
         this.onWork = onWork;
     }
 

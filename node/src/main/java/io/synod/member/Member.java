@@ -3,7 +3,6 @@ package io.synod.member;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -32,7 +31,6 @@ import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
 import io.synod.member.clients.LocalSubscription;
 import io.synod.member.clients.MemberWiring;
-import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.BootstrapSenders;
@@ -50,8 +48,6 @@ import io.synod.member.storage.OpenFiles;
 import io.synod.member.storage.SyncerAgent;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
-import io.synod.retention.LowDiskDetector;
-import io.synod.retention.SizeCap;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
@@ -65,9 +61,6 @@ public final class Member implements AutoCloseable
 {
     /** The name of the journal's subdirectory in the data directory. */
     static final String JOURNAL = "journal";
-
-    /** The feeder keeps this many segments mapped, so that subscriptions at different positions rarely remap. */
-    private static final int FEEDER_SEGMENTS = 8;
 
     /** The space reserved for a snapshot of unknown length. */
     private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
@@ -203,28 +196,16 @@ public final class Member implements AutoCloseable
         return wiring.syncer();
     }
 
-    /** The feeder's thread, which sleeps while it has nothing to send. The replica's thread wakes it. */
-    public Sleeper feeder()
-    {
-        return links.feeder;
-    }
-
     /**
      * Creates the feeder, an agent that sends commands to subscribers. Run it on a dedicated thread. It calls {@code
      * onWork} after any work, because there may then be frames to transmit. Call this after {@link #newDuty}.
      */
     public Agent newFeeder(final Runnable onWork)
     {
-        final JournalReader reader = journal.newReader(FEEDER_SEGMENTS);
-        final JournalEntries entries = entries(reader);
-        final DiskReport disk = new DiskReport(
-            config, snapshots.store, () -> SizeCap.forecast(options.retention(), options.maxBytes()), reader,
-            new LowDiskDetector(journal.segmentLength(), snapshots.diskBytes()), hasMachine, metrics);
-        return new FeederAgent(entries, links, metrics, snapshots.newTransfer(hasMachine), disk,
-            snapshots.newBackupSender(entries, hasMachine), onWork);
+        return new FeederAgent(this, hasMachine, onWork);
     }
 
-    private JournalEntries entries(final JournalReader reader)
+    JournalEntries entries(final JournalReader reader)
     {
         return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE));
     }
@@ -334,20 +315,14 @@ public final class Member implements AutoCloseable
         return subscriptions.isHandling();
     }
 
-    public NodeStreams streams()
+    public MemberWiring wiring()
     {
-        return wiring.streams();
+        return wiring;
     }
 
     public MemberMetrics metrics()
     {
         return metrics;
-    }
-
-    /** A flag that is set once the catalog knows that all nodes run release 0.2.0 or later. */
-    public AtomicBoolean isUpgraded()
-    {
-        return wiring.isUpgraded();
     }
 
     /** The number of times that the journal has been opened, including this time. */

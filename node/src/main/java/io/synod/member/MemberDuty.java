@@ -19,12 +19,10 @@ import io.synod.role.StandingLinks;
 import io.synod.runtime.FlightEvents;
 import io.synod.transport.AdmissionAdapter;
 import io.synod.transport.Admissions;
-import io.synod.transport.DigestAdapter;
 import io.synod.transport.HelloAdapter;
 import io.synod.transport.HelloInbox;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.RunningClusterCheck;
-import io.synod.transport.SnapshotAdapter;
 
 /**
  * Performs a member's work on the media driver's thread, one iteration at a time. At the first startup it forms the
@@ -203,17 +201,9 @@ public final class MemberDuty
         {
             admissions.onFrame(buffer, offset, length);
         }
-        else if (state != null && templateId == DigestAdapter.TEMPLATE_ID)
-        {
-            state.onDigestFrame(buffer, offset, length);
-        }
-        else if (state != null && SnapshotAdapter.takes(templateId))
-        {
-            state.onSnapshotFrame(buffer, offset, length);
-        }
         else if (state != null)
         {
-            state.onPeerFrame(buffer, offset, length);
+            state.onPeerFrame(templateId, buffer, offset, length);
         }
         else
         {

@@ -40,6 +40,7 @@ import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
 import io.synod.session.Claimant;
+import io.synod.transport.DigestAdapter;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
@@ -153,26 +154,24 @@ final class ReplicaState
         return Math.max(journal.lastSlot(), replica.decidedThrough());
     }
 
-    void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
+    void onPeerFrame(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (peerAdapter.onFrame(buffer, offset, length))
+        if (templateId == DigestAdapter.TEMPLATE_ID)
+        {
+            if (bridge != null)
+            {
+                bridge.onFrame(buffer, offset, length);
+            }
+        }
+        else if (SnapshotAdapter.takes(templateId))
+        {
+            snapshotAdapter.onFrame(buffer, offset, length);
+            links.feeder.wake();
+        }
+        else if (peerAdapter.onFrame(buffer, offset, length))
         {
             replica.onTraffic(peerAdapter.senderId());
         }
-    }
-
-    void onDigestFrame(final DirectBuffer buffer, final int offset, final int length)
-    {
-        if (bridge != null)
-        {
-            bridge.onFrame(buffer, offset, length);
-        }
-    }
-
-    void onSnapshotFrame(final DirectBuffer buffer, final int offset, final int length)
-    {
-        snapshotAdapter.onFrame(buffer, offset, length);
-        links.feeder.wake();
     }
 
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
@@ -408,7 +407,7 @@ final class ReplicaState
         public int clusterVersion()
         {
             final int version = ReplicaState.this.clusterVersion();
-            return version == 0 && member.isUpgraded().get() ? PRODUCERS_SINCE_VERSION : version;
+            return version == 0 && member.wiring.isUpgraded().get() ? PRODUCERS_SINCE_VERSION : version;
         }
 
         @Override
@@ -450,11 +449,7 @@ final class ReplicaState
         @Override
         public long changeMember(final MemberOrder order)
         {
-            if (replica.role() != Role.LEADER)
-            {
-                return Proposal.NOT_LEADER;
-            }
-            return membership.change(order);
+            return replica.role() == Role.LEADER ? membership.change(order) : Proposal.NOT_LEADER;
         }
 
         @Override

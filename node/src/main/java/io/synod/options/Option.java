@@ -9,8 +9,6 @@ import io.synod.protocol.ConfigException;
  * The declaration of one option: its name, type, default and allowed values. It is built by {@link #of} and the chained
  * calls that follow, and never changes after that. Its descriptive texts are Markdown, and appear in {@code
  * docs/reference/options.md}.
- *
- * @param <T> type of its values.
  */
 public final class Option<T>
 {

@@ -16,7 +16,6 @@ import io.synod.protocol.ConfigException;
  * @param form      what a value looks like, for the manual.
  * @param parser    takes the name of the option, for error messages, and the text.
  * @param formatter writes a value so that the parser reads it back; empty for a value that means "not set".
- * @param <T>       type of the values.
  */
 public record OptionType<T>(String form, BiFunction<String, String, T> parser, Function<T, String> formatter)
 {

@@ -58,16 +58,8 @@ public final class OptionValues
     /** Looks up an option. Throws {@link ConfigException} if there is none with that name. */
     public static Option<?> find(final String name, final Collection<Option<?>> known)
     {
-        final Set<String> names = new TreeSet<>();
-        for (final Option<?> option : known)
-        {
-            if (option.name().equals(name))
-            {
-                return option;
-            }
-            names.add(option.name());
-        }
-        throw unknown(name, names);
+        return known.stream().filter(option -> option.name().equals(name)).findFirst()
+            .orElseThrow(() -> unknown(name, known.stream().map(Option::name).toList()));
     }
 
     /** The error for a name that is not among the known ones. It omits the value, which may be a secret. */
@@ -128,15 +120,10 @@ public final class OptionValues
     /** Returns a copy in which the reloadable options have their values from {@code newer}. */
     public OptionValues reloadedFrom(final OptionValues newer)
     {
-        final Map<Option<?>, Setting> changed = new HashMap<>(newer.settings);
-        changed.keySet().removeIf(option -> !option.isReloadable());
-        settings.forEach((option, setting) ->
-        {
-            if (!option.isReloadable())
-            {
-                changed.put(option, setting);
-            }
-        });
+        final Map<Option<?>, Setting> changed = new HashMap<>(settings);
+        changed.keySet().removeIf(Option::isReloadable);
+        newer.settings.keySet().stream().filter(Option::isReloadable)
+            .forEach(option -> changed.put(option, newer.settings.get(option)));
         return new OptionValues(changed);
     }
 

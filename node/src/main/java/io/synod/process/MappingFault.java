@@ -19,7 +19,6 @@ final class MappingFault extends InternalError
             "free blocks even for files that do not grow";
     }
 
-    /** Whether an error of the JVM is about mapped memory. */
     static boolean isAbout(final Throwable error)
     {
         return error instanceof InternalError internal && SystemErrors.isMappingFault(internal);

@@ -69,7 +69,6 @@ final class NodeLog
     private long ledNs;
 
     /**
-     *
      * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
      * @param advice       the text to log if the members still have not found each other after a long wait.
      * @param refusedFrom  the sender of the last rejected datagram.

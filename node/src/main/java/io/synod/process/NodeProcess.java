@@ -126,7 +126,7 @@ public final class NodeProcess implements AutoCloseable
         this.journal = journal;
         this.driver = driver;
         this.member = member;
-        streams = member.streams();
+        streams = member.wiring().streams();
         this.metricsFile = metricsFile;
         this.errorLog = errorLog;
         replica = driver.sleeper() == null ? new Sleeper() : driver.sleeper();
@@ -169,7 +169,7 @@ public final class NodeProcess implements AutoCloseable
         }
         return new ReplicaManager(
             new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError, member.isUpgraded()), member.metrics(), replica);
+            faults::onError, member.wiring().isUpgraded()), member.metrics(), replica);
     }
 
     private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
@@ -185,7 +185,7 @@ public final class NodeProcess implements AutoCloseable
         {
             manager.threads().agents().forEach(shared -> addRunner(shared.agent(), idleUntilWoken(shared.sleeper())));
         }
-        addRunner(member.newFeeder(replica::wake), idleUntilWoken(member.feeder()));
+        addRunner(member.newFeeder(replica::wake), idleUntilWoken(member.wiring().feeder()));
         if (config.member().journal().durability() == Durability.FLUSHED)
         {
             addRunner(member.newSyncer(replica::wake), idleUntilWoken(member.syncer()));

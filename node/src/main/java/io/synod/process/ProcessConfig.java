@@ -12,7 +12,6 @@ import io.synod.member.config.MemberConfig;
  * The configuration of a node's process.
  *
  * @param idleStrategies creates an idle strategy for each thread.
- * @param divergences    creates the exception to throw when members' state machines are found to have diverged.
  */
 public record ProcessConfig(
     MemberConfig member, String clusterName, Supplier<IdleStrategy> idleStrategies, DivergenceReports divergences,

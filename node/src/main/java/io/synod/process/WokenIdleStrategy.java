@@ -3,8 +3,6 @@ package io.synod.process;
 
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
@@ -27,7 +25,6 @@ final class WokenIdleStrategy implements IdleStrategy
 
     private final IdleStrategy awake;
     private final IdleStrategy asleep;
-    private final NanoClock clock = SystemNanoClock.INSTANCE;
     private boolean isIdle;
     private long sinceNs;
 
@@ -63,7 +60,7 @@ final class WokenIdleStrategy implements IdleStrategy
     @Override
     public void idle()
     {
-        final long nowNs = clock.nanoTime();
+        final long nowNs = System.nanoTime();
         if (!isIdle)
         {
             isIdle = true;

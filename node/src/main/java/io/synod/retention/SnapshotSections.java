@@ -4,6 +4,8 @@ package io.synod.retention;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
+import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -117,5 +119,42 @@ public final class SnapshotSections
             }
         }
         return LogState.EMPTY;
+    }
+
+    /**
+     * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. The
+     * oldest is best, because the backup can be restored to any command after its snapshot. If {@code isMachineNeeded}
+     * is set, snapshots without a state machine's state are skipped. Any damage found is reported.
+     */
+    static SnapshotReader openForBackup(
+        final SnapshotStore store,
+        final long firstSlot,
+        final long lastSlot,
+        final boolean isMachineNeeded,
+        final Consumer<Throwable> reports)
+    {
+        final List<SnapshotInfo> known = store.list();
+        for (int i = known.size() - 1; i >= 0; i--)
+        {
+            final long slot = known.get(i).head().slot();
+            if (slot < firstSlot - 1 || slot > lastSlot)
+            {
+                continue;
+            }
+            try
+            {
+                final SnapshotReader reader = store.open(known.get(i));
+                if (!isMachineNeeded || reader.sectionLength(MACHINE) > 0)
+                {
+                    return reader;
+                }
+                reader.close();
+            }
+            catch (final IOException damaged)
+            {
+                reports.accept(damaged);
+            }
+        }
+        return null;
     }
 }

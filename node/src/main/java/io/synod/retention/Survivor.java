@@ -328,7 +328,7 @@ public final class Survivor implements AutoCloseable
     private SnapshotReader openSnapshot() throws IOException
     {
         final SnapshotReader snapshot =
-            BackupSnapshot.open(snapshots, firstSlot, lastSlot, hasMachine(), damaged -> {});
+            SnapshotSections.openForBackup(snapshots, firstSlot, lastSlot, hasMachine(), damaged -> {});
         if (snapshot == null && firstSlot > 1)
         {
             throw new IOException("there is no snapshot for the slots before " + firstSlot +

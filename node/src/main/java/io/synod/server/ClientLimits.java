@@ -26,20 +26,11 @@ public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
         return commands.isEmpty() && bytes.isEmpty();
     }
 
-    /** A client's limit in commands per second; 0 for unlimited. */
-    long commandsOf(final String client)
-    {
-        return of(client, commands);
-    }
-
-    /** A client's limit in bytes per second; 0 for unlimited. */
-    long bytesOf(final String client)
-    {
-        return of(client, bytes);
-    }
-
-    /** Looks up a limit. Members have no name, nor do clients without credentials, so neither is limited. */
-    private static long of(final String client, final Map<String, Long> limits)
+    /**
+     * Looks up a client's limit; 0 for unlimited. Members have no name, nor do clients without credentials, so neither
+     * is limited.
+     */
+    static long limitOf(final String client, final Map<String, Long> limits)
     {
         return client.isEmpty() ? 0 : limits.getOrDefault(client, limits.getOrDefault(OTHERS, 0L));
     }

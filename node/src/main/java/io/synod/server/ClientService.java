@@ -39,7 +39,6 @@ public final class ClientService implements RequestInbox
     private final DueReplies replies;
     private final PositionReplies positions;
     private final StartLookups starts;
-    private final LeaderChangeDetector leaderChanges;
     private final ClientThrottle throttle;
     private final ClientAppends appends;
     private final MachineResponses machineResponses;
@@ -61,7 +60,6 @@ public final class ClientService implements RequestInbox
         final NodeClients clients = links.clients();
         connections = new ConnectionTable(links, clients, config.sessionTimeoutNs());
         watch = new SessionWatch(replica, config.sessionTimeoutNs());
-        leaderChanges = new LeaderChangeDetector(replica, services);
         replies = new DueReplies(replica, config, services);
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
@@ -80,7 +78,7 @@ public final class ClientService implements RequestInbox
     {
         nowNs = now;
         connections.onTime(nowNs);
-        if (leaderChanges.pollChange())
+        if (replies.pollStateChange())
         {
             connections.wakeAll();
         }

@@ -67,7 +67,8 @@ final class ClientThrottle
         Pace pace = byName.get(client);
         if (pace == null)
         {
-            pace = new Pace(limits.commandsOf(client), limits.bytesOf(client), nowNs);
+            pace = new Pace(
+                ClientLimits.limitOf(client, limits.commands()), ClientLimits.limitOf(client, limits.bytes()), nowNs);
             byName.put(client, pace);
         }
         return pace;

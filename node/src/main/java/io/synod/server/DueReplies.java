@@ -27,6 +27,9 @@ final class DueReplies
     private final MemberServices services;
     private final MemberState state = new MemberState();
     private final AckRuns runs = new AckRuns();
+    private long reportedBallot;
+    private ClusterMembers reportedMembers;
+    private boolean wasLeader;
 
     DueReplies(final Replica replica, final DeskConfig config, final MemberServices services)
     {
@@ -203,5 +206,18 @@ final class DueReplies
     {
         connection.isClosedDue = !connection.answers.sendSessionClosed(connection.sessionId, SessionEnd.UNKNOWN);
         return connection.isClosedDue ? 0 : 1;
+    }
+
+    /** Whether the leader or the membership has changed since the last call, so that clients must be notified. */
+    boolean pollStateChange()
+    {
+        final boolean leads = replica.role() == Role.LEADER;
+        final ClusterMembers members = services.members();
+        final boolean isNew = replica.leaderBallot() != reportedBallot || leads != wasLeader ||
+            !Objects.equals(members, reportedMembers);
+        reportedMembers = members;
+        reportedBallot = replica.leaderBallot();
+        wasLeader = leads;
+        return isNew;
     }
 }

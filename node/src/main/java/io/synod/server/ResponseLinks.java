@@ -9,9 +9,6 @@ public interface ResponseLinks
     /**
      * Opens a response channel. Does not wait: nothing can be sent until the channel is connected.
      *
-     * @param repliesStreamId  stream on which the client reads answers.
-     * @param commandsStreamId stream on which the client reads commands.
-     * @param responseChannel  channel that the client has named.
      * @return null if the client's channel is malformed.
      */
     ReplyOutbox open(long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel);

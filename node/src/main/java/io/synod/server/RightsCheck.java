@@ -73,7 +73,6 @@ public final class RightsCheck implements RequestInbox
     private Sender sender;
 
     /**
-     *
      * @param senders    supplies the sender of the current request.
      * @param authorizer the state machine's check of commands and queries.
      * @param orders     gets an audit line for each administrative request.

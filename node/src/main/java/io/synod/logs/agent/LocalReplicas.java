@@ -2,14 +2,20 @@
 package io.synod.logs.agent;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.synod.NamedLogs;
+import io.synod.SynodException;
+import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.catalog.LogMembership;
 import io.synod.catalog.Replicas;
+import io.synod.catalog.Salvage;
 import io.synod.catalog.Site;
+import io.synod.failure.Reason;
 import io.synod.logs.LogPlan;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
@@ -20,10 +26,10 @@ import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Implements {@link Replicas} on top of a {@link ReplicaManager}, so that the catalog's agent can inspect, open and
- * delete this node's replicas.
+ * Lets the catalog's agent inspect, open, delete, repair and recover the replicas of a {@link ReplicaManager}. Only the
+ * agent's thread may call the methods of {@link Salvage}.
  */
-final class LocalReplicas implements Replicas
+final class LocalReplicas implements Replicas, Salvage
 {
     private static final long RETRY_NS = 1_000_000_000L;
 
@@ -31,21 +37,25 @@ final class LocalReplicas implements Replicas
     private final Site site;
     private final ReplicaManager manager;
     private final ReplicaImports imports;
+    private final NamedLogs logs;
     private final Runnable wake;
     /** The logs that are being opened or deleted. */
     private final Map<Integer, CompletableFuture<Void>> busy = new ConcurrentHashMap<>();
     /** The logs whose new options could not be stored, with the time of the last attempt. */
     private final Map<Integer, Long> unstored = new ConcurrentHashMap<>();
+    /** The pending reads that test whether a log is serving, by log id. Each waits while its log has no leader. */
+    private final Map<Integer, CompletableFuture<?>> probes = new HashMap<>();
 
     /** {@code site} is the zone and priority from the node's options. */
     LocalReplicas(
         final int memberId, final Site site, final ReplicaManager manager, final ReplicaImports imports,
-        final Runnable wake)
+        final NamedLogs logs, final Runnable wake)
     {
         this.memberId = memberId;
         this.site = site;
         this.manager = manager;
         this.imports = imports;
+        this.logs = logs;
         this.wake = wake;
     }
 
@@ -159,16 +169,11 @@ final class LocalReplicas implements Replicas
         await(id, manager.delete(id));
     }
 
-    boolean isBusy(final int id)
-    {
-        return busy.containsKey(id);
-    }
-
     /**
      * Marks a log as busy until a change completes. Ignores the outcome, because the manager reports failures and the
      * replica's state shows them.
      */
-    void await(final int id, final CompletableFuture<Void> change)
+    private void await(final int id, final CompletableFuture<Void> change)
     {
         busy.put(id, change);
         final CompletableFuture<Void> unused = change.whenComplete((done, failure) ->
@@ -189,5 +194,68 @@ final class LocalReplicas implements Replicas
         {
             log.change(epoch, order);
         }
+    }
+
+    @Override
+    public boolean isDamaged(final int id)
+    {
+        final NamedReplica log = manager.log(id);
+        return log != null && log.isDamaged();
+    }
+
+    @Override
+    public boolean isServing(final CatalogEntry entry)
+    {
+        final CompletableFuture<?> probe = probes.computeIfAbsent(entry.id(), id -> probe(entry));
+        return probe.isDone() && probes.remove(entry.id(), probe) && !probe.isCompletedExceptionally();
+    }
+
+    private CompletableFuture<?> probe(final CatalogEntry entry)
+    {
+        // Any lookup is a linearizable read of the catalog.
+        return entry.id() == Catalog.ID ? logs.find("any") : logs.logAsync(entry.name()).thenCompose(log ->
+            log.logId() == entry.id() ? log.endSequence() :
+            CompletableFuture.failedFuture(new SynodException(Reason.NO_SUCH_LOG, "the log was dropped")));
+    }
+
+    @Override
+    public void setAside(final int id, final String cause)
+    {
+        await(id, manager.salvage().setAside(id, cause));
+    }
+
+    @Override
+    public Collection<Integer> leftovers()
+    {
+        return manager.salvage().leftovers();
+    }
+
+    @Override
+    public void discardLeftovers(final int id)
+    {
+        if (!busy.containsKey(id))
+        {
+            await(id, manager.salvage().discardLeftovers(id));
+        }
+    }
+
+    @Override
+    public void stop(final int id, final String cause)
+    {
+        manager.log(id).fail(new SynodException(Reason.CLUSTER_REPLACED, cause));
+    }
+
+    @Override
+    public CompletableFuture<Contents> inspect(final int id)
+    {
+        return manager.salvage().inspect(id,
+            survivor -> new Contents(survivor.chainBallot(), survivor.lastSequence(), survivor.certainSequence()));
+    }
+
+    @Override
+    public void continueAlone(final CatalogEntry entry, final int epoch)
+    {
+        await(entry.id(), manager.salvage().continueAlone(
+            new LogPlan(entry.id(), entry.name(), MemberSet.of(memberId), false, entry.options()), epoch));
     }
 }

@@ -54,9 +54,8 @@ public final class NodeCatalog implements AutoCloseable
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;
         imports = new ReplicaImports(manager.context().node(), manager.heap(), logs, id -> catalog().isDropped(id));
-        replicas = new LocalReplicas(memberId, site, manager, imports, wake);
-        agent = new CatalogAgent(memberId, replicas, new LocalSalvage(memberId, manager, replicas, logs), logs.link(),
-            wake, System.nanoTime());
+        replicas = new LocalReplicas(memberId, site, manager, imports, logs, wake);
+        agent = new CatalogAgent(memberId, replicas, replicas, logs.link(), wake, System.nanoTime());
     }
 
     public void start()

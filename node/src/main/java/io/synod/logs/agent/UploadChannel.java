@@ -77,20 +77,15 @@ final class UploadChannel implements ReadableByteChannel
                 throw new IOException("the uploaded backup is incomplete or unavailable: run 'synod doctor', and " +
                     "repeat the restore");
             }
-            poll();
-        }
-    }
-
-    private void poll() throws InterruptedIOException
-    {
-        try
-        {
-            subscription.poll(COMMANDS_PER_POLL, POLL);
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the restore was interrupted");
+            try
+            {
+                subscription.poll(COMMANDS_PER_POLL, POLL);
+            }
+            catch (final InterruptedException ex)
+            {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("the restore was interrupted");
+            }
         }
     }
 

@@ -3,7 +3,7 @@
  * Carries out the catalog's decisions on a node: runs its agent, and creates, restores and repairs replicas for it.
  *
  * <pre>
- *   NodeCatalog ---&gt; CatalogAgent ---&gt; LocalReplicas, LocalSalvage ---&gt; ReplicaManager
+ *   NodeCatalog ---&gt; CatalogAgent ---&gt; LocalReplicas ---&gt; ReplicaManager
  *           \---&gt; NamedMachines              \---&gt; ReplicaImports ---&gt; UploadChannel
  * </pre>
  *

@@ -52,7 +52,6 @@ final class Applicants
         return nowNs - sinceNs[id];
     }
 
-    /** Resets {@link #waitedNs} to zero for an applicant. */
     void restartWait(final int id, final long nowNs)
     {
         sinceNs[id] = nowNs;

@@ -2,6 +2,8 @@
 package io.synod.member.membership;
 
 import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -110,7 +112,6 @@ final class MemberTable
         return MemberSet.contains(learners, id);
     }
 
-    /** Sets the digest of a member's data directory, and its address. */
     void set(final int id, final long digest, final String address)
     {
         digests[id] = digest;
@@ -147,29 +148,18 @@ final class MemberTable
 
     boolean isTaken(final int member)
     {
-        final long others = MemberSet.without(members(), member);
-        for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
-        {
-            if (addresses[id].equalsIgnoreCase(addresses[member]))
-            {
-                return true;
-            }
-        }
-        return false;
+        return ids().anyMatch(id -> id != member && addresses[id].equalsIgnoreCase(addresses[member]));
     }
 
     /** The members with a known address, in the format of the option {@code members}. */
     String addresses()
     {
-        final StringBuilder text = new StringBuilder();
-        final long all = members();
-        for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
-        {
-            if (!addresses[id].isEmpty())
-            {
-                text.append(text.length() == 0 ? "" : ",").append(id).append('=').append(addresses[id]);
-            }
-        }
-        return text.toString();
+        return ids().filter(id -> !addresses[id].isEmpty()).mapToObj(id -> id + "=" + addresses[id])
+            .collect(Collectors.joining(","));
+    }
+
+    private IntStream ids()
+    {
+        return IntStream.range(0, Long.SIZE).filter(id -> MemberSet.contains(members(), id));
     }
 }

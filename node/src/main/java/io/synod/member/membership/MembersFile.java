@@ -89,19 +89,19 @@ public record MembersFile(Path directory)
                 text.append(memberId).append(' ').append(String.format("%016x", digests[memberId])).append('\n');
             }
         }
+        store(directory, NAME, text);
+    }
+
+    static void store(final Path directory, final String name, final StringBuilder text)
+    {
         try
         {
-            ChecksummedText.store(directory, NAME, text);
+            ChecksummedText.store(directory, name, text);
         }
         catch (final IOException ex)
         {
-            throw notWritten(directory, NAME, ex);
+            throw new StorageFault(
+                directory.resolve(name).toString(), StorageFault.NO_POSITION, "cannot be written: " + ex, ex);
         }
-    }
-
-    static StorageFault notWritten(final Path directory, final String name, final IOException reason)
-    {
-        return new StorageFault(
-            directory.resolve(name).toString(), StorageFault.NO_POSITION, "cannot be written: " + reason, reason);
     }
 }

@@ -73,11 +73,7 @@ public record MembershipFile(Path directory)
      */
     void write(final KnownMembers members)
     {
-        final IOException refused = tryWrite(members);
-        if (refused != null)
-        {
-            throw MembersFile.notWritten(directory, NAME, refused);
-        }
+        MembersFile.store(directory, NAME, textOf(members));
     }
 
     /**

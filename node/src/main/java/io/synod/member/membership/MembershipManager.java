@@ -365,11 +365,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             applicants.restartWait(from, nowNs);
         }
-        else if (group.digest(from) == MembersFile.NOT_MET)
-        {
-            change(new MemberOrder(MemberChange.ADMIT, from));
-        }
-        else if (autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
+        else if (group.digest(from) == MembersFile.NOT_MET ||
+            autoReplace && applicants.waitedNs(from, nowNs) >= LOST_NS &&
             (firstVersionMembers.getAsLong() & MemberSet.without(group.membership().members(), from)) == 0)
         {
             change(new MemberOrder(MemberChange.ADMIT, from));

@@ -24,7 +24,6 @@ public interface StartupPhase extends HelloInbox, Admissions
         // Ignored by default, because hellos and admissions carry more information.
     }
 
-    /** Called when a member of a running cluster reports its membership. */
     @Override
     default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
     {
