@@ -3,7 +3,6 @@ package io.synod.bench;
 
 import java.nio.ByteBuffer;
 
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -36,6 +35,8 @@ public class ApplierBenchmark extends AverageTimeBenchmark
 
     private final UnsafeBuffer batch =
         new UnsafeBuffer(ByteBuffer.allocateDirect(COMMANDS * BatchAppender.ALIGNED_LENGTH));
+    /** Discards all replies, without back pressure. */
+    private final ReplySink replies = (sessionId, requestId, sequence, buffer, offset, length) -> {};
     private Applier applier;
 
     /** Sums the last eight bytes of each command, and replies with the sum. */
@@ -53,24 +54,6 @@ public class ApplierBenchmark extends AverageTimeBenchmark
         }
     }
 
-    /** Discards all replies, without back pressure. */
-    private static final class Replies implements ReplySink
-    {
-        @Override
-        public boolean ensureSpace()
-        {
-            return true;
-        }
-
-        @Override
-        public void onResult(
-            final long sessionId, final long requestId, final long sequence, final DirectBuffer buffer,
-            final int offset, final int length)
-        {
-            // Discarded.
-        }
-    }
-
     /** Builds the batch that every invocation applies. */
     @Setup
     public void start()
@@ -82,7 +65,7 @@ public class ApplierBenchmark extends AverageTimeBenchmark
             NAME.putPrefix(batch, offset + BatchDescriptor.HEADER_LENGTH);
         }
         applier = new Applier(this::read, isNamed ? new StateMachines().add(NAME.toString(), new Sum()) : new Sum(),
-            new Replies(), new DigestHistory(), SkipList.empty(), new ReplyCache(REMEMBERED));
+            replies, new DigestHistory(), SkipList.empty(), new ReplyCache(REMEMBERED));
     }
 
     private boolean read(final long slot, final Entry into)

@@ -58,9 +58,4 @@ final class BatchAppender
         sequence += commands;
         return end;
     }
-
-    long slots()
-    {
-        return slot;
-    }
 }

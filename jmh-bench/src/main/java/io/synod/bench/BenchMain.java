@@ -22,17 +22,13 @@ public final class BenchMain
 
     public static void main(final String[] args) throws IOException, URISyntaxException
     {
-        final List<String> all = new ArrayList<>(List.of("-jvmArgsPrepend", optionsOfForks()));
-        all.addAll(List.of(args));
-        Main.main(all.toArray(new String[0]));
-    }
-
-    private static String optionsOfForks() throws IOException, URISyntaxException
-    {
         final File jar = new File(BenchMain.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        final List<String> all = new ArrayList<>(List.of("-jvmArgsPrepend"));
         try (JarFile file = new JarFile(jar))
         {
-            return "--add-opens " + file.getManifest().getMainAttributes().getValue("Add-Opens") + "=ALL-UNNAMED";
+            all.add("--add-opens " + file.getManifest().getMainAttributes().getValue("Add-Opens") + "=ALL-UNNAMED");
         }
+        all.addAll(List.of(args));
+        Main.main(all.toArray(new String[0]));
     }
 }

@@ -37,7 +37,7 @@ public class JournalReadBenchmark extends AverageTimeBenchmark
         directory = new BenchDirectory();
         journal = directory.openJournal(SEGMENT_LENGTH, Durability.WRITTEN);
         final BatchAppender appender = new BatchAppender(journal);
-        while (appender.slots() < slots)
+        for (int i = 0; i < slots; i++)
         {
             appender.append(COMMANDS);
         }

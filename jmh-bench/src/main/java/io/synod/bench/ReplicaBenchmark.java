@@ -64,7 +64,6 @@ public class ReplicaBenchmark extends AverageTimeBenchmark
         session = cluster.openSession();
     }
 
-    /** Eight slots in flight. */
     @Benchmark
     @OperationsPerInvocation(FEW)
     public long slotOfEightInFlight(final Cpu cpu)
@@ -73,7 +72,6 @@ public class ReplicaBenchmark extends AverageTimeBenchmark
         return decide(FEW);
     }
 
-    /** Sixty-four slots in flight. */
     @Benchmark
     @OperationsPerInvocation(MANY)
     public long slotOfSixtyFourInFlight(final Cpu cpu)

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -55,7 +54,7 @@ public class TransportBenchmark extends AverageTimeBenchmark
     boolean hasCredentials;
 
     private final UnsafeBuffer frame = new UnsafeBuffer(ByteBuffer.allocateDirect(FRAME_LENGTH));
-    private final FrameHandler handler = this::onFrame;
+    private final FrameHandler handler = (buffer, offset, length) -> this.receivedBytes += length;
     private BenchDirectory directory;
     private Endpoint sender;
     private Endpoint receiver;
@@ -148,11 +147,6 @@ public class TransportBenchmark extends AverageTimeBenchmark
             check(deadlineNs);
         }
         return receivedBytes;
-    }
-
-    private void onFrame(final DirectBuffer buffer, final int offset, final int length)
-    {
-        receivedBytes += length;
     }
 
     private void check(final long deadlineNs)

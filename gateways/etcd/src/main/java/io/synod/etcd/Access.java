@@ -29,6 +29,7 @@ import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
 import io.synod.Consistency;
+import io.synod.store.LeaseStatus;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
 import io.synod.store.StoreException;
@@ -60,8 +61,7 @@ final class Access implements ServerInterceptor
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> AUTHORIZATION =
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Caller ANONYMOUS = new Caller(null, null, "");
-    private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", ANONYMOUS);
+    private static final Context.Key<Caller> CALLER = Context.keyWithDefault("caller", new Caller(null, null, ""));
 
     /** The result of a query for the users, and the time at which the query was sent. */
     private record CachedUsers(Users users, long sentNs)
@@ -229,7 +229,7 @@ final class Access implements ServerInterceptor
         }
         if (currentQuery.isDone())
         {
-            currentQuery = read(cached, Consistency.LINEARIZABLE).thenApply(this::cache);
+            currentQuery = read(cached, Consistency.LINEARIZABLE).thenApply(now -> cached = now);
             return currentQuery;
         }
         // Queue a new query. The one in flight began before this call, so its result may be stale.
@@ -249,12 +249,6 @@ final class Access implements ServerInterceptor
         }
         begun.handle((now, ex) -> ex == null ? next.complete(now) : next.completeExceptionally(ex))
             .exceptionally(ex -> null);
-    }
-
-    private CachedUsers cache(final CachedUsers now)
-    {
-        cached = now;
-        return now;
     }
 
     private CompletableFuture<CachedUsers> read(final CachedUsers before, final Consistency consistency)
@@ -362,20 +356,9 @@ final class Access implements ServerInterceptor
         final Collection<Long> leases, final BiConsumer<ByteString, ByteString> check)
     {
         return CompletableFuture.allOf(leases.stream().filter(lease -> lease != 0)
-            .map(lease -> keysOf(lease).thenAccept(keys ->
-                keys.forEach(key -> check.accept(ByteString.copyFrom(key), ByteString.EMPTY))))
+            .map(lease -> EtcdError.emptyIfNoLease(store.leaseTable().status(lease)))
+            .map(lookup -> lookup.thenAccept(found -> found.map(LeaseStatus::keys).orElse(List.of())
+                .forEach(key -> check.accept(ByteString.copyFrom(key), ByteString.EMPTY))))
             .toArray(CompletableFuture<?>[]::new));
-    }
-
-    private CompletableFuture<List<byte[]>> keysOf(final long lease)
-    {
-        return store.leaseTable().status(lease).handle((status, ex) ->
-        {
-            if (ex != null && EtcdError.refusalOf(ex) != Refusal.NO_LEASE)
-            {
-                throw new CompletionException(ex);
-            }
-            return ex == null ? status.keys() : List.of();
-        });
     }
 }

@@ -51,12 +51,8 @@ final class Answers
      */
     static <T> CompletableFuture<T> withoutCodes(final CompletableFuture<T> work)
     {
-        return work.handle((value, ex) ->
+        return work.exceptionally(ex ->
         {
-            if (ex == null)
-            {
-                return value;
-            }
             throw Status.UNKNOWN.withDescription(Status.fromThrowable(EtcdError.of(ex)).getDescription())
                 .asRuntimeException();
         });

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
@@ -75,13 +74,9 @@ final class AuthService extends AuthGrpc.AuthImplBase
     /** Returns the service definition, including AuthStatus, which the generated classes lack. */
     ServerServiceDefinition definition()
     {
-        return MissingCalls.addTo(this, MissingCalls.STATUS, this::status);
-    }
-
-    private void status(final DynamicMessage request, final StreamObserver<DynamicMessage> observer)
-    {
-        Answers.send(observer, () -> access.users().thenApply(
-            users -> MissingCalls.authStatus(headers.now(), users.isEnabled, users.revision)));
+        return MissingCalls.addTo(this, MissingCalls.STATUS, (request, observer) ->
+            Answers.send(observer, () -> access.users().thenApply(
+                users -> MissingCalls.authStatus(headers.now(), users.isEnabled, users.revision))));
     }
 
     private <T> void change(

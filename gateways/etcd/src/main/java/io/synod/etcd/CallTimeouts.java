@@ -71,15 +71,8 @@ final class CallTimeouts
     private void setTimer(final long delayNs)
     {
         isTimerSet = true;
-        CompletableFuture.delayedExecutor(delayNs, TimeUnit.NANOSECONDS, Runnable::run).execute(this::endLate);
-    }
-
-    private void endLate()
-    {
-        for (final Call call : takeLate())
-        {
-            call.answer.completeExceptionally(new TimeoutException());
-        }
+        CompletableFuture.delayedExecutor(delayNs, TimeUnit.NANOSECONDS, Runnable::run)
+            .execute(() -> takeLate().forEach(call -> call.answer.completeExceptionally(new TimeoutException())));
     }
 
     private synchronized List<Call> takeLate()

@@ -19,7 +19,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import org.agrona.CloseHelper;
 
-import io.synod.etcd.LockQueue.Waiter;
 import io.synod.store.KeyValue;
 import io.synod.store.Watch;
 
@@ -43,15 +42,14 @@ final class ElectionService extends ElectionGrpc.ElectionImplBase
     @Override
     public void campaign(final CampaignRequest request, final StreamObserver<CampaignResponse> observer)
     {
-        queue.acquire(request.getName(), request.getLease(), request.getValue(), observer,
-            (waiter, revision) -> CompletableFuture.completedFuture(answer(waiter)));
-    }
-
-    private CampaignResponse answer(final Waiter waiter)
-    {
-        queue.onAnswer(waiter);
-        return CampaignResponse.newBuilder().setHeader(headers.at(waiter.revision())).setLeader(LeaderKey.newBuilder()
-            .setName(waiter.name()).setKey(waiter.key()).setRev(waiter.created()).setLease(waiter.lease())).build();
+        queue.acquire(request.getName(), request.getLease(), request.getValue(), observer, (waiter, revision) ->
+        {
+            queue.onAnswer(waiter);
+            final LeaderKey.Builder leader = LeaderKey.newBuilder()
+                .setName(waiter.name()).setKey(waiter.key()).setRev(waiter.created()).setLease(waiter.lease());
+            return CompletableFuture.completedFuture(
+                CampaignResponse.newBuilder().setHeader(headers.at(waiter.revision())).setLeader(leader).build());
+        });
     }
 
     @Override

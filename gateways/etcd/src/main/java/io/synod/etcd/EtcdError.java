@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.etcd;
 
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 
 import io.grpc.Status;
@@ -79,6 +82,19 @@ enum EtcdError
     static Refusal refusalOf(final Throwable ex)
     {
         return Causes.unwrap(ex) instanceof StoreException refused ? refused.refusal() : null;
+    }
+
+    /** Turns the store's refusal of an unknown lease into an empty result. */
+    static <T> CompletableFuture<Optional<T>> emptyIfNoLease(final CompletableFuture<T> query)
+    {
+        return query.handle((found, ex) ->
+        {
+            if (ex != null && refusalOf(ex) != Refusal.NO_LEASE)
+            {
+                throw new CompletionException(ex);
+            }
+            return Optional.ofNullable(found);
+        });
     }
 
     /** Translates an exception into the gRPC error for the client. */

@@ -64,7 +64,7 @@ public final class EtcdGateway implements AutoCloseable
     private final ClusterService members;
     private final WaitingCalls waitingCalls = new WaitingCalls();
     private final WatchOrder watchOrder = new WatchOrder();
-    private final List<ServerServiceDefinition> services;
+    final List<ServerServiceDefinition> services;
     private final CallCounts calls;
     private final Metrics metrics;
     private final ScheduledExecutorService timer =
@@ -198,11 +198,6 @@ public final class EtcdGateway implements AutoCloseable
         {
             members.ownUrl((config.tls == null ? "http://" : "https://") + host + ":" + port());
         }
-    }
-
-    List<ServerServiceDefinition> services()
-    {
-        return services;
     }
 
     /** Returns the port on which the gateway listens, which is useful if it was started with port 0. */

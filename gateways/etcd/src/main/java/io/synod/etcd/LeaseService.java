@@ -4,7 +4,6 @@ package io.synod.etcd;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.DynamicMessage;
@@ -24,7 +23,6 @@ import io.grpc.stub.StreamObserver;
 
 import io.synod.store.LeaseStatus;
 import io.synod.store.LeaseTable;
-import io.synod.store.Refusal;
 
 /** etcd's Lease service. Clients renew their leases; the gateway does not. */
 final class LeaseService extends LeaseGrpc.LeaseImplBase
@@ -88,15 +86,10 @@ final class LeaseService extends LeaseGrpc.LeaseImplBase
         Answers.send(observer, () -> access.rights().thenCompose(rights ->
         {
             rights.checkAuthenticated();
-            return leases.status(request.getID()).thenApply(lease -> timeToLive(lease, request.getKeys(), rights));
-        }).handle((answer, ex) ->
-        {
-            if (ex != null && EtcdError.refusalOf(ex) != Refusal.NO_LEASE)
-            {
-                throw new CompletionException(ex);
-            }
-            return (ex == null ? answer : LeaseTimeToLiveResponse.newBuilder().setTTL(-1))
-                .setHeader(headers.now()).setID(request.getID()).build();
+            return EtcdError.emptyIfNoLease(leases.status(request.getID())).thenApply(found -> found
+                .map(lease -> timeToLive(lease, request.getKeys(), rights))
+                .orElseGet(() -> LeaseTimeToLiveResponse.newBuilder().setTTL(-1))
+                .setHeader(headers.now()).setID(request.getID()).build());
         }));
     }
 

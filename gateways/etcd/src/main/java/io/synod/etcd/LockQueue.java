@@ -3,6 +3,7 @@ package io.synod.etcd;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -56,14 +57,14 @@ final class LockQueue
     private final Store store;
     private final Access access;
     /** The waiter keys of the calls that this gateway has answered, each with the revision of its last write. */
-    private final Map<ByteString, Long> answered = new LinkedHashMap<>()
+    private final Map<ByteString, Long> answered = Collections.synchronizedMap(new LinkedHashMap<>()
     {
         @Override
         protected boolean removeEldestEntry(final Map.Entry<ByteString, Long> eldest)
         {
             return size() > MAX_ANSWERED;
         }
-    };
+    });
 
     /** The leases granted for calls that supplied none and have not been answered yet. */
     private final Set<Long> grantedLeases = ConcurrentHashMap.newKeySet();
@@ -161,7 +162,8 @@ final class LockQueue
                     return CompletableFuture.completedFuture(new Waiter(name, key, lease, now, now, now));
                 }
                 final KeyValue old = result.results().get(0).keys().get(0);
-                if (isAnsweredHere(key, old.revision()) && Arrays.equals(old.value(), value.toByteArray()))
+                final boolean isAnsweredHere = answered.getOrDefault(key, 0L) == old.revision();
+                if (isAnsweredHere && Arrays.equals(old.value(), value.toByteArray()))
                 {
                     return CompletableFuture.completedFuture(new Waiter(name, key, lease, old.created(), now, 0));
                 }
@@ -181,25 +183,13 @@ final class LockQueue
         }
     }
 
-    /** Whether this gateway answered the call that last wrote a key. */
-    private boolean isAnsweredHere(final ByteString key, final long changed)
-    {
-        synchronized (answered)
-        {
-            return answered.getOrDefault(key, 0L) == changed;
-        }
-    }
-
     /** Records that a lock or campaign call was answered, after which it can no longer be cancelled. */
     void onAnswer(final Waiter waiter)
     {
         grantedLeases.remove(waiter.lease());
         if (waiter.changed() > 0)
         {
-            synchronized (answered)
-            {
-                answered.put(waiter.key(), waiter.changed());
-            }
+            answered.put(waiter.key(), waiter.changed());
         }
     }
 
@@ -248,7 +238,6 @@ final class LockQueue
             .thenCompose(checked -> first(name));
     }
 
-    /** Reads the current head of a queue. */
     CompletableFuture<First> first(final ByteString name)
     {
         return read(name).thenApply(queue ->

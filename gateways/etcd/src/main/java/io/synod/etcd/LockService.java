@@ -12,8 +12,6 @@ import io.etcd.jetcd.api.lock.UnlockResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 
-import io.synod.etcd.LockQueue.Waiter;
-
 /** etcd's Lock service. A lock is released when its lease expires. */
 final class LockService extends LockGrpc.LockImplBase
 {
@@ -30,18 +28,16 @@ final class LockService extends LockGrpc.LockImplBase
     public void lock(final LockRequest request, final StreamObserver<LockResponse> observer)
     {
         queue.acquire(request.getName(), request.getLease(), ByteString.EMPTY, observer,
-            (waiter, revision) -> queue.confirmHeld(waiter).thenApply(isHeld -> answer(waiter, revision, isHeld)));
-    }
-
-    private LockResponse answer(final Waiter waiter, final long revision, final boolean isHeld)
-    {
-        if (!isHeld)
-        {
-            // The lease may have expired while the caller was waiting.
-            throw Status.UNKNOWN.withDescription("mutex: session is expired").asRuntimeException();
-        }
-        queue.onAnswer(waiter);
-        return LockResponse.newBuilder().setHeader(headers.at(revision)).setKey(waiter.key()).build();
+            (waiter, revision) -> queue.confirmHeld(waiter).thenApply(isHeld ->
+            {
+                if (!isHeld)
+                {
+                    // The lease may have expired while the caller was waiting.
+                    throw Status.UNKNOWN.withDescription("mutex: session is expired").asRuntimeException();
+                }
+                queue.onAnswer(waiter);
+                return LockResponse.newBuilder().setHeader(headers.at(revision)).setKey(waiter.key()).build();
+            }));
     }
 
     @Override

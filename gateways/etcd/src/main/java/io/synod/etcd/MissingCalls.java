@@ -76,7 +76,6 @@ final class MissingCalls
         return FieldDescriptorProto.newBuilder().setName(name).setNumber(number).setType(type);
     }
 
-    /** Returns the definition of a generated service, with one of the missing calls added to it. */
     static ServerServiceDefinition addTo(
         final BindableService service,
         final String name,
@@ -86,15 +85,10 @@ final class MissingCalls
         final String serviceName = generated.getServiceDescriptor().getName();
         final ServerServiceDefinition.Builder all = ServerServiceDefinition.builder(serviceName);
         generated.getMethods().forEach(all::addMethod);
-        return all.addMethod(method(serviceName, name), ServerCalls.asyncUnaryCall(handler)).build();
-    }
-
-    private static MethodDescriptor<DynamicMessage, DynamicMessage> method(final String service, final String name)
-    {
-        return MethodDescriptor.<DynamicMessage, DynamicMessage>newBuilder()
+        final var missing = MethodDescriptor.newBuilder(marshaller(name + REQUEST), marshaller(name + ANSWER))
             .setType(MethodDescriptor.MethodType.UNARY)
-            .setFullMethodName(MethodDescriptor.generateFullMethodName(service, name))
-            .setRequestMarshaller(marshaller(name + REQUEST)).setResponseMarshaller(marshaller(name + ANSWER)).build();
+            .setFullMethodName(MethodDescriptor.generateFullMethodName(serviceName, name)).build();
+        return all.addMethod(missing, ServerCalls.asyncUnaryCall(handler)).build();
     }
 
     private static MethodDescriptor.Marshaller<DynamicMessage> marshaller(final String message)

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import com.google.protobuf.MessageOrBuilder;
-import com.google.protobuf.UnknownFieldSet;
 import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.PutRequest;
@@ -116,8 +115,7 @@ final class OpTranslator
     /** Returns the value of a field that jetcd's generated messages lack; 0 if it is not set. */
     static long unknownNumber(final MessageOrBuilder message, final int field)
     {
-        final UnknownFieldSet fields = message.getUnknownFields();
-        final List<Long> numbers = fields.getField(field).getVarintList();
+        final List<Long> numbers = message.getUnknownFields().getField(field).getVarintList();
         return numbers.isEmpty() ? 0 : numbers.get(numbers.size() - 1);
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 
 import com.google.protobuf.ByteString;
-import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.DeleteRangeRequest;
 import io.etcd.jetcd.api.PutRequest;
 import io.etcd.jetcd.api.RequestOp;
@@ -68,10 +67,7 @@ final class RequestRules
         final int ops = Math.max(request.getCompareCount(),
             Math.max(request.getSuccessCount(), request.getFailureCount()));
         EtcdError.TOO_MANY_OPS.throwIf(ops > maxOps);
-        for (final Compare compare : request.getCompareList())
-        {
-            checkKey(compare.getKey());
-        }
+        request.getCompareList().forEach(compare -> checkKey(compare.getKey()));
         request.getSuccessList().forEach(op -> check(op, maxOps - ops));
         request.getFailureList().forEach(op -> check(op, maxOps - ops));
     }

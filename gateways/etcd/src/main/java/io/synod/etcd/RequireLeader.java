@@ -7,7 +7,6 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.grpc.Status;
 
 /**
  * Implements etcd's require-leader header: rejects calls with this header while the local member has no leader. Open
@@ -35,8 +34,7 @@ record RequireLeader(ClusterView cluster) implements ServerInterceptor
         }
         if (!cluster.hasLeader())
         {
-            final Status status = EtcdError.NO_LEADER.exception().getStatus();
-            call.close(status, new Metadata());
+            call.close(EtcdError.NO_LEADER.exception().getStatus(), new Metadata());
             return new ServerCall.Listener<>()
             {
             };

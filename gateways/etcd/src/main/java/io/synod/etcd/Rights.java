@@ -35,7 +35,6 @@ final class Rights
         permissions = user == null ? List.of() : users.permissionsOf(user);
     }
 
-    /** Requires only that the caller is authenticated. */
     void checkAuthenticated()
     {
         EtcdError.USER_EMPTY.throwIf(!isRoot && name.isEmpty());

@@ -9,10 +9,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import io.etcd.jetcd.api.Event;
 import io.etcd.jetcd.api.KeyValue;
@@ -27,7 +29,6 @@ import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Refusal;
 import io.synod.store.Store;
-import io.synod.store.StoreException;
 import io.synod.store.StoreStatus;
 import io.synod.store.Watch;
 import io.synod.support.Causes;
@@ -88,8 +89,7 @@ record StoreCopy(Store store, Access access)
             }
             final long newest = await(store.status()).revision();
             await(CompletableFuture.anyOf(watch.toldThrough(newest), watch.end()));
-            file.add(await(access.users()).forSnapshot());
-            file.end(newest, leases(), index);
+            file.end(newest, await(access.users()).forSnapshot(), leases(), index);
         }
     }
 
@@ -155,38 +155,22 @@ record StoreCopy(Store store, Access access)
     private Map<Long, Long> leases() throws IOException, InterruptedException
     {
         final Map<Long, Long> found = new HashMap<>();
+        final Consumer<LeaseStatus> add = lease -> found.put(lease.id(), Math.max(1, lease.ttl().toSeconds()));
         final LeaseTable table = store.leaseTable();
-        final Deque<CompletableFuture<LeaseStatus>> lookup = new ArrayDeque<>();
+        final Deque<CompletableFuture<Optional<LeaseStatus>>> lookup = new ArrayDeque<>();
         for (final long id : await(table.numbers()))
         {
             if (lookup.size() == LEASES_AT_ONCE)
             {
-                add(lookup.remove(), found);
+                await(lookup.remove()).ifPresent(add);
             }
-            lookup.add(table.status(id));
+            lookup.add(EtcdError.emptyIfNoLease(table.status(id)));
         }
         while (!lookup.isEmpty())
         {
-            add(lookup.remove(), found);
+            await(lookup.remove()).ifPresent(add);
         }
         return found;
-    }
-
-    private static void add(final CompletableFuture<LeaseStatus> lookup, final Map<Long, Long> found)
-        throws IOException, InterruptedException
-    {
-        try
-        {
-            final LeaseStatus lease = await(lookup);
-            found.put(lease.id(), Math.max(1, lease.ttl().toSeconds()));
-        }
-        catch (final StoreException ex)
-        {
-            if (ex.refusal() != Refusal.NO_LEASE)
-            {
-                throw ex;
-            }
-        }
     }
 
     private static <T> T await(final CompletableFuture<T> future) throws IOException, InterruptedException

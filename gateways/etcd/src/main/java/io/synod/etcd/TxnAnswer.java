@@ -46,7 +46,6 @@ final class TxnAnswer
         return succeeded ? request.getSuccessList() : request.getFailureList();
     }
 
-    /** The revision of the store before a transaction. */
     static long before(final TxnRequest request, final TxnResult result)
     {
         return isChange(request, result.succeeded(), result.results()) ? result.revision() - 1 : result.revision();

@@ -29,7 +29,6 @@ final class WatchService extends WatchGrpc.WatchImplBase implements AutoCloseabl
         this.headers = headers;
     }
 
-    /** Sends progress notifications to the idle watches that requested them. */
     void reportIdle()
     {
         streams.forEach(WatchStream::reportIdle);

@@ -72,7 +72,7 @@ class CallRightsTest
     {
         try (SynodServer synod = SynodServer.start(directory); Caller caller = new Caller(synod.port()))
         {
-            synod.gateway().services().stream().flatMap(service -> service.getMethods().stream())
+            synod.gateway().services.stream().flatMap(service -> service.getMethods().stream())
                 .map(ServerMethodDefinition::getMethodDescriptor)
                 .forEach(method -> served.put(method.getFullMethodName().replaceFirst(".*\\.", ""), method));
             // gRPC's health service is open to all probes. Progress exists only in jetcd's classes, and does nothing.

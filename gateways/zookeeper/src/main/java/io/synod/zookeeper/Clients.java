@@ -33,11 +33,11 @@ final class Clients implements TreeChannel.Listener
     /** How long handshakes may wait for a leader. An election takes less time, so most clients do not notice one. */
     private static final long ELECTION_NS = TimeUnit.SECONDS.toNanos(2);
 
-    private final TreeChannel treeChannel;
-    private final Watches watches = new Watches();
-    private final ReadRequests reads = new ReadRequests(watches);
-    private final ServerCounts counts = new ServerCounts();
-    private final Digests digests;
+    final TreeChannel treeChannel;
+    final Watches watches = new Watches();
+    final ReadRequests reads = new ReadRequests(watches);
+    final ServerCounts counts = new ServerCounts();
+    final Digests digests;
     private final int maxTimeoutMs;
     private final NanoClock clock;
     private final Set<Connection> all = new HashSet<>();
@@ -57,35 +57,10 @@ final class Clients implements TreeChannel.Listener
     {
         this.cluster = cluster;
         treeChannel = new TreeChannel(log, loop, this);
-        digests = new Digests(config.superDigest());
-        maxTimeoutMs = config.maxTimeoutMs();
-        clock = config.clock();
+        digests = new Digests(config.superDigest);
+        maxTimeoutMs = config.maxTimeoutMs;
+        clock = config.clock;
         leaderSeenNs = clock.nanoTime();
-    }
-
-    TreeChannel treeChannel()
-    {
-        return treeChannel;
-    }
-
-    Watches watches()
-    {
-        return watches;
-    }
-
-    ReadRequests reads()
-    {
-        return reads;
-    }
-
-    ServerCounts counts()
-    {
-        return counts;
-    }
-
-    Digests digests()
-    {
-        return digests;
     }
 
     /** Negotiates a session timeout by clamping the requested value to the allowed range. */

@@ -84,7 +84,7 @@ final class Connection
     private final Channel channel;
     private final Clients clients;
     private final TreeChannel treeChannel;
-    private final ConnectionStats stats;
+    final ConnectionStats stats;
     private final Deque<Request> requests = new ArrayDeque<>();
     /** Requests that have arrived but were not started. */
     private final Deque<byte[]> inbox = new ArrayDeque<>();
@@ -114,8 +114,8 @@ final class Connection
     {
         this.channel = channel;
         this.clients = clients;
-        treeChannel = clients.treeChannel();
-        stats = new ConnectionStats(channel.remoteAddress(), clients.counts());
+        treeChannel = clients.treeChannel;
+        stats = new ConnectionStats(channel.remoteAddress(), clients.counts);
         this.identities = List.copyOf(identities);
     }
 
@@ -367,7 +367,6 @@ final class Connection
         });
     }
 
-    /** Adds an identity that the client has authenticated. */
     void addIdentity(final Identity identity)
     {
         if (!identities.contains(identity))
@@ -388,7 +387,7 @@ final class Connection
             MAX_IDENTITY_CHARS;
         if (isKnown)
         {
-            clients.digests().identitiesOf(proof).forEach(this::addIdentity);
+            clients.digests.identitiesOf(proof).forEach(this::addIdentity);
         }
         // These schemes need no proof: the address, and any certificate, are known from the connection.
         final boolean isProved = isKnown || (scheme.equals("ip") || scheme.equals("x509")) &&
@@ -450,7 +449,7 @@ final class Connection
     {
         if (request.step == null)
         {
-            clients.reads().answer(request.type, request.in, view, this, out);
+            clients.reads.answer(request.type, request.in, view, this, out);
             return TreeError.OK;
         }
         if (request.step.error() == TreeError.OK && request.types != null)
@@ -542,12 +541,6 @@ final class Connection
         channel.close();
     }
 
-    ConnectionStats stats()
-    {
-        return stats;
-    }
-
-    /** Returns the connection's traffic statistics, for operators. */
     Map<String, Object> traffic()
     {
         return stats.traffic(requests.size() + inbox.size());

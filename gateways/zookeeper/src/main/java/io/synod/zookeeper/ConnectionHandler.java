@@ -64,7 +64,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(final ChannelHandlerContext context, final Object message)
     {
-        clients.treeChannel().catchUp();
+        clients.treeChannel.catchUp();
         if (message instanceof String word)
         {
             // Tools such as "nc -N" close their sending side after the word, and still read the whole answer.

@@ -53,12 +53,12 @@ record FourLetterWords(Clients clients, Reports reports, ServerFacts facts, Allo
                 .map(entry -> "zk_" + entry.getKey() + "\t" + entry.getValue() + "\n").collect(Collectors.joining());
             case "srst" ->
             {
-                clients.counts().reset();
+                clients.counts.reset();
                 yield "Server stats reset.\n";
             }
             case "crst" ->
             {
-                clients.all().forEach(connection -> connection.stats().reset());
+                clients.all().forEach(connection -> connection.stats.reset());
                 yield "Connection stats reset.\n";
             }
             default -> word + " is not supported: try ruok, srvr, stat, mntr, conf, cons, dirs, dump, envi, isro, " +
@@ -74,11 +74,11 @@ record FourLetterWords(Clients clients, Reports reports, ServerFacts facts, Allo
 
     private String configuration()
     {
-        final Map<String, Object> config = reports.configuration();
+        final Map<String, Object> config = facts.configuration();
         final Map<String, Object> sizes = facts.directories();
         final Map<String, Object> lines = new LinkedHashMap<>();
-        lines.put("clientPort", reports.isEncrypted() ? -1 : config.get("client_port"));
-        lines.put("secureClientPort", reports.isEncrypted() ? config.get("client_port") : -1);
+        lines.put("clientPort", reports.isEncrypted ? -1 : config.get("client_port"));
+        lines.put("secureClientPort", reports.isEncrypted ? config.get("client_port") : -1);
         // A gateway without a member has no directory, and Solr reports an empty value as an error.
         final Object directory = "".equals(config.get("data_dir")) ? "none" : config.get("data_dir");
         lines.put("dataDir", directory);

@@ -4,7 +4,6 @@ package io.synod.zookeeper;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.function.Consumer;
 
 import org.agrona.concurrent.NanoClock;
 
@@ -22,32 +21,35 @@ public final class GatewayConfig
     private static final Duration SHORTEST_CONTAINER_CHECK = Duration.ofMillis(10);
     private static final Duration LONGEST_TIMEOUT = Duration.ofDays(24);
 
-    private final InetSocketAddress address;
-    private PemFiles tls;
-    private String superDigest;
-    private InetSocketAddress admin;
-    private int maxTimeoutMs = DEFAULT_MAX_TIMEOUT_MS;
-    private AllowedWords allowedWords = AllowedWords.ALL;
-    private Duration containerCheckInterval = DEFAULT_CONTAINER_CHECK;
-    private NanoClock clock = System::nanoTime;
+    final InetSocketAddress address;
+    /** Null without TLS. */
+    final PemFiles tls;
+    final String superDigest;
+    /** Null if there is no admin server. */
+    final InetSocketAddress admin;
+    final int maxTimeoutMs;
+    final AllowedWords allowedWords;
+    final Duration containerCheck;
+    final NanoClock clock;
 
-    private GatewayConfig(final InetSocketAddress address)
+    private GatewayConfig(
+        final InetSocketAddress address,
+        final PemFiles tls,
+        final String superDigest,
+        final InetSocketAddress admin,
+        final int maxTimeoutMs,
+        final AllowedWords allowedWords,
+        final Duration containerCheck,
+        final NanoClock clock)
     {
         this.address = address;
-    }
-
-    private GatewayConfig with(final Consumer<GatewayConfig> change)
-    {
-        final GatewayConfig copy = new GatewayConfig(address);
-        copy.tls = tls;
-        copy.superDigest = superDigest;
-        copy.admin = admin;
-        copy.maxTimeoutMs = maxTimeoutMs;
-        copy.allowedWords = allowedWords;
-        copy.containerCheckInterval = containerCheckInterval;
-        copy.clock = clock;
-        change.accept(copy);
-        return copy;
+        this.tls = tls;
+        this.superDigest = superDigest;
+        this.admin = admin;
+        this.maxTimeoutMs = maxTimeoutMs;
+        this.allowedWords = allowedWords;
+        this.containerCheck = containerCheck;
+        this.clock = clock;
     }
 
     /**
@@ -57,7 +59,8 @@ public final class GatewayConfig
      */
     public static GatewayConfig listen(final InetSocketAddress address)
     {
-        return new GatewayConfig(address);
+        return new GatewayConfig(address, null, null, null, DEFAULT_MAX_TIMEOUT_MS, AllowedWords.ALL,
+            DEFAULT_CONTAINER_CHECK, System::nanoTime);
     }
 
     /**
@@ -68,7 +71,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withSuperDigest(final String digest)
     {
-        return with(copy -> copy.superDigest = digest);
+        return new GatewayConfig(address, tls, digest, admin, maxTimeoutMs, allowedWords, containerCheck, clock);
     }
 
     /**
@@ -79,7 +82,7 @@ public final class GatewayConfig
      */
     public GatewayConfig withTls(final PemFiles files)
     {
-        return with(copy -> copy.tls = files);
+        return new GatewayConfig(address, files, superDigest, admin, maxTimeoutMs, allowedWords, containerCheck, clock);
     }
 
     /**
@@ -90,7 +93,8 @@ public final class GatewayConfig
      */
     public GatewayConfig withAdmin(final InetSocketAddress adminAddress)
     {
-        return with(copy -> copy.admin = adminAddress);
+        return new GatewayConfig(
+            address, tls, superDigest, adminAddress, maxTimeoutMs, allowedWords, containerCheck, clock);
     }
 
     /**
@@ -107,7 +111,8 @@ public final class GatewayConfig
             throw new ConfigException("the maximum session timeout must be from 4 seconds to 24 days, but is " +
                 timeout.toSeconds() + " seconds");
         }
-        return with(copy -> copy.maxTimeoutMs = (int)timeout.toMillis());
+        return new GatewayConfig(
+            address, tls, superDigest, admin, (int)timeout.toMillis(), allowedWords, containerCheck, clock);
     }
 
     /**
@@ -120,7 +125,8 @@ public final class GatewayConfig
      */
     public GatewayConfig withAllowedWords(final Collection<String> words)
     {
-        return with(copy -> copy.allowedWords = AllowedWords.of(words));
+        return new GatewayConfig(
+            address, tls, superDigest, admin, maxTimeoutMs, AllowedWords.of(words), containerCheck, clock);
     }
 
     /**
@@ -137,54 +143,13 @@ public final class GatewayConfig
             throw new ConfigException("the container check interval must be between 10 ms and 60 s, but is " +
                 interval.toMillis() + " ms");
         }
-        return with(copy -> copy.containerCheckInterval = interval);
+        return new GatewayConfig(address, tls, superDigest, admin, maxTimeoutMs, allowedWords, interval, clock);
     }
 
     /** For tests: sets the clock that decides whether the members have been silent for too long. */
     GatewayConfig withClock(final NanoClock newClock)
     {
-        return with(copy -> copy.clock = newClock);
-    }
-
-    int maxTimeoutMs()
-    {
-        return maxTimeoutMs;
-    }
-
-    AllowedWords allowedWords()
-    {
-        return allowedWords;
-    }
-
-    Duration containerCheckInterval()
-    {
-        return containerCheckInterval;
-    }
-
-    NanoClock clock()
-    {
-        return clock;
-    }
-
-    /** Null if there is no admin server. */
-    InetSocketAddress admin()
-    {
-        return admin;
-    }
-
-    /** Null without TLS. */
-    PemFiles tls()
-    {
-        return tls;
-    }
-
-    InetSocketAddress address()
-    {
-        return address;
-    }
-
-    String superDigest()
-    {
-        return superDigest;
+        return new GatewayConfig(
+            address, tls, superDigest, admin, maxTimeoutMs, allowedWords, containerCheck, newClock);
     }
 }

@@ -56,7 +56,6 @@ record ReadRequests(Watches watches)
         }
     }
 
-    /** Returns the user name of a digest identity, or the id of any other. */
     private static String userOf(final Identity identity)
     {
         return identity.scheme().equals("digest") ? identity.id().split(":")[0] : identity.id();

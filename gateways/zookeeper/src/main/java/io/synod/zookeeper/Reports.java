@@ -47,18 +47,17 @@ final class Reports
     private final List<Report> all;
     private final Clients clients;
     private final ServerFacts facts;
-    private final boolean isEncrypted;
+    final boolean isEncrypted;
     private final AllowedWords allowed;
-    private int port;
 
     Reports(final Clients clients, final ServerFacts facts, final GatewayConfig config)
     {
         this.clients = clients;
         this.facts = facts;
-        isEncrypted = config.tls() != null;
-        allowed = config.allowedWords();
+        isEncrypted = config.tls != null;
+        allowed = config.allowedWords;
         all = List.of(
-            new Report("configuration config conf", caller -> configuration()),
+            new Report("configuration config conf", caller -> facts.configuration()),
             new Report("connections cons", caller -> connections(Connection::figures)),
             new Report("dirs", caller -> facts.directories()),
             new Report("dump", caller -> Map.of("session_id_to_ephemeral_paths", withTextKeys(ephemerals(caller)))),
@@ -75,18 +74,6 @@ final class Reports
             new Report("watches_by_path wchp", caller -> Map.of("path_to_session_ids", watchingSessions(caller))));
     }
 
-    /** Sets the client port, once it is bound. */
-    void setPort(final int newPort)
-    {
-        port = newPort;
-    }
-
-    boolean isEncrypted()
-    {
-        return isEncrypted;
-    }
-
-    /** The first name of each report. */
     List<String> names()
     {
         return all.stream().map(report -> report.names().get(0)).toList();
@@ -95,7 +82,7 @@ final class Reports
     /** Runs a command of the admin server. The answer has the command's name, and an error that is null on success. */
     Map<String, Object> answer(final String name, final List<Identity> caller)
     {
-        clients.treeChannel().catchUp();
+        clients.treeChannel.catchUp();
         clients.onBatchEnd();
         final Map<String, Object> answer = new LinkedHashMap<>();
         final Report report = all.stream().filter(next -> next.names().contains(name)).findFirst().orElse(null);
@@ -119,11 +106,6 @@ final class Reports
         return word.equals("envi") || clients.isServing() ? null : NOT_SERVING;
     }
 
-    Map<String, Object> configuration()
-    {
-        return facts.configuration(port);
-    }
-
     private Map<String, Object> connections(final Function<Connection, Map<String, Object>> figures)
     {
         final List<Map<String, Object>> connections = clients.all().stream().map(figures).toList();
@@ -142,7 +124,7 @@ final class Reports
 
     private boolean isVisible(final String path, final List<Identity> caller)
     {
-        final TreeView view = clients.treeChannel().view();
+        final TreeView view = clients.treeChannel.view();
         return view != null && view.isVisible(path, caller);
     }
 
@@ -163,7 +145,7 @@ final class Reports
     Map<Long, List<String>> ephemerals(final List<Identity> caller)
     {
         final Map<Long, List<String>> answer = new LinkedHashMap<>();
-        final TreeView view = clients.treeChannel().view();
+        final TreeView view = clients.treeChannel.view();
         if (view != null)
         {
             view.ephemerals().forEach((session, paths) -> putVisible(answer, session, paths, caller));
@@ -184,8 +166,8 @@ final class Reports
 
     Map<String, Object> monitor()
     {
-        final ServerCounts counts = clients.counts();
-        final TreeView view = clients.treeChannel().view();
+        final ServerCounts counts = clients.counts;
+        final TreeView view = clients.treeChannel.view();
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("version", RELEASE);
         answer.put("server_state", facts.role());
@@ -196,8 +178,8 @@ final class Reports
         answer.put("packets_received", counts.received());
         answer.put("packets_sent", counts.sent());
         answer.put("num_alive_connections", clients.all().size());
-        answer.put("outstanding_requests", clients.treeChannel().waiting());
-        answer.put("watch_count", clients.watches().size());
+        answer.put("outstanding_requests", clients.treeChannel.waiting());
+        answer.put("watch_count", clients.watches.size());
         answer.put("uptime", facts.uptimeMs());
         if (view != null)
         {
@@ -208,11 +190,10 @@ final class Reports
         return answer;
     }
 
-    /** The {@code server_stats} object of a report. */
     Map<String, Object> serverStats()
     {
-        final ServerCounts counts = clients.counts();
-        final TreeView view = clients.treeChannel().view();
+        final ServerCounts counts = clients.counts;
+        final TreeView view = clients.treeChannel.view();
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("min_latency", counts.minLatency());
         answer.put("avg_latency", counts.averageLatency());
@@ -220,7 +201,7 @@ final class Reports
         answer.put("packets_received", counts.received());
         answer.put("packets_sent", counts.sent());
         answer.put("num_alive_client_connections", clients.all().size());
-        answer.put("outstanding_requests", clients.treeChannel().waiting());
+        answer.put("outstanding_requests", clients.treeChannel.waiting());
         answer.put("last_processed_zxid", view == null ? 0 : view.zxid());
         answer.put("server_state", facts.role());
         answer.put("uptime", facts.uptimeMs());
@@ -246,7 +227,7 @@ final class Reports
 
     long nodeCount()
     {
-        final TreeView view = clients.treeChannel().view();
+        final TreeView view = clients.treeChannel.view();
         return view == null ? 0 : view.nodeCount();
     }
 
@@ -256,7 +237,7 @@ final class Reports
      */
     Map<String, Object> watchSummary()
     {
-        final WatchTable watches = clients.watches().ofData();
+        final WatchTable watches = clients.watches.data;
         final Map<String, Object> answer = new LinkedHashMap<>();
         answer.put("num_connections", watches.watcherCount());
         answer.put("num_paths", watches.pathCount());
@@ -268,7 +249,7 @@ final class Reports
     Map<Long, List<String>> watchedPaths(final List<Identity> caller)
     {
         final Map<Long, List<String>> answer = new LinkedHashMap<>();
-        clients.watches().ofData().forEachWatcher(
+        clients.watches.data.forEachWatcher(
             (watcher, paths) -> putVisible(answer, watcher.session(), paths, caller));
         return answer;
     }
@@ -277,7 +258,7 @@ final class Reports
     Map<String, List<Long>> watchingSessions(final List<Identity> caller)
     {
         final Map<String, List<Long>> answer = new TreeMap<>();
-        clients.watches().ofData().forEachPath((path, watchers) ->
+        clients.watches.data.forEachPath((path, watchers) ->
         {
             if (isVisible(path, caller))
             {

@@ -9,7 +9,6 @@ final class RequestError extends RuntimeException
     static final int AUTH_FAILED = -115;
     static final int RECONFIG_DISABLED = -123;
 
-    /** The protocol's error code. */
     final int error;
 
     RequestError(final int error)

@@ -21,11 +21,18 @@ final class ServerFacts
     /** Null if the gateway has no local member. */
     private final SynodNode node;
     private final int maxTimeoutMs;
+    private int port;
 
     ServerFacts(final SynodNode node, final int maxTimeoutMs)
     {
         this.node = node;
         this.maxTimeoutMs = maxTimeoutMs;
+    }
+
+    /** Sets the client port, once it is bound. */
+    void setPort(final int newPort)
+    {
+        port = newPort;
     }
 
     long uptimeMs()
@@ -112,8 +119,7 @@ final class ServerFacts
         return facts;
     }
 
-    /** The server's configuration, given its client port. */
-    Map<String, Object> configuration(final int port)
+    Map<String, Object> configuration()
     {
         final Map<String, Object> facts = new LinkedHashMap<>();
         final String directory = node == null ? "" : node.config().dataDirectory().toAbsolutePath().toString();

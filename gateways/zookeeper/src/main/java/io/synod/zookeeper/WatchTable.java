@@ -64,16 +64,8 @@ final class WatchTable
         {
             set(path, watchers, watcher, left);
         }
-        if (left == 0)
-        {
-            forget(watcher, path);
-        }
-    }
-
-    private void forget(final Connection watcher, final String path)
-    {
         final Set<String> watched = paths.get(watcher);
-        if (watched != null && watched.remove(path) && watched.isEmpty())
+        if (left == 0 && watched != null && watched.remove(path) && watched.isEmpty())
         {
             paths.remove(watcher);
         }

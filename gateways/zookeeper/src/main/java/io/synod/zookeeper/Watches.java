@@ -26,7 +26,8 @@ final class Watches
     private static final int RECURSIVE = 5;
     private static final int ALL_MODES = WatchTable.ONCE | WatchTable.PERSISTENT | WatchTable.RECURSIVE;
 
-    private final WatchTable data = new WatchTable();
+    /** The data watches, including the recursive ones. */
+    final WatchTable data = new WatchTable();
     private final WatchTable children = new WatchTable();
 
     void watchData(final String path, final Connection watcher)
@@ -172,12 +173,6 @@ final class Watches
     boolean isEmpty()
     {
         return data.pathCount() + children.pathCount() == 0;
-    }
-
-    /** The data watches, including the recursive ones. */
-    WatchTable ofData()
-    {
-        return data;
     }
 
     int size()

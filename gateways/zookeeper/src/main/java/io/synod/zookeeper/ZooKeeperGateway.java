@@ -65,7 +65,6 @@ public final class ZooKeeperGateway implements AutoCloseable
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private final Clients clients;
     private final ServerFacts facts;
-    private final Reports reports;
     private final Supplier<CompletableFuture<Void>> status;
     /** Closing this stops the delivery of tree updates to the gateway. */
     private final AutoCloseable unfollow;
@@ -79,25 +78,27 @@ public final class ZooKeeperGateway implements AutoCloseable
         final OrderedLog log = LoopLog.on(node, loop);
         clients = new Clients(MachineLog.of(log, TreeMachine.NAME), loop, config,
             new ClusterHealth(() -> true, () -> node.leaderMemberId() >= 0, tree::clusterVersion));
-        facts = new ServerFacts(node, config.maxTimeoutMs());
-        reports = new Reports(clients, facts, config);
-        status = () -> statusOf(node);
+        facts = new ServerFacts(node, config.maxTimeoutMs);
+        status = () -> MachineLog.of(node, TreeMachine.NAME)
+            .submitAsync(TreeRequest.hello(new TreeRequest.Origin(0, 0))).thenAccept(answer ->
+            {
+                // Any response shows that the tree exists.
+            });
         unfollow = () -> tree.follow(null);
         ownLog = log;
-        tree.follow(clients.treeChannel());
+        tree.follow(clients.treeChannel);
     }
 
     private ZooKeeperGateway(final GatewayConfig config, final SynodClient members)
     {
         final OrderedLog log = MachineLog.of(members, TreeMachine.NAME);
-        final TreeCopy copy = new TreeCopy(log, loop, config.clock());
+        final TreeCopy copy = new TreeCopy(log, loop, config.clock);
         clients = new Clients(log, loop, config, new ClusterHealth(copy::isCurrent, () -> true, copy::clusterVersion));
-        facts = new ServerFacts(null, config.maxTimeoutMs());
-        reports = new Reports(clients, facts, config);
+        facts = new ServerFacts(null, config.maxTimeoutMs);
         status = copy::found;
         unfollow = copy;
         ownLog = null;
-        copy.start(clients.treeChannel());
+        copy.start(clients.treeChannel);
     }
 
     /**
@@ -168,8 +169,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     private void bind(final GatewayConfig config) throws IOException
     {
         final Supplier<SslContext> tls =
-            config.tls() == null ? null : new CurrentTls(config.tls(), UnaryOperator.identity());
-        final FourLetterWords words = new FourLetterWords(clients, reports, facts, config.allowedWords());
+            config.tls == null ? null : new CurrentTls(config.tls, UnaryOperator.identity());
+        final Reports reports = new Reports(clients, facts, config);
+        final FourLetterWords words = new FourLetterWords(clients, reports, facts, config.allowedWords);
         final var bound = new ServerBootstrap().group(threads.loops()).channel(ConnectionThreads.channelType())
             .option(ChannelOption.SO_BACKLOG, BACKLOG)
             .childOption(ChannelOption.TCP_NODELAY, true)
@@ -184,32 +186,32 @@ public final class ZooKeeperGateway implements AutoCloseable
                     }
                     channel.pipeline().addLast(new FrameDecoder(), new ConnectionHandler(clients, words));
                 }
-            }).bind(config.address()).awaitUninterruptibly();
+            }).bind(config.address).awaitUninterruptibly();
         if (!bound.isSuccess())
         {
             throw bound.cause() instanceof IOException ex ? ex : new IOException(bound.cause());
         }
         server = bound.channel();
-        reports.setPort(port());
+        facts.setPort(port());
         final var unused =
             loop.scheduleWithFixedDelay(this::updateMembers, Clients.TOUCH_MS, Clients.TOUCH_MS, TimeUnit.MILLISECONDS);
-        if (!config.containerCheckInterval().equals(GatewayConfig.DEFAULT_CONTAINER_CHECK))
+        if (!config.containerCheck.equals(GatewayConfig.DEFAULT_CONTAINER_CHECK))
         {
-            final long intervalMs = config.containerCheckInterval().toMillis();
+            final long intervalMs = config.containerCheck.toMillis();
             final var unusedSweeps = loop.scheduleWithFixedDelay(
                 () -> clients.sweep(System.currentTimeMillis()), intervalMs, intervalMs, TimeUnit.MILLISECONDS);
         }
-        if (config.admin() != null)
+        if (config.admin != null)
         {
-            openAdmin(config.admin());
+            openAdmin(config.admin, reports);
         }
     }
 
-    private void openAdmin(final InetSocketAddress address)
+    private void openAdmin(final InetSocketAddress address, final Reports reports)
     {
         try
         {
-            admin = new AdminServer(address, reports, clients.digests(), loop);
+            admin = new AdminServer(address, reports, clients.digests, loop);
         }
         catch (final IOException ex)
         {
@@ -222,11 +224,11 @@ public final class ZooKeeperGateway implements AutoCloseable
     private void updateMembers()
     {
         clients.touch();
-        final TreeView view = clients.treeChannel().view();
-        if (view != null && !clients.treeChannel().isFull() && facts.role().equals("leader") &&
+        final TreeView view = clients.treeChannel.view();
+        if (view != null && !clients.treeChannel.isFull() && facts.role().equals("leader") &&
             !TreeRequest.isShown(facts.memberList(), view))
         {
-            clients.treeChannel().report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
+            clients.treeChannel.report(origin -> TreeRequest.members(origin, facts.memberList()), () ->
             {
                 // If the command is lost, the next call sends it again.
             });
@@ -253,15 +255,6 @@ public final class ZooKeeperGateway implements AutoCloseable
     public CompletableFuture<Void> status()
     {
         return status.get();
-    }
-
-    private static CompletableFuture<Void> statusOf(final SynodNode node)
-    {
-        return MachineLog.of(node, TreeMachine.NAME).submitAsync(TreeRequest.hello(new TreeRequest.Origin(0, 0)))
-            .thenAccept(answer ->
-            {
-                // Any response shows that the tree exists.
-            });
     }
 
     /** Closes all connections. Their sessions can resume on other gateways. The node stays open. */

@@ -67,7 +67,7 @@ class ConnectionTest
     ConnectionTest()
     {
         machine.onStart(new SimMember.NoTimers());
-        machine.follow(clients.treeChannel());
+        machine.follow(clients.treeChannel);
     }
 
     @AfterEach
@@ -283,7 +283,7 @@ class ConnectionTest
         final SimConnection watcher = deafWatcher(path);
         for (int i = 0; i < Connection.MAX_UNSENT_BYTES / length + 10; i++)
         {
-            clients.watches().onChange(new NodeChange(NodeChange.Kind.DATA_CHANGED, path, i, Acl.OPEN, null));
+            clients.watches.onChange(new NodeChange(NodeChange.Kind.DATA_CHANGED, path, i, Acl.OPEN, null));
         }
         assertTrue(watcher.unsentBytes() < Connection.MAX_UNSENT_BYTES + 2 * length);
         assertClosedInTime(watcher);

@@ -109,7 +109,7 @@ class GatewaySettingsTest
         final GatewayConfig config = GatewayConfig.listen(null);
         assertTrue(assertThrows(ConfigException.class, () -> config.withAllowedWords(List.of("mnrt")))
             .getMessage().contains("'mnrt'"));
-        assertFalse(config.withAllowedWords(List.of("*")).allowedWords().refuses("dump"));
+        assertFalse(config.withAllowedWords(List.of("*")).allowedWords.refuses("dump"));
         assertThrows(ConfigException.class, () -> config.withContainerCheckInterval(Duration.ZERO));
         assertThrows(ConfigException.class, () -> config.withContainerCheckInterval(Duration.ofSeconds(61)));
     }

@@ -44,7 +44,7 @@ final class SimGateways implements AutoCloseable
             clients = new Clients(this, loop::add, GatewayConfig.listen(null).withClock(() -> tree.nowNs() + 1),
                 new ClusterHealth(() -> true, () -> hasLeader, () -> clusterVersion));
             machine.onStart(new SimMember.NoTimers());
-            machine.follow(clients.treeChannel());
+            machine.follow(clients.treeChannel);
         }
 
         @Override

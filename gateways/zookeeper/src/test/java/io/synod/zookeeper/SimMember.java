@@ -73,11 +73,11 @@ final class SimMember
             new Clients(copy, loop::add, config, new ClusterHealth(copy::isCurrent, () -> true, () -> version));
         if (copy == null)
         {
-            machine.follow(clients.treeChannel());
+            machine.follow(clients.treeChannel);
         }
         else
         {
-            copy.start(clients.treeChannel());
+            copy.start(clients.treeChannel);
         }
     }
 
@@ -240,8 +240,8 @@ final class SimMember
     /** Whether nothing is left of clients that have gone. */
     void checkEmpty()
     {
-        SimTree.check(clients.all().isEmpty() && clients.treeChannel().waiting() == 0 && clients.watches().size() == 0,
+        SimTree.check(clients.all().isEmpty() && clients.treeChannel.waiting() == 0 && clients.watches.size() == 0,
             () -> "a gateway without clients has " + clients.all().size() + " connections, " +
-            clients.treeChannel().waiting() + " requests, " + clients.watches().size() + " watches");
+            clients.treeChannel.waiting() + " requests, " + clients.watches.size() + " watches");
     }
 }

@@ -106,7 +106,7 @@ final class SynodServer implements AutoCloseable
     {
         final SynodNode node = SynodNode.launch(ZooKeeperGateway.withLongRequests(
             NodeConfig.defaults(id, members, directory.resolve("member" + id))), ZooKeeperGateway.host(tree));
-        if (IS_APART && config.tls() == null)
+        if (IS_APART && config.tls == null)
         {
             final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));
             return new SynodServer(node, client, ZooKeeperGateway.start(config, client));

@@ -118,7 +118,7 @@ class TreeChannelTest
             new Clients(new SilentLog(), task -> fail("nobody waits for it"), GatewayConfig.listen(null),
                 new ClusterHealth(() -> true, () -> true, () -> 0));
         final TreeMachine machine = new TreeMachine();
-        machine.follow(clients.treeChannel());
+        machine.follow(clients.treeChannel);
         final SimTree tree = new SimTree();
         tree.append(TreeRequest.hello(new TreeRequest.Origin(1, 1)), 1);
         tree.apply(0, machine);
@@ -126,7 +126,7 @@ class TreeChannelTest
         connection.send(new RecordWriter().writeInt(0).writeLong(0).writeInt(10_000).writeLong(0)
             .writeBytes(new byte[16]));
         connection.deliver();
-        assertEquals(1, clients.treeChannel().view().step());
+        assertEquals(1, clients.treeChannel.view().step());
     }
 
     @Test

@@ -154,7 +154,7 @@ class ZooKeeperRequestsFuzzTest extends FuzzTarget
         final Clients clients = new Clients(log, log.loop::add, GatewayConfig.listen(null),
             new ClusterHealth(() -> true, () -> true, () -> Integer.MAX_VALUE));
         log.machine.onStart(new SimMember.NoTimers());
-        log.machine.follow(clients.treeChannel());
+        log.machine.follow(clients.treeChannel);
         final List<SimConnection> connections = List.of(new SimConnection(clients), new SimConnection(clients));
         boolean isAccepted = true;
 
@@ -178,8 +178,8 @@ class ZooKeeperRequestsFuzzTest extends FuzzTarget
         connections.forEach(SimConnection::close);
         settle(log, connections);
         assertEquals(List.of(), clients.all());
-        assertEquals(0, clients.treeChannel().waiting());
-        assertEquals(0, clients.watches().size());
+        assertEquals(0, clients.treeChannel.waiting());
+        assertEquals(0, clients.watches.size());
         return isAccepted;
     }
 

@@ -8,7 +8,6 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.BufferClaim;
-import io.aeron.logbuffer.Header;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
@@ -27,7 +26,8 @@ final class RoundClient implements Client
     private final OneThreadDriver driver;
     private final ExclusivePublication commands;
     private final Subscription acks;
-    private final FragmentAssembler handler = new FragmentAssembler(this::onAck);
+    private final FragmentAssembler handler =
+        new FragmentAssembler((buffer, offset, length, header) -> this.ackedThrough = buffer.getLong(offset) - 1);
     private final BufferClaim claim = new BufferClaim();
     private long ackedThrough = -1;
     private long reportedThrough = -1;
@@ -88,11 +88,6 @@ final class RoundClient implements Client
             listener.onAck(++reportedThrough);
         }
         return work;
-    }
-
-    private void onAck(final DirectBuffer buffer, final int offset, final int length, final Header header)
-    {
-        ackedThrough = buffer.getLong(offset) - 1;
     }
 
     @Override

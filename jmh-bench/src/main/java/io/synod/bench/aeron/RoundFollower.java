@@ -6,8 +6,6 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.BufferClaim;
-import io.aeron.logbuffer.Header;
-import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
@@ -22,7 +20,8 @@ final class RoundFollower
     private final int memberId;
     private final Subscription copies;
     private final ExclusivePublication receipts;
-    private final FragmentAssembler handler = new FragmentAssembler(this::onCopy);
+    private final FragmentAssembler handler =
+        new FragmentAssembler((buffer, offset, length, header) -> this.receivedThrough = buffer.getLong(offset));
     private final BufferClaim claim = new BufferClaim();
     private long receivedThrough;
     private long reportedThrough;
@@ -48,10 +47,5 @@ final class RoundFollower
             work++;
         }
         return work;
-    }
-
-    private void onCopy(final DirectBuffer buffer, final int offset, final int length, final Header header)
-    {
-        receivedThrough = buffer.getLong(offset);
     }
 }

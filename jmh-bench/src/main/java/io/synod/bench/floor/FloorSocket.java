@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.Arrays;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
@@ -39,10 +40,7 @@ final class FloorSocket implements AutoCloseable
     FloorSocket(final ClusterSetup setup, final int id) throws IOException
     {
         addresses = new InetSocketAddress[setup.members() + 1];
-        for (int each = 0; each < addresses.length; each++)
-        {
-            addresses[each] = new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(each));
-        }
+        Arrays.setAll(addresses, each -> new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(each)));
         channel.bind(addresses[id]).configureBlocking(false).register(selector, SelectionKey.OP_READ);
     }
 

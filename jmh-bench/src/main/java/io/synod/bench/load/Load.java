@@ -41,42 +41,23 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
 
     public Load
     {
-        if (payload < BitUtil.SIZE_OF_LONG || payload > 1 << 20)
-        {
-            throw new IllegalArgumentException("payload=" + payload + " must be in [8, 1048576]");
-        }
-        if (window < 1 || window > MAX_WINDOW)
-        {
-            throw new IllegalArgumentException("window=" + window + " must be in [1, " + MAX_WINDOW + "]");
-        }
-        if (kind != Kind.WINDOW && !(rate >= 1 && rate <= 1e8))
-        {
-            throw new IllegalArgumentException("rate=" + rate + " must be in [1, 100000000]");
-        }
-        if (seconds < 1 || warmUpSeconds < 0)
-        {
-            throw new IllegalArgumentException(
-                "seconds=" + seconds + " must be >= 1 and warmUpSeconds=" + warmUpSeconds + " >= 0");
-        }
-        if (stopped < 0)
-        {
-            throw new IllegalArgumentException("stopped=" + stopped + " must be >= 0");
-        }
+        require(payload >= BitUtil.SIZE_OF_LONG && payload <= 1 << 20,
+            "payload=" + payload + " must be in [8, 1048576]");
+        require(window >= 1 && window <= MAX_WINDOW, "window=" + window + " must be in [1, " + MAX_WINDOW + "]");
+        require(kind == Kind.WINDOW || rate >= 1 && rate <= 1e8, "rate=" + rate + " must be in [1, 100000000]");
+        require(seconds >= 1 && warmUpSeconds >= 0,
+            "seconds=" + seconds + " must be >= 1 and warmUpSeconds=" + warmUpSeconds + " >= 0");
+        require(stopped >= 0, "stopped=" + stopped + " must be >= 0");
     }
 
-    /** A load without stopped followers. */
-    public Load(
-        final Kind kind,
-        final int payload,
-        final int window,
-        final double rate,
-        final int warmUpSeconds,
-        final int seconds)
+    private static void require(final boolean isValid, final String message)
     {
-        this(kind, payload, window, rate, warmUpSeconds, seconds, 0);
+        if (!isValid)
+        {
+            throw new IllegalArgumentException(message);
+        }
     }
 
-    /** The same load with suspended followers. */
     public Load withStopped(final int followers)
     {
         return new Load(kind, payload, window, rate, warmUpSeconds, seconds, followers);
@@ -85,7 +66,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     /** One command at a time: the next is sent when the last is acknowledged. */
     public static Load closed(final int payload, final int warmUpSeconds, final int seconds)
     {
-        return new Load(Kind.WINDOW, payload, 1, 0, warmUpSeconds, seconds);
+        return new Load(Kind.WINDOW, payload, 1, 0, warmUpSeconds, seconds, 0);
     }
 
     /** Whether the warm-up waits for the JIT compilers instead of a fixed time. */
@@ -96,13 +77,13 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
 
     public static Load open(final int payload, final double rate, final int warmUpSeconds, final int seconds)
     {
-        return new Load(Kind.OPEN, payload, MAX_WINDOW, rate, warmUpSeconds, seconds);
+        return new Load(Kind.OPEN, payload, MAX_WINDOW, rate, warmUpSeconds, seconds, 0);
     }
 
     /** Commands at a fixed rate, until the last leader has been killed, or for ten minutes. */
     public static Load failOver(final int payload, final double rate, final int warmUpSeconds)
     {
-        return new Load(Kind.FAIL_OVER, payload, MAX_WINDOW, rate, warmUpSeconds, 600);
+        return new Load(Kind.FAIL_OVER, payload, MAX_WINDOW, rate, warmUpSeconds, 600, 0);
     }
 
     /** Parses the result of {@link #toLine}. */

@@ -4,8 +4,6 @@ package io.synod.bench.load;
 /** Signals that a run has produced no results. The message explains why, so no stack trace is needed. */
 public final class RunFailure extends RuntimeException
 {
-    private static final long serialVersionUID = 1L;
-
     public RunFailure(final String message)
     {
         super(message);

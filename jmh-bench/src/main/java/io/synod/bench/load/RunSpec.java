@@ -18,7 +18,6 @@ public record RunSpec(String contender, ClusterSetup setup)
 {
     private static final int FIRST_OPTION = 8;
 
-    /** Returns a process's command-line arguments. */
     public String[] toArguments(final String own)
     {
         return Stream.concat(

@@ -130,13 +130,11 @@ public final class Rig implements AutoCloseable
         }
     }
 
-    /** Returns what the relay has counted so far. */
     public Traffic traffic()
     {
         return new Traffic(Stream.of(relay.ask("count").split(" ")).mapToLong(Long::parseLong).toArray());
     }
 
-    /** Returns the CPU time that the relay has used so far. */
     public long relayCpuNs()
     {
         return relay.cpuNs();

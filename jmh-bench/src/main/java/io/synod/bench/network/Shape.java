@@ -14,7 +14,6 @@ public record Shape(int roundTripMs, double lossPercent, int megabits, int maxPa
     /** A link that passes through the relay without delay or loss. */
     public static final Shape CLEAR = of(0, 0);
 
-    /** Returns a link without limits on bandwidth and packet length. */
     public static Shape of(final int roundTripMs, final double lossPercent)
     {
         return new Shape(roundTripMs, lossPercent, 0, 0);

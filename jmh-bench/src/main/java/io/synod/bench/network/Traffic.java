@@ -2,6 +2,7 @@
 package io.synod.bench.network;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * The counters of the relay, the process that carries a {@link Rig}'s packets. They count either from its start, or
@@ -14,7 +15,6 @@ public record Traffic(long[] counters)
     private static final int LATE_NS = 1;
     private static final int FIRST_LINK = 2;
 
-    /** Returns what was counted after an earlier reading. */
     public Traffic since(final Traffic earlier)
     {
         final long[] difference = new long[counters.length];
@@ -25,12 +25,7 @@ public record Traffic(long[] counters)
     /** Returns the bytes that all hosts sent to {@code host}, including IP headers and dropped packets. */
     public long bytesTo(final int host)
     {
-        long bytes = 0;
-        for (int from = 0; from < Rig.HOSTS; from++)
-        {
-            bytes += counters[FIRST_LINK + from * Rig.HOSTS + host];
-        }
-        return bytes;
+        return IntStream.range(0, Rig.HOSTS).mapToLong(from -> counters[FIRST_LINK + from * Rig.HOSTS + host]).sum();
     }
 
     /** Returns the mean time by which the relay delivered packets late. */

@@ -85,7 +85,6 @@ public record CpuTime(long userNs, long systemNs)
         return new CpuTime(userNs + other.userNs, systemNs + other.systemNs);
     }
 
-    /** The time used since an earlier reading. */
     public CpuTime minus(final CpuTime earlier)
     {
         return new CpuTime(userNs - earlier.userNs, systemNs - earlier.systemNs);

@@ -36,7 +36,6 @@ public final class MachinePauses implements AutoCloseable
         }
     }
 
-    /** The longest pause so far. */
     public long longestNs()
     {
         return longestNs;

@@ -73,13 +73,11 @@ final class BenchOptions extends ClusterOptions
         return isWithoutSynod ? against : Stream.concat(Stream.of("synod"), against.stream()).toList();
     }
 
-    /** Returns a load that keeps {@code window} commands in flight, with the configured warm-up and duration. */
     Load window(final int payload, final int window)
     {
-        return new Load(Load.Kind.WINDOW, payload, window, 0, warmUpSeconds, seconds);
+        return new Load(Load.Kind.WINDOW, payload, window, 0, warmUpSeconds, seconds, 0);
     }
 
-    /** Combines a load with the cluster settings from these options. */
     Case caseOf(final Load load)
     {
         return caseOf(load, FailOver.DEFAULT);

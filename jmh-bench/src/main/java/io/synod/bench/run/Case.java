@@ -42,6 +42,6 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
         };
         return profile == Profile.CUSTOM ?
             load.describe() + (isForced ? ", fsync" : "") + timeouts :
-            profile.label() + ", " + load.describe() + timeouts;
+            profile.label + ", " + load.describe() + timeouts;
     }
 }

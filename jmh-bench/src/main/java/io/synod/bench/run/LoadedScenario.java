@@ -49,7 +49,7 @@ abstract class LoadedScenario extends ClusterScenario
     /** Starts a system and the load, and runs a measurement after the warm-up. */
     final void underLoad(final String system, final Cluster.Measurement measurement) throws Exception
     {
-        final Load load = rate == 0 ? new Load(Load.Kind.WINDOW, payload, window, 0, 0, MAX_SECONDS) :
+        final Load load = rate == 0 ? new Load(Load.Kind.WINDOW, payload, window, 0, 0, MAX_SECONDS, 0) :
             Load.open(payload, rate, 0, MAX_SECONDS);
         onCluster(system, started ->
         {

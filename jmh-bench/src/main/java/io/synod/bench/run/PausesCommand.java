@@ -97,7 +97,6 @@ final class PausesCommand extends ClusterScenario
         });
     }
 
-    /** Parses a JVM's log of its safepoints. */
     static List<Pause> parse(final String log, final String process)
     {
         return SAFEPOINT.matcher(log).results().map(line -> new Pause(process + ": " + line.group(2),

@@ -86,7 +86,7 @@ final class Plots
         }
         final Profile profile = cases.get(0).profile();
         final CategoryChart chart = new CategoryChartBuilder().width(WIDTH).height(HEIGHT)
-            .title("Thousand commands per second, " + profile.label()).build();
+            .title("Thousand commands per second, " + profile.label).build();
         style(chart.getStyler(), results.contenders().size());
         chart.getStyler().setAvailableSpaceFill(0.8).setLabelsVisible(true).setLabelsFontColorAutomaticEnabled(false)
             .setLabelsFontColor(INK).setLabelsPosition(1.08);

@@ -16,16 +16,11 @@ enum Profile
 
     static final int ETHERNET_MTU_LENGTH = 1408;
 
-    private final String label;
+    final String label;
 
     Profile(final String label)
     {
         this.label = label;
-    }
-
-    String label()
-    {
-        return label;
     }
 
     boolean isTuned()

@@ -107,11 +107,10 @@ record Report(BenchOptions options, String command, List<Contender> contenders, 
             final Profile profile = result.row().profile();
             return Stream.of(contender.settings(result.spec().setup()),
                 "JVM flags " + Cluster.describeFlags(options.jvmOptions(profile), contender))
-                .map(line -> "- " + contender.name() + ", " + profile.label() + ": " + line + "\n");
+                .map(line -> "- " + contender.name() + ", " + profile.label + ": " + line + "\n");
         }).distinct().collect(Collectors.joining());
     }
 
-    /** Writes a result as one line of JSON. */
     private void write(final JsonGenerator json, final Result result) throws IOException
     {
         final Load load = result.row().load();

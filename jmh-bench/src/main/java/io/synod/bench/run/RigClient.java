@@ -39,7 +39,6 @@ record RigClient(Child process) implements AutoCloseable
         return process.askNumber("acknowledged");
     }
 
-    /** Waits until this many more commands are acknowledged. */
     void awaitMore(final long commands)
     {
         final long goal = acknowledged() + commands;

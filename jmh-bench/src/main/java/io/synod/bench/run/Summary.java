@@ -75,7 +75,7 @@ record Summary(Results results)
         return switch (row.failOver())
         {
             case DEFAULT ->
-                row.load().kind() == Load.Kind.FAIL_OVER ? "each system's default timeouts" : row.profile().label();
+                row.load().kind() == Load.Kind.FAIL_OVER ? "each system's default timeouts" : row.profile().label;
             case EQUAL -> "equal timeouts: 300 ms";
             case FAST -> "tuned: shortest stable timeouts";
         };

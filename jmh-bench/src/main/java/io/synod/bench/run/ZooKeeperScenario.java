@@ -13,7 +13,6 @@ import picocli.CommandLine.Option;
 abstract class ZooKeeperScenario extends ClusterScenario
 {
     static final String GATEWAY = "zookeeper-gateway";
-    static final String ZOOKEEPER = "zookeeper";
 
     @Option(names = "--payload", description = "Data size per znode in bytes (default: ${DEFAULT-VALUE}).")
     int payload = PAYLOAD;
@@ -21,7 +20,7 @@ abstract class ZooKeeperScenario extends ClusterScenario
     /** Like {@link #onCluster}, for a ZooKeeper cluster. It omits the member options, which apply only to Synod. */
     final void onZooKeeper(final Cluster.Measurement measurement) throws Exception
     {
-        onCluster(ZOOKEEPER, Map.of(), options.tunedJvmOptions(), measurement);
+        onCluster("zookeeper", Map.of(), options.tunedJvmOptions(), measurement);
     }
 
     /** The addresses for clients, the leader's first. */

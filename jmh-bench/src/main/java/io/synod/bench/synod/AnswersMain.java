@@ -46,17 +46,8 @@ public final class AnswersMain
     {
     }
 
-    private static final class Figures
+    private record Figures(Calls requests, Histogram times, List<Long> rates)
     {
-        private final Calls requests;
-        private final Histogram times = new Histogram(LONGEST_NS, 3);
-        private final List<Long> rates = new ArrayList<>();
-
-        private Figures(final Calls requests)
-        {
-            this.requests = requests;
-        }
-
         private void measure() throws InterruptedException, ExecutionException
         {
             // The first request is not timed, because it may have to open a connection.
@@ -130,8 +121,9 @@ public final class AnswersMain
         final OrderedLog log, final Store store, final List<String> kinds, final byte[] text, final int seconds)
         throws InterruptedException, ExecutionException
     {
-        final List<Figures> figures = new ArrayList<>();
-        kinds.forEach(kind -> figures.add(new Figures(open(log, store, kind, text))));
+        final List<Figures> figures = kinds.stream()
+            .map(kind -> new Figures(open(log, store, kind, text), new Histogram(LONGEST_NS, 3), new ArrayList<>()))
+            .toList();
         for (long turns = TimeUnit.SECONDS.toNanos(seconds) / TURN_NS; turns >= 0; turns--)
         {
             for (final Figures each : figures)

@@ -69,7 +69,7 @@ final class PagedState implements ReplicatedStateMachine
     @Override
     public Snapshot snapshot()
     {
-        frozen = new Frozen(digest);
+        frozen = new Frozen();
         return frozen;
     }
 
@@ -99,12 +99,7 @@ final class PagedState implements ReplicatedStateMachine
         private static final int COPIED = 2;
 
         private final AtomicIntegerArray claims = new AtomicIntegerArray(pageCount);
-        private final long digestThen;
-
-        private Frozen(final long digestThen)
-        {
-            this.digestThen = digestThen;
-        }
+        private final long digestThen = digest;
 
         /** Saves a page that is about to change, unless it has already been saved or read for the snapshot. */
         private void beforeChange(final int page)

@@ -92,7 +92,6 @@ public final class SynodContender implements Contender
         return SynodClient.connect(clientConfig(setup, IntStream.range(0, setup.members())));
     }
 
-    /** The options of a client that connects to these members. */
     public static ClientConfig clientConfig(final ClusterSetup setup, final IntStream memberIds)
     {
         final Properties properties = new Properties();

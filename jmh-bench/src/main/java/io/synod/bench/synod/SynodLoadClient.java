@@ -22,7 +22,10 @@ final class SynodLoadClient implements Client, AckHandler
     private final SynodClient client;
     private final Appender appender;
     private long firstRequestId;
-    private Acks acks = SynodLoadClient::beforeAnyOffer;
+    private Acks acks = number ->
+    {
+        throw new IllegalStateException("command " + number + " was acknowledged and never offered");
+    };
 
     SynodLoadClient(final SynodClient client)
     {
@@ -40,11 +43,6 @@ final class SynodLoadClient implements Client, AckHandler
                 throw new IllegalStateException("not connected after a minute: " + obstacle);
             }
         }
-    }
-
-    private static void beforeAnyOffer(final long number)
-    {
-        throw new IllegalStateException("command " + number + " was acknowledged and never offered");
     }
 
     @Override

@@ -36,7 +36,6 @@ public interface Member extends AutoCloseable
         });
     }
 
-    /** Creates a member from the implementations of its two methods. */
     static Member of(final BooleanSupplier isLeader, final Runnable close)
     {
         return new Member()

@@ -21,7 +21,7 @@ final class Connection implements AutoCloseable
     /** The offset of a reply's error code, after the length, the xid and the zxid. */
     private static final int ERROR_AT = 2 * Integer.BYTES + Long.BYTES;
 
-    private final SocketChannel channel;
+    final SocketChannel channel;
     private final ByteBuffer in = ByteBuffer.allocateDirect(1 << 16);
     private int sent;
     private int answered;
@@ -39,17 +39,11 @@ final class Connection implements AutoCloseable
         }
     }
 
-    SocketChannel channel()
-    {
-        return channel;
-    }
-
     int inFlight()
     {
         return sent - answered;
     }
 
-    /** The number of watch events received so far. */
     int events()
     {
         return events;

@@ -56,7 +56,6 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Sends one more request, after waiting until few enough are in flight. */
     private void sendOne(final ByteBuffer request) throws IOException
     {
         awaitReplies(IN_FLIGHT);
@@ -71,7 +70,6 @@ public final class ManyNodes implements AutoCloseable
         }
     }
 
-    /** Sets a watch on each of the first {@code count} nodes. */
     public void watch(final int count) throws IOException
     {
         for (int node = 0; node < count; node++)
@@ -81,7 +79,6 @@ public final class ManyNodes implements AutoCloseable
         awaitReplies(0);
     }
 
-    /** Changes the first {@code count} nodes. */
     public void change(final int count) throws IOException
     {
         for (int node = 0; node < count; node++)

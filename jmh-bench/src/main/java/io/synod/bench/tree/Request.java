@@ -26,7 +26,6 @@ final class Request
         return ByteBuffer.allocateDirect(3 * Integer.BYTES + length).putInt(0).putInt(0).putInt(type);
     }
 
-    /** Finishes a request by writing its length prefix. */
     private static ByteBuffer end(final ByteBuffer request)
     {
         return request.flip().putInt(0, request.limit() - Integer.BYTES);

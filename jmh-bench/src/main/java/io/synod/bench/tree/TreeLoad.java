@@ -122,7 +122,7 @@ public final class TreeLoad implements AutoCloseable
         }
         for (final Client client : clients)
         {
-            client.connection.channel().configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
+            client.connection.channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, client);
         }
     }
 
@@ -199,7 +199,7 @@ public final class TreeLoad implements AutoCloseable
         CloseHelper.close(selector);
         for (final Client client : clients)
         {
-            client.connection.channel().configureBlocking(true);
+            client.connection.channel.configureBlocking(true);
             client.connection.close();
         }
     }

@@ -24,7 +24,7 @@ final class PumpTest
     @Test
     void aWindowIsFilledAndNoMore()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 10, 0, 0, 100), System.nanoTime(), 0);
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 10, 0, 0, 100, 0), System.nanoTime(), 0);
 
         pump.doWork(System.nanoTime());
         pump.doWork(System.nanoTime());
@@ -42,7 +42,7 @@ final class PumpTest
     void aCommandThatIsLateCountsFromWhenItWasDue()
     {
         final long startNs = System.nanoTime() - SECOND_NS / 2;
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
 
         client.ackable = 100;
         pump.doWork(startNs + SECOND_NS / 2);
@@ -57,7 +57,7 @@ final class PumpTest
     void whatIsRefusedStaysDue()
     {
         final long startNs = System.nanoTime();
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
 
         client.isFull = true;
         pump.doWork(startNs + SECOND_NS);
@@ -72,7 +72,7 @@ final class PumpTest
     void whatWasDueBeforeTheEndIsOfferedAfterItAndCountsAsLate()
     {
         final long startNs = System.nanoTime() - 2 * SECOND_NS;
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
         client.isFull = true;
         pump.doWork(startNs + SECOND_NS);
         assertFalse(pump.isDrained());
@@ -92,7 +92,7 @@ final class PumpTest
     void whatWasDueAndCouldNotBeOfferedWasNeverAcknowledged()
     {
         final long startNs = System.nanoTime() - 2 * SECOND_NS;
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
         client.isFull = true;
         pump.doWork(startNs + SECOND_NS);
         pump.drain();
@@ -105,7 +105,7 @@ final class PumpTest
     void theClientMaySleepOnlyWhenNoCommandGetsLateByIt()
     {
         final long startNs = System.nanoTime();
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
 
         pump.doWork(startNs);
         assertEquals(0, client.sleeps, "it has just offered one");
@@ -121,7 +121,7 @@ final class PumpTest
     @Test
     void theClientMaySleepWhenTheWindowIsFull()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 100, 0, 0, 100), System.nanoTime(), 0);
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 100, 0, 0, 100, 0), System.nanoTime(), 0);
 
         pump.doWork(System.nanoTime());
         pump.doWork(System.nanoTime());
@@ -135,7 +135,7 @@ final class PumpTest
     void warmingUpDoesNotCountAndHasManyUnderWayAtFirst()
     {
         final long startNs = System.nanoTime();
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 1, 0, 100, 1), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 1, 0, 100, 1, 0), startNs, 0);
 
         pump.doWork(startNs);
         pump.doWork(startNs);
@@ -181,7 +181,7 @@ final class PumpTest
     @Test
     void anAckThatComesTwiceIsAFault()
     {
-        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 100), System.nanoTime(), 0);
+        final Pump pump = new Pump(client, new Load(Kind.WINDOW, 8, 2, 0, 0, 100, 0), System.nanoTime(), 0);
         client.ackable = 1;
         pump.doWork(System.nanoTime());
 
@@ -193,7 +193,7 @@ final class PumpTest
     void recoveryIsTheFirstThatWasOfferedAfterTheKill()
     {
         final long startNs = System.nanoTime() - SECOND_NS;
-        final Pump pump = new Pump(client, new Load(Kind.FAIL_OVER, 8, 100, 10, 0, 100), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.FAIL_OVER, 8, 100, 10, 0, 100, 0), startNs, 0);
         pump.doWork(startNs);
         pump.onLeaderKilled(startNs + SECOND_NS / 4);
 

@@ -41,10 +41,10 @@ final class RunSpecTest
     @Test
     void aLoadThatCannotBeIsRefused()
     {
-        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.WINDOW, 7, 1, 0, 0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.WINDOW, 8, 0, 0, 0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.OPEN, 8, 1, 0, 0, 1));
-        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.OPEN, 8, 1, 1, 0, 0));
+        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.WINDOW, 7, 1, 0, 0, 1, 0));
+        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.WINDOW, 8, 0, 0, 0, 1, 0));
+        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.OPEN, 8, 1, 0, 0, 1, 0));
+        assertThrows(IllegalArgumentException.class, () -> new Load(Load.Kind.OPEN, 8, 1, 1, 0, 0, 0));
         assertThrows(IllegalArgumentException.class, () -> Load.closed(8, 0, 1).withStopped(-1));
     }
 }

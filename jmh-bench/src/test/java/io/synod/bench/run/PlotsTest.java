@@ -45,7 +45,7 @@ final class PlotsTest
     @Test
     void oneLengthAloneIsNoComparison() throws Exception
     {
-        write(new Load(Load.Kind.OPEN, 100, 1024, 20_000, 1, 10));
+        write(new Load(Load.Kind.OPEN, 100, 1024, 20_000, 1, 10, 0));
         assertEquals(Set.of("latency-1.svg"), files());
     }
 
@@ -59,7 +59,7 @@ final class PlotsTest
 
     private static Load window(final int payload)
     {
-        return new Load(Load.Kind.WINDOW, payload, 1024, 0, 1, 10);
+        return new Load(Load.Kind.WINDOW, payload, 1024, 0, 1, 10, 0);
     }
 
     private void write(final Load... loads) throws Exception

@@ -14,7 +14,7 @@ final class TableTest
 {
     private static final Case ONE = Fixtures.custom(Load.closed(100, 1, 10), false);
     private static final Case MANY =
-        Fixtures.custom(new Load(Load.Kind.WINDOW, 100, 64, 0, 1, 10), true);
+        Fixtures.custom(new Load(Load.Kind.WINDOW, 100, 64, 0, 1, 10, 0), true);
 
     @Test
     void mediansSpreadAndRatios()

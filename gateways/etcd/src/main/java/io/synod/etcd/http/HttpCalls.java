@@ -115,11 +115,7 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
         try
         {
-            final List<Message> messages =
-                JsonMessages.read(method, request.content().toString(StandardCharsets.UTF_8));
-            final String token = request.headers().get(HttpHeaderNames.AUTHORIZATION);
-            final Channel services = token == null ? backend.services : withHeader(backend.services, "token", token);
-            call(services, method, messages, new Answer(context, !method.getType().serverSendsOneMessage()));
+            call(context, request, method);
         }
         catch (final RuntimeException ex)
         {
@@ -127,7 +123,6 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    /** Returns a channel that adds a gRPC header to each call. */
     static Channel withHeader(final Channel channel, final String name, final String value)
     {
         final Metadata headers = new Metadata();
@@ -135,12 +130,15 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
         return ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
-    private static void call(
-        final Channel services,
-        final MethodDescriptor<Message, Message> method,
-        final List<Message> messages,
-        final Answer answer)
+    private void call(
+        final ChannelHandlerContext context,
+        final FullHttpRequest request,
+        final MethodDescriptor<Message, Message> method)
     {
+        final List<Message> messages = JsonMessages.read(method, request.content().toString(StandardCharsets.UTF_8));
+        final String token = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+        final Channel services = token == null ? backend.services : withHeader(backend.services, "token", token);
+        final Answer answer = new Answer(context, !method.getType().serverSendsOneMessage());
         final ClientCall<Message, Message> call = services.newCall(method, CallOptions.DEFAULT);
         switch (method.getType())
         {

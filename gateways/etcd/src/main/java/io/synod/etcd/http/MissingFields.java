@@ -4,8 +4,6 @@ package io.synod.etcd.http;
 import java.util.List;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumDescriptorProto;
-import com.google.protobuf.DescriptorProtos.EnumValueDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -46,7 +44,8 @@ final class MissingFields
         final DescriptorProto.Builder compare =
             file.getMessageTypeBuilder(Compare.getDescriptor().getIndex()).addField(field("lease", 8, NUMBER)
                 .setOneofIndex(Compare.getDescriptor().findFieldByName("value").getContainingOneof().getIndex()));
-        addEnumValue(compare.getEnumTypeBuilder(Compare.CompareTarget.getDescriptor().getIndex()), "LEASE", 4);
+        compare.getEnumTypeBuilder(Compare.CompareTarget.getDescriptor().getIndex())
+            .addValueBuilder().setName("LEASE").setNumber(4);
         file.getMessageTypeBuilder(WatchCreateRequest.getDescriptor().getIndex())
             .addAllField(List.of(field("watch_id", 7, NUMBER).build(),
                 field("fragment", 8, BOOL).build()));
@@ -58,7 +57,7 @@ final class MissingFields
             .addField(field("hashedPassword", 4, TEXT));
         file.getMessageTypeBuilder(AuthUserChangePasswordRequest.getDescriptor().getIndex())
             .addField(field("hashedPassword", 3, TEXT));
-        addEnumValue(file.getEnumTypeBuilder(AlarmType.getDescriptor().getIndex()), "CORRUPT", 2);
+        file.getEnumTypeBuilder(AlarmType.getDescriptor().getIndex()).addValueBuilder().setName("CORRUPT").setNumber(2);
         try
         {
             return FileDescriptor.buildFrom(
@@ -75,10 +74,5 @@ final class MissingFields
     {
         return FieldDescriptorProto.newBuilder().setName(name).setNumber(number).setType(type)
             .setLabel(FieldDescriptorProto.Label.LABEL_OPTIONAL);
-    }
-
-    private static void addEnumValue(final EnumDescriptorProto.Builder type, final String name, final int number)
-    {
-        type.addValue(EnumValueDescriptorProto.newBuilder().setName(name).setNumber(number));
     }
 }

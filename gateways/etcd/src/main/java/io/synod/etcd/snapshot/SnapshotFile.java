@@ -37,7 +37,7 @@ public final class SnapshotFile implements AutoCloseable
     private final SortedEvents events;
     private boolean isEnded;
     private Map<Long, Long> leases = Map.of();
-    private EtcdUsers users = EtcdUsers.NONE;
+    private EtcdUsers users;
     private long newest;
     private long index;
     private BoltWriter.Layout layout;
@@ -76,12 +76,6 @@ public final class SnapshotFile implements AutoCloseable
         }
     }
 
-    /** Adds users and roles. Call it before {@link #end}. */
-    public void add(final EtcdUsers newUsers)
-    {
-        users = newUsers;
-    }
-
     /**
      * Completes the snapshot at a revision, and omits any later changes.
      *
@@ -90,7 +84,8 @@ public final class SnapshotFile implements AutoCloseable
      * @param newIndex  the log index to record as etcd's {@code consistent_index}.
      * @throws IOException if the temporary file cannot be read.
      */
-    public void end(final long newestRevision, final Map<Long, Long> newLeases, final long newIndex)
+    public void end(
+        final long newestRevision, final EtcdUsers newUsers, final Map<Long, Long> newLeases, final long newIndex)
         throws IOException
     {
         synchronized (events)
@@ -98,6 +93,7 @@ public final class SnapshotFile implements AutoCloseable
             isEnded = true;
         }
         newest = newestRevision;
+        users = newUsers;
         leases = Map.copyOf(newLeases);
         index = newIndex;
         layout = write(new BoltWriter(OutputStream.nullOutputStream()));

@@ -65,7 +65,7 @@ class SnapshotFileTest
             {
                 snapshot.add(event);
             }
-            snapshot.end(30_000, Map.of(), 77);
+            snapshot.end(30_000, EtcdUsers.NONE, Map.of(), 77);
             final Path path = write(snapshot);
             final long[] last = {1};
             try (BoltFile bolt = new BoltFile(path))
@@ -90,7 +90,7 @@ class SnapshotFileTest
             snapshot.add(put(key("b", 4, 0)));
             snapshot.add(put(key("a", 4, 0)));
             snapshot.add(Event.newBuilder().setType(EventType.DELETE).setKv(key("b", 6, 0)).build());
-            snapshot.end(8, Map.of(), 1);
+            snapshot.end(8, EtcdUsers.NONE, Map.of(), 1);
             final List<KeyValue> found = new ArrayList<>();
             try (BoltFile bolt = new BoltFile(write(snapshot)))
             {
@@ -111,7 +111,7 @@ class SnapshotFileTest
             snapshot.add(put(key("c", 4, 13)));
             snapshot.add(Event.newBuilder().setType(EventType.DELETE).setKv(key("b", 5, 0))
                 .setPrevKv(KeyValue.newBuilder().setLease(12)).build());
-            snapshot.end(5, Map.of(11L, 60L, 14L, 70L), 1);
+            snapshot.end(5, EtcdUsers.NONE, Map.of(11L, 60L, 14L, 70L), 1);
             assertEquals(Map.of(11L, 60L, 13L, 1L, 14L, 70L), EtcdSnapshot.read(write(snapshot)).leases());
         }
     }
@@ -121,7 +121,7 @@ class SnapshotFileTest
     {
         try (SnapshotFile snapshot = new SnapshotFile(1))
         {
-            snapshot.end(1, Map.of(), 0);
+            snapshot.end(1, EtcdUsers.NONE, Map.of(), 0);
             assertEquals(new EtcdSnapshot(1, List.of(), Map.of()), EtcdSnapshot.read(write(snapshot)));
         }
     }

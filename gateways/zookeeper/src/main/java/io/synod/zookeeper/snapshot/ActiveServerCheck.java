@@ -45,20 +45,11 @@ final class ActiveServerCheck
      */
     private static Path openFile(final Path directory)
     {
-        for (final Path process : list(PROCESSES))
-        {
-            if (Character.isDigit(process.getFileName().toString().charAt(0)))
-            {
-                for (final Path link : list(process.resolve("fd")))
-                {
-                    if (isLinkInto(link, directory))
-                    {
-                        return link;
-                    }
-                }
-            }
-        }
-        return null;
+        return list(PROCESSES).stream()
+            .filter(process -> Character.isDigit(process.getFileName().toString().charAt(0)))
+            .flatMap(process -> list(process.resolve("fd")).stream())
+            .filter(link -> isLinkInto(link, directory))
+            .findFirst().orElse(null);
     }
 
     private static boolean isLinkInto(final Path link, final Path directory)

@@ -4,11 +4,9 @@ package io.synod.zookeeper.snapshot;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -53,17 +51,10 @@ final class DataDirectory
     {
         try (Stream<Path> all = Files.list(from))
         {
-            final List<DataFile> files = new ArrayList<>();
-            all.forEach(path ->
-            {
-                final Matcher matcher = NAME.matcher(path.getFileName().toString());
-                if (matcher.matches() && matcher.group(1).equals(kind))
-                {
-                    files.add(new DataFile(path, Long.parseUnsignedLong(matcher.group(2), 16)));
-                }
-            });
-            files.sort(Comparator.comparingLong(DataFile::zxid));
-            return files;
+            return all.map(path -> NAME.matcher(path.getFileName().toString()))
+                .filter(name -> name.matches() && name.group(1).equals(kind))
+                .map(name -> new DataFile(from.resolve(name.group()), Long.parseUnsignedLong(name.group(2), 16)))
+                .sorted(Comparator.comparingLong(DataFile::zxid)).toList();
         }
     }
 
@@ -140,11 +131,11 @@ final class DataDirectory
         {
             for (Transaction next = log.next(); next != null; next = log.next())
             {
-                if (next.zxid() > tree.zxid())
+                if (next.zxid > tree.zxid())
                 {
-                    if (!follows(next.zxid(), tree.zxid()))
+                    if (!follows(next.zxid, tree.zxid()))
                     {
-                        throw missing(tree.zxid(), next.zxid());
+                        throw missing(tree.zxid(), next.zxid);
                     }
                     next.applyTo(tree);
                 }

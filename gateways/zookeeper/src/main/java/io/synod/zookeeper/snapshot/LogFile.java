@@ -84,7 +84,7 @@ final class LogFile implements AutoCloseable
             throw damaged("has a transaction with a checksum mismatch");
         }
         final Transaction next = new Transaction(bytes);
-        lastZxid = next.zxid();
+        lastZxid = next.zxid;
         return next;
     }
 

@@ -35,7 +35,7 @@ import io.synod.zookeeper.snapshot.SourceTree.Node;
  *   since 3.9: zxid of the last transaction that the nodes may reflect; checksum of all preceding bytes, "/"
  * </pre>
  */
-final class SnapshotFile implements AutoCloseable
+final class SnapshotFile
 {
     private static final int MAGIC = 0x5a4b534e;
     private static final int FORMAT = 2;
@@ -65,9 +65,9 @@ final class SnapshotFile implements AutoCloseable
      */
     static long read(final Path path, final SourceTree tree) throws IOException
     {
-        try (SnapshotFile file = new SnapshotFile(open(path)))
+        try (InputStream from = open(path))
         {
-            return file.read(tree);
+            return new SnapshotFile(from).read(tree);
         }
         catch (final EOFException ex)
         {
@@ -190,11 +190,5 @@ final class SnapshotFile implements AutoCloseable
         node.owner = in.readLong();
         node.pzxid = in.readLong();
         return node;
-    }
-
-    @Override
-    public void close() throws IOException
-    {
-        in.close();
     }
 }

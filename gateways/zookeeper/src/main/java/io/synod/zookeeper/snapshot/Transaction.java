@@ -32,7 +32,7 @@ final class Transaction
     }
 
     private final long session;
-    private final long zxid;
+    final long zxid;
     private final long timeMs;
     private final int type;
     private final RecordReader body;
@@ -45,11 +45,6 @@ final class Transaction
         zxid = body.readLong();
         timeMs = body.readLong();
         type = body.readInt();
-    }
-
-    long zxid()
-    {
-        return zxid;
     }
 
     void applyTo(final SourceTree tree)
