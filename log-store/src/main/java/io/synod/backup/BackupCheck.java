@@ -40,7 +40,6 @@ final class BackupCheck
         }
     }
 
-    /** Discards the contents, so that the bytes are only checked. */
     static final Contents DISCARD = new Contents()
     {
     };
@@ -172,7 +171,6 @@ final class BackupCheck
         }
     }
 
-    /** Advances past the current part. */
     private void nextPart()
     {
         offset += filled;

@@ -20,7 +20,6 @@ public record BackupHead(long clusterId, long writtenMs, long firstSlot, long la
     /** The upper limit of slot and sequence numbers. Members apply the same limit to each other's messages. */
     static final long MAX_NUMBER = 1L << 62;
 
-    /** The length of the embedded snapshot file, or 0 if there is none. */
     long snapshotLength()
     {
         return snapshot == null ? 0 : snapshot.length();
@@ -42,7 +41,6 @@ public record BackupHead(long clusterId, long writtenMs, long firstSlot, long la
             head.nextSequence() >= 1 && head.nextSequence() <= MAX_NUMBER && head.timeNs() >= 0 && head.epoch() >= 1;
     }
 
-    /** Whether the backup has a snapshot that covers this slot. */
     boolean hasSnapshotOf(final long slot)
     {
         return snapshot != null && slot <= snapshot.head().slot();

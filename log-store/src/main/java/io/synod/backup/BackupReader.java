@@ -59,11 +59,9 @@ public final class BackupReader
         final UnsafeBuffer bytes = new UnsafeBuffer(chunk);
         try (ReadableByteChannel channel = input.opener().open())
         {
-            int length = channel.read(chunk);
-            while (length >= 0)
+            for (int length = channel.read(chunk); length >= 0; length = channel.read(chunk.clear()))
             {
                 check.accept(bytes, 0, length);
-                length = channel.read(chunk.clear());
             }
         }
         return check.finish();

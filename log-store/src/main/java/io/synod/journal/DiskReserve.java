@@ -35,7 +35,6 @@ final class DiskReserve
         length = path.toFile().length();
     }
 
-    /** Returns the number of bytes by which the file falls short of its full length. */
     long lacking()
     {
         return Math.max(0, wanted - length);

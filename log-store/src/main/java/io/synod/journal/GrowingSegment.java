@@ -105,7 +105,6 @@ final class GrowingSegment
         }
     }
 
-    /** Chooses the thread that extends the file next: the writer below half the segment length, and else the syncer. */
     private void passTurn(final int fileLength)
     {
         wantedLength = fileLength < segments.segmentLength() / 2 ? WRITERS_TURN : segments.segmentLength();

@@ -64,7 +64,6 @@ record Identity(
         SmallFile.write(storage, NEW_NAME, NAME, buffer);
     }
 
-    /** Rejects a directory that belongs to another cluster, member or group. */
     void check(final JournalConfig config)
     {
         if (config.clusterId() != clusterId)

@@ -157,7 +157,6 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
         return slots.lastSlot();
     }
 
-    /** Reads the entry of a slot from one of its records. Returns false if the position is 0. */
     boolean fill(final long slot, final long position, final Entry into)
     {
         return position != 0 && RecordReader.fill(segments, slot, position, into);

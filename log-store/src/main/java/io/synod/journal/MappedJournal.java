@@ -240,7 +240,6 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return appendMark(RecordDescriptor.SNAPSHOT, ballot, slot);
     }
 
-    /** Appends a record with the body of an entry. */
     private long append(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         raiseFormatFor(entry);

@@ -161,7 +161,6 @@ final class Mark implements AutoCloseable
         return level == Durability.WRITTEN && !isClean() && isThisBoot;
     }
 
-    /** Whether one copy is damaged, so that only the intact copy is used. */
     boolean isOneCopyDamaged()
     {
         return isOneCopyDamaged;

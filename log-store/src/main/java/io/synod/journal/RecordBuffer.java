@@ -60,7 +60,6 @@ final class RecordBuffer implements AutoCloseable
         return length <= bodyLength;
     }
 
-    /** Discards the open body, and returns a borrowed buffer to the pool. */
     void abandon()
     {
         bodyLength = NOT_OPEN;

@@ -74,7 +74,6 @@ final class RecordScanner
         return isBodyIntact() ? Found.RECORD : Found.DAMAGED_BODY;
     }
 
-    /** Advances to the end of the current record. */
     void skip()
     {
         life = RecordDescriptor.life(buffer(), offset());

@@ -42,7 +42,6 @@ final class Recovery
         }
     }
 
-    /** Does nothing, and lets the scan run to its end. */
     static final Observer NO_OBSERVER = new Observer()
     {
     };

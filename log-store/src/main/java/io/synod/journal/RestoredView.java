@@ -55,12 +55,6 @@ record RestoredView(UnsafeBuffer buffer) implements Storage.MappedFile
     }
 
     @Override
-    public void endWriting()
-    {
-        // Nothing is written.
-    }
-
-    @Override
     public void readThrough(final long position)
     {
         // The file was read when it was copied.

@@ -28,7 +28,6 @@ final class Segment implements AutoCloseable
         return new Segment(name, storage.open(name));
     }
 
-    /** Returns the position after the last mapped byte. */
     long limit()
     {
         return basePosition + length;

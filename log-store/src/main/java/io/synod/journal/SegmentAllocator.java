@@ -237,7 +237,6 @@ final class SegmentAllocator implements AutoCloseable
         return storage.refusal();
     }
 
-    /** Deletes an unfinished segment. */
     @Override
     public void close()
     {

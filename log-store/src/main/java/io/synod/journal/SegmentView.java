@@ -34,7 +34,6 @@ final class SegmentView implements AutoCloseable
     private long lastNumber = NONE;
     private Segment last;
 
-    /** Creates a view without shared mappings. */
     SegmentView(final Segments segments, final Opener opener, final int capacity)
     {
         this.segments = segments;
@@ -158,7 +157,6 @@ final class SegmentView implements AutoCloseable
         }
     }
 
-    /** Unmaps the private mappings. */
     @Override
     public void close()
     {

@@ -81,7 +81,6 @@ final class SlotMemory implements AutoCloseable
         this.file = storage.scratch(pageLength);
     }
 
-    /** Creates a page of empty cells. */
     SlotPage add(final long number)
     {
         if (shortPage != null)

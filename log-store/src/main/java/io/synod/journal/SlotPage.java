@@ -33,7 +33,6 @@ final class SlotPage
     private int place;
     private int faultyCount;
 
-    /** Creates a page of empty cells. */
     SlotPage(final long number, final UnsafeBuffer memory)
     {
         this.number = number;

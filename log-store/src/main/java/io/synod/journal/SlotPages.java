@@ -31,7 +31,6 @@ final class SlotPages
         return pages[indexOf(number)];
     }
 
-    /** Copies this table and adds a page. */
     SlotPages with(final SlotPage page)
     {
         final boolean isCrowded = 2 * (count + 1) > pages.length;

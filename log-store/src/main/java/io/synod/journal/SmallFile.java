@@ -95,7 +95,6 @@ final class SmallFile
         }
     }
 
-    /** Rejects a file that a newer release wrote, or that does not have the expected length. */
     static void checkLength(
         final String name, final DirectBuffer buffer, final long magic, final int newestFormat, final int length)
     {

@@ -157,7 +157,9 @@ public interface Storage extends ReadableStorage, AutoCloseable
         }
 
         /** Releases the resources of {@link #writeThrough}, which acquires them again if needed. */
-        void endWriting();
+        default void endWriting()
+        {
+        }
 
         /**
          * Syncs a range to disk, including every change to the range that this thread has made or seen before the call.

@@ -291,7 +291,6 @@ public final class Syncer
         return forces;
     }
 
-    /** Returns the position up to which the member may acknowledge records. */
     long acknowledgeablePosition(final long tailPosition)
     {
         return durability == Durability.WRITTEN ? tailPosition : durable.getAcquire();

@@ -73,7 +73,6 @@ final class TruncationPoints
         return fields.getLong(i * FIELDS + LAST_SLOT);
     }
 
-    /** Returns the base position of the segment that contains a point. */
     long basePosition(final int i)
     {
         return fields.getLong(i * FIELDS + END) - 1 >> shift << shift;

@@ -121,7 +121,6 @@ public final class WriteAhead implements AutoCloseable
         return frame.capacity() / PIECE_PART;
     }
 
-    /** Copies a range of a segment into the next frame. */
     void add(final SharedSync journal, final Segment segment, final long from, final long limit)
     {
         final int length = (int)(limit - from);

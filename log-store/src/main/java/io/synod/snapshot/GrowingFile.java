@@ -42,7 +42,6 @@ final class GrowingFile
         return length;
     }
 
-    /** Returns the wall-clock time of the file's storage. */
     long timeMs()
     {
         return storage.timeMs();

@@ -59,7 +59,6 @@ final class SectionTable
         return sections.stream().filter(section -> section.id == id).findFirst().orElse(null);
     }
 
-    /** Whether every section starts and ends in {@code [from, limit]}. */
     boolean liesWithin(final long from, final long limit)
     {
         return sections.stream().allMatch(section -> section.offset >= from && section.offset <= limit &&

@@ -90,7 +90,6 @@ final class SnapshotCatalog
         return List.copyOf(damaged.values());
     }
 
-    /** Adds a snapshot, replacing any other of the same slot. */
     void add(final SnapshotInfo info)
     {
         remove(SnapshotNames.complete(info.head().slot()));

@@ -109,7 +109,6 @@ public final class SnapshotReader implements AutoCloseable
             info, new SnapshotDamage(name, section == null ? 0 : section.offset(), reason + ". " + ADVICE));
     }
 
-    /** Checks every byte. */
     void verify() throws IOException
     {
         final PartCheck check = new PartCheck(name, info);

@@ -82,7 +82,6 @@ final class UncachedOutput implements AutoCloseable
         }
     }
 
-    /** Appends all bytes from the buffer's position to its limit. */
     void write(final ByteBuffer from) throws IOException
     {
         final int end = from.limit();

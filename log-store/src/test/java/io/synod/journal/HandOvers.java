@@ -50,12 +50,6 @@ final class HandOvers
         }
 
         @Override
-        public void endWriting()
-        {
-            // Nothing is kept.
-        }
-
-        @Override
         public void force(final int offset, final int length)
         {
             forced = ALL;

@@ -232,5 +232,17 @@ final class Said implements MemberLinks
         {
             return say("ask after " + after);
         }
+
+        @Override
+        public boolean sendCredit(final long subscriptionId, final long byteLimit)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean sendTakeSnapshot(final long nonce)
+        {
+            return true;
+        }
     }
 }

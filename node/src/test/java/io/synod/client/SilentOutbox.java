@@ -133,4 +133,16 @@ class SilentOutbox implements RequestOutbox
     {
         return true;
     }
+
+    @Override
+    public boolean sendCredit(final long subscriptionId, final long byteLimit)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendTakeSnapshot(final long nonce)
+    {
+        return true;
+    }
 }

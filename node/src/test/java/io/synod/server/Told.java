@@ -8,11 +8,21 @@ import org.agrona.DirectBuffer;
 
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
+import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.KeyStatus;
+import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.NamedLogsStatus;
+import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.SavedPosition;
+import io.synod.transport.client.SnapshotAnswer;
+import io.synod.transport.client.StartFound;
 
 /** What a client is told, in words; has room for so many. */
 final class Told implements ReplyOutbox
@@ -125,5 +135,71 @@ final class Told implements ReplyOutbox
     public boolean sendMemberChanged(final long nonce, final long result)
     {
         return tell("changed " + nonce + " " + result);
+    }
+
+    @Override
+    public boolean sendMemberList(final long nonce, final String members)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendAlarm(final long nonce, final Alarm alarm)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendKeyStatus(final long nonce, final KeyStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendLinkStatus(final long nonce, final LinkStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendLogStatus(final long nonce, final LogStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public int maxWholeReply()
+    {
+        return MachineReplies.MAX_PART_LENGTH;
+    }
+
+    @Override
+    public boolean sendStartFound(final long nonce, final StartFound found)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendClusterMembers(final ClusterMembers members)
+    {
+        return true;
     }
 }

@@ -27,19 +27,16 @@ class AddressCheck
         integrity = new IntegrityCheck(format);
     }
 
-    /** The sender of the frame checked last. */
     final int senderId()
     {
         return header.senderId();
     }
 
-    /** The layout of the frame checked last. */
     final FrameLayout layout()
     {
         return integrity.layout();
     }
 
-    /** Runs {@link #checkFrom}, and then checks the message's layout. */
     FrameError checkWithLayout(final long members, final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError addressed = checkFrom(members, buffer, offset, length);

@@ -14,7 +14,6 @@ final class FrameCheck extends AddressCheck
         this.identity = identity;
     }
 
-    /** Checks a frame, and returns the first {@link FrameError} that applies. */
     FrameError check(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError addressed = checkFrom(identity.members(), buffer, offset, length);

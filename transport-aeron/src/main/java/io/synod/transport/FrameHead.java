@@ -53,7 +53,6 @@ final class FrameHead extends HeadWriter
             .reserved(0);
     }
 
-    /** Addresses the next frame to a member. */
     FrameHead to(final int memberId)
     {
         receiverId = memberId;

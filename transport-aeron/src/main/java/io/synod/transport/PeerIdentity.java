@@ -20,7 +20,6 @@ public final class PeerIdentity
     /** Length of an array of digests, with one element for each possible member id. */
     public static final int DIGESTS_LENGTH = Ballot.MAX_MEMBER_ID + 1;
 
-    /** Cluster, group and id of this member. */
     final MemberIdentity own;
     private final Group group;
 

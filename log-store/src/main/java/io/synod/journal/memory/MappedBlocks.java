@@ -35,12 +35,6 @@ final class MappedBlocks implements Storage.MappedFile
     }
 
     @Override
-    public void endWriting()
-    {
-        // Nothing is kept.
-    }
-
-    @Override
     public void force(final int offset, final int length)
     {
         file().force(offset, length);

@@ -116,7 +116,6 @@ final class SnapshotBlocks implements SnapshotFile
         cache = disk.clone();
     }
 
-    /** Whether {@link #flip} has corrupted this file. */
     boolean isFlipped()
     {
         return isFlipped;

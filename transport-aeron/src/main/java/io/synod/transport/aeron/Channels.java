@@ -70,35 +70,20 @@ final class Channels
     static StreamTarget publication(
         final String host, final int port, final int termLength, final TransportConfig config)
     {
-        return udp(host, port, termLength, config, true);
+        final int mtuLength =
+            config.plainLength(Endpoint.isLoopback(host) ? config.loopbackMtuLength() : config.mtuLength());
+        return new StreamTarget(host, port, termLength, mtuLength(termLength, mtuLength), true);
     }
 
     static StreamTarget ipcPublication(final int termLength, final TransportConfig config)
     {
-        return ipc(termLength, config, true);
+        return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), true);
     }
 
     /** Returns the target with fully allocated terms, so that the stream keeps working when memory runs low. */
     static StreamTarget preallocated(final StreamTarget target)
     {
         return new StreamTarget(target.host(), target.port(), target.termLength(), target.mtuLength(), false);
-    }
-
-    private static StreamTarget udp(
-        final String host,
-        final int port,
-        final int termLength,
-        final TransportConfig config,
-        final boolean isSparse)
-    {
-        final int mtuLength =
-            config.plainLength(Endpoint.isLoopback(host) ? config.loopbackMtuLength() : config.mtuLength());
-        return new StreamTarget(host, port, termLength, mtuLength(termLength, mtuLength), isSparse);
-    }
-
-    private static StreamTarget ipc(final int termLength, final TransportConfig config, final boolean isSparse)
-    {
-        return new StreamTarget(null, 0, termLength, mtuLength(termLength, config.loopbackMtuLength()), isSparse);
     }
 
     /**
@@ -155,7 +140,7 @@ final class Channels
     {
         if (IPC.equals(channel))
         {
-            return ipc(termLength, config, false);
+            return preallocated(ipcPublication(termLength, config));
         }
         if (channel == null || !channel.startsWith(UDP_PREFIX))
         {
@@ -166,6 +151,6 @@ final class Channels
         {
             return null;
         }
-        return udp(endpoint.host(), endpoint.port(), termLength, config, false);
+        return preallocated(publication(endpoint.host(), endpoint.port(), termLength, config));
     }
 }

@@ -4,7 +4,6 @@ package io.synod.transport.aeron;
 import java.nio.channels.DatagramChannel;
 import java.security.SecureRandom;
 import java.util.Arrays;
-import java.util.stream.IntStream;
 
 import io.aeron.Aeron;
 import org.agrona.CloseHelper;
@@ -131,7 +130,7 @@ public final class ClientChannels implements AutoCloseable
         udpReplies = udpSubscription(repliesStreamId);
         answers = new FrameSubscriptions(udpReplies, ipcSubscription(repliesStreamId));
         addresses.forEach(member -> addStreams(names, config, member));
-        memberIds = IntStream.range(0, streams.length).filter(id -> streams[id] != null).toArray();
+        memberIds = addresses.stream().mapToInt(MemberAddress::memberId).toArray();
     }
 
     private static String responseHostFor(

@@ -121,7 +121,6 @@ final class CongestionWindow
         }
     }
 
-    /** Called when the receiver reports bytes as lost. */
     void onLost(final long bytes)
     {
         if (cleared < recoveryLimit)

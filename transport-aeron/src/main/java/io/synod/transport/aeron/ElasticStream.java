@@ -114,7 +114,6 @@ final class ElasticStream implements LinkSink, AutoCloseable
         }
     }
 
-    /** The stream that currently accepts frames. */
     OutgoingStream current()
     {
         return current;

@@ -18,7 +18,6 @@ record Endpoint(String host, int port, String problem)
 {
     static final int MAX_PORT = 65535;
     private static final int MAX_HOST_LENGTH = 253;
-    private static final int MAX_PORT_DIGITS = 5;
 
     static Endpoint parse(final String text)
     {
@@ -42,7 +41,6 @@ record Endpoint(String host, int port, String problem)
         return new Endpoint(isBracketed ? hostPart.substring(1, hostPart.length() - 1) : hostPart, port, null);
     }
 
-    /** Formats an endpoint for a channel, with an IPv6 address in brackets. */
     static String text(final String host, final int port)
     {
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
@@ -68,16 +66,6 @@ record Endpoint(String host, int port, String problem)
     {
         final InetAddress address = literal(host);
         return address == null ? "localhost".equalsIgnoreCase(host) : address.isLoopbackAddress();
-    }
-
-    /** Validates the host at which a client wants responses. Returns what is wrong, or null. */
-    static String problemOfResponseHost(final String host)
-    {
-        final String problem = problemOfHost(host);
-        return problem == null && isWildcardOrMulticast(host) ?
-            "has host '" + host + "', a wildcard or multicast address, must be an address at which the members can " +
-                "reach this machine" :
-            problem;
     }
 
     /** Whether a host is a multicast or wildcard address, at which no client can be reached. */
@@ -148,11 +136,7 @@ record Endpoint(String host, int port, String problem)
 
     private static int portOf(final String text)
     {
-        if (text.isEmpty() || text.length() > MAX_PORT_DIGITS || !text.matches("[0-9]+"))
-        {
-            return 0;
-        }
-        final int port = Integer.parseInt(text);
+        final int port = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : 0;
         return port <= MAX_PORT ? port : 0;
     }
 }

@@ -178,7 +178,6 @@ final class GrowingPublication implements AutoCloseable
         hasPermit = false;
     }
 
-    /** The publication that the owner currently advances. */
     RenewedPublication current()
     {
         return current;

@@ -29,7 +29,6 @@ final class HostNames
         InetAddress resolve(String host) throws UnknownHostException;
     }
 
-    /** Uses the name service of this machine. */
     static final HostNames SYSTEM = new HostNames(new UncachedResolver());
 
     /** Limits concurrent lookups, because clients can send any names. Excess lookups fail, and are retried later. */
@@ -78,25 +77,17 @@ final class HostNames
 
     private void complete(final String host, final CompletableFuture<InetAddress> lookup)
     {
-        InetAddress address = null;
-        Throwable problem = null;
         try
         {
-            address = resolver.resolve(host);
+            final InetAddress address = resolver.resolve(host);
+            running.remove(host);
+            lookup.complete(address);
         }
         catch (final Throwable ex)
         {
             // Catch everything: a stream waits for the future to complete.
-            problem = ex;
-        }
-        running.remove(host);
-        if (problem == null)
-        {
-            lookup.complete(address);
-        }
-        else
-        {
-            lookup.completeExceptionally(problem);
+            running.remove(host);
+            lookup.completeExceptionally(ex);
         }
     }
 
@@ -106,7 +97,6 @@ final class HostNames
         return Endpoint.isAddress(host) ? host : resolver.resolve(host).getHostAddress();
     }
 
-    /** Like {@link #lookUp}, but reports a failure as a configuration error in the given option. */
     String addressOf(final String host, final String option)
     {
         try

@@ -38,7 +38,6 @@ final class InterruptProofLogs implements LogFactory
         this.context = context;
     }
 
-    /** Launches a media driver whose file mappings survive interrupts. */
     static MediaDriver launch(final MediaDriver.Context context)
     {
         final InterruptProofLogs logs = new InterruptProofLogs(context);
@@ -60,7 +59,6 @@ final class InterruptProofLogs implements LogFactory
         }
     }
 
-    /** Makes an Aeron client's file mappings survive interrupts. */
     static void install(final Aeron.Context context)
     {
         try

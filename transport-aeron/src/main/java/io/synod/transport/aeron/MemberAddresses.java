@@ -3,8 +3,10 @@ package io.synod.transport.aeron;
 
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.synod.protocol.Ballot;
@@ -77,10 +79,15 @@ public final class MemberAddresses
      */
     public static void checkResponseHost(final String responseHost)
     {
-        final String problem = Endpoint.problemOfResponseHost(responseHost);
+        final String problem = Endpoint.problemOfHost(responseHost);
         if (problem != null)
         {
             throw new ConfigException("responseHost: '" + responseHost + "' " + problem);
+        }
+        if (Endpoint.isWildcardOrMulticast(responseHost))
+        {
+            throw new ConfigException("responseHost: '" + responseHost + "' has host '" + responseHost + "', a " +
+                "wildcard or multicast address, must be an address at which the members can reach this machine");
         }
     }
 
@@ -149,11 +156,14 @@ public final class MemberAddresses
         }
     }
 
+    Stream<MemberAddress> stream()
+    {
+        return Stream.of(byId).filter(Objects::nonNull);
+    }
+
     @Override
     public String toString()
     {
-        final StringBuilder text = new StringBuilder();
-        forEach(address -> text.append(text.length() == 0 ? "" : ",").append(address));
-        return text.toString();
+        return stream().map(MemberAddress::toString).collect(Collectors.joining(","));
     }
 }

@@ -41,7 +41,6 @@ final class OutgoingPair implements AutoCloseable
     private long longSentNs;
     private long longNeededNs;
 
-    /** Begins to open the streams, each as an {@link OutgoingStream} with these arguments. */
     OutgoingPair(
         final Aeron aeron,
         final HostNames names,

@@ -7,8 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
+
+import static java.util.Comparator.comparing;
 
 /**
  * Finds the address at which other machines can reach this one. Debian and Ubuntu map the host name to 127.0.1.1 in
@@ -29,17 +29,8 @@ public final class OwnHost
 
     private static final long LOOKUP_TIMEOUT_MS = 1_000;
 
-    private final HostNames names;
-    private final String host;
-    private final String option;
-    private String unknown;
-    private String found;
-
-    private OwnHost(final HostNames names, final String host, final String option)
+    private OwnHost()
     {
-        this.names = names;
-        this.host = host;
-        this.option = option;
     }
 
     /**
@@ -50,11 +41,8 @@ public final class OwnHost
      */
     public static String towards(final MemberAddresses members)
     {
-        final List<MemberAddress> targets = new ArrayList<>();
-        members.forEach(targets::add);
-        targets.sort(Comparator.comparing(MemberAddress::isLoopback));
         final StringJoiner problems = new StringJoiner("; ");
-        for (final MemberAddress target : targets)
+        for (final MemberAddress target : members.stream().sorted(comparing(MemberAddress::isLoopback)).toList())
         {
             final InetSocketAddress address = new InetSocketAddress(target.host(), target.port());
             try (DatagramSocket socket = new DatagramSocket())
@@ -82,15 +70,11 @@ public final class OwnHost
      */
     static String insteadOfLoopback(final HostNames names, final String loopback, final MemberAddresses members)
     {
-        final List<CompletableFuture<InetAddress>> lookups = new ArrayList<>();
-        members.forEach(member ->
-        {
-            if (!member.isLoopback())
-            {
-                lookups.add(names.find(member.host()).copy()
-                    .orTimeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(unknown -> null));
-            }
-        });
+        final List<CompletableFuture<InetAddress>> lookups = members.stream()
+            .filter(member -> !member.isLoopback())
+            .map(member -> names.find(member.host()).copy()
+                .orTimeout(LOOKUP_TIMEOUT_MS, TimeUnit.MILLISECONDS).exceptionally(unknown -> null))
+            .toList();
         for (final CompletableFuture<InetAddress> lookup : lookups)
         {
             final InetAddress address = lookup.join();
@@ -139,38 +123,35 @@ public final class OwnHost
     static String addressForOthers(
         final HostNames names, final String host, final MemberAddresses members, final String option)
     {
-        return Endpoint.isAddress(host) || Endpoint.isLoopback(host) ||
-            !Endpoint.isLoopback(names.addressOf(host, option)) ?
-            null : new OwnHost(names, host, option).lookAt(members);
-    }
-
-    private String lookAt(final MemberAddresses members)
-    {
-        members.forEach(this::lookAt);
-        if (found == null && unknown != null)
+        if (Endpoint.isAddress(host) || Endpoint.isLoopback(host) ||
+            !Endpoint.isLoopback(names.addressOf(host, option)))
+        {
+            return null;
+        }
+        String unknown = null;
+        for (final MemberAddress member : members.stream().filter(other -> !other.host().equals(host)).toList())
+        {
+            try
+            {
+                final String address = names.lookUp(member.host());
+                final String found = Endpoint.isLoopback(address) ? null : localAddressTo(address, member.port());
+                if (found != null)
+                {
+                    return found;
+                }
+            }
+            catch (final UnknownHostException | SocketException ex)
+            {
+                unknown = member.host();
+            }
+        }
+        if (unknown != null)
         {
             throw new ConfigException(option + " means " + names.addressOf(host, option) + " on this machine, which " +
                 "other machines cannot reach, and the address of '" + unknown + "' is not known: remove '" + host +
                 "' from the 127.0.1.1 line in /etc/hosts, or use an IP address instead of the name");
         }
-        return found;
-    }
-
-    private void lookAt(final MemberAddress member)
-    {
-        if (found != null || member.host().equals(host))
-        {
-            return;
-        }
-        try
-        {
-            final String address = names.lookUp(member.host());
-            found = Endpoint.isLoopback(address) ? null : localAddressTo(address, member.port());
-        }
-        catch (final UnknownHostException | SocketException ex)
-        {
-            unknown = member.host();
-        }
+        return null;
     }
 
     /** Returns the source address of datagrams to a host, or null if that is not routable. Sends nothing. */

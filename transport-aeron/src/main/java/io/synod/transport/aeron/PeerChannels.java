@@ -2,6 +2,7 @@
 package io.synod.transport.aeron;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import io.aeron.Aeron;
@@ -85,17 +86,11 @@ public final class PeerChannels implements FrameSink, AutoCloseable
         }
     }
 
-    /** Whether a target is the endpoint of a peer. */
     boolean isAt(final StreamTarget target)
     {
-        for (final MemberAddress peer : addresses)
-        {
-            if (peer != null && peer.port() == target.port() && peer.host().equalsIgnoreCase(target.host()))
-            {
-                return true;
-            }
-        }
-        return false;
+        return Arrays.stream(addresses)
+            .anyMatch(peer -> peer != null && peer.port() == target.port() &&
+                peer.host().equalsIgnoreCase(target.host()));
     }
 
     /** Closes the streams to a peer, if there are any. */

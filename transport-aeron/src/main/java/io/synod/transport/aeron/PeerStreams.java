@@ -39,7 +39,6 @@ final class PeerStreams implements AutoCloseable
     /** Null until a stream has connected. */
     private volatile PathFlow path;
 
-    /** Begins to open the streams. */
     PeerStreams(final Aeron aeron, final HostNames names, final MemberAddress peer, final TransportConfig config)
     {
         final StreamTarget target = Channels.publication(peer.host(), peer.port(), config.peerTermLength(), config);

@@ -55,7 +55,6 @@ public final class ProbeResponder
         sealed = newSealed;
     }
 
-    /** Adds a socket of the media driver. */
     void listen(final DatagramChannel socket)
     {
         sockets.removeIf(other -> !other.isOpen());

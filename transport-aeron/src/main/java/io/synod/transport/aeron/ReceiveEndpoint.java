@@ -93,7 +93,6 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         streams = new ReceivedStreams(clock.nanoTime());
     }
 
-    /** Connects this endpoint to its media driver's shared objects. */
     final void use(final SocketHelpers newHelpers, final SetupBudget newBudget)
     {
         helpers = newHelpers;

@@ -131,7 +131,6 @@ final class ReceivedStream
         return ranges == null ? 0 : Math.max(0, ranges[1]);
     }
 
-    /** The number of gaps between the stored ranges. */
     int gaps()
     {
         return count - 1;

@@ -53,7 +53,6 @@ final class ReceivedStreams
         return true;
     }
 
-    /** Records a status message that Aeron sends. */
     void onStatus(final int streamId, final int sessionId, final int termId, final int termOffset)
     {
         final ReceivedStream known = find(streamId, sessionId);

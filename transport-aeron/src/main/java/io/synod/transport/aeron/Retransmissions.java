@@ -87,7 +87,6 @@ final class Retransmissions
         }
     }
 
-    /** Returns the index of the first range that waits to be sent, or {@link #NONE}. */
     int firstWaiting()
     {
         for (int index = 0; index < count; index++)

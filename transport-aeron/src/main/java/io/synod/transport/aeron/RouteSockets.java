@@ -35,7 +35,6 @@ final class RouteSockets
         return served;
     }
 
-    /** Adds a receiving socket of the media driver. */
     void listen(final DatagramChannel socket)
     {
         sockets.removeIf(other -> !other.isOpen());

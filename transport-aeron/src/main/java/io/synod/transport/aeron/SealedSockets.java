@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
-import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
@@ -85,7 +84,7 @@ final class SealedSockets
             return sent;
         }
         final boolean isSealed = sessions.seal(
-            datagram, to, (own, address) -> send(own, address, socket), sent, System.nanoTime());
+            datagram, to, (own, address) -> RouteSockets.send(own, address, socket), sent, System.nanoTime());
         return isSealed ? sent : sessions.keys().isOpen() ? datagram : null;
     }
 
@@ -102,7 +101,7 @@ final class SealedSockets
     Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
         return sessions.open(
-            datagram, from, (own, to) -> send(own, to, socket), plain -> replyTo(plain, from, socket),
+            datagram, from, (own, to) -> RouteSockets.send(own, to, socket), plain -> replyTo(plain, from, socket),
             System.nanoTime());
     }
 
@@ -110,19 +109,6 @@ final class SealedSockets
     {
         final RouteMessage message = RouteMessage.decode(plain);
         return message == null ? probes.replyTo(plain) : routes.answer(message, from, socket);
-    }
-
-    private static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)
-    {
-        try
-        {
-            socket.send(datagram, to);
-        }
-        catch (final IOException ex)
-        {
-            // Treat it as lost. It will be repeated.
-            datagram.clear();
-        }
     }
 
     /**

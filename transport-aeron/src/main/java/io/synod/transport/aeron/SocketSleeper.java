@@ -36,7 +36,6 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     {
         private boolean isReady = true;
 
-        /** Returns and clears the flag. */
         boolean takeReady()
         {
             final boolean wasReady = isReady;

@@ -31,7 +31,6 @@ final class StreamSource
         credit += (long)MAX_AMPLIFICATION * length;
     }
 
-    /** Returns true for the first call only. */
     boolean isFirstData()
     {
         final boolean isFirst = !hasData;

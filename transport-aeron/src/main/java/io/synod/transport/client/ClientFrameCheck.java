@@ -57,7 +57,6 @@ final class ClientFrameCheck
         return header.connectionId();
     }
 
-    /** The layout of the frame checked last. */
     FrameLayout layout()
     {
         return integrity.layout();

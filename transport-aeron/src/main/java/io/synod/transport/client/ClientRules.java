@@ -104,7 +104,6 @@ final class ClientRules
         return character >= ' ' && character <= '~';
     }
 
-    /** Whether all characters are printable ASCII. */
     static boolean isAscii(final DirectBuffer buffer, final int offset, final int length)
     {
         for (int i = 0; i < length; i++)

@@ -8,9 +8,8 @@ import io.synod.session.ProducerState;
 
 /**
  * Sends a member's responses to one client, where {@link ReplyInbox} receives them. Under back pressure, a method sends
- * nothing and returns false. Arguments are copied before the call returns. The default methods send nothing; only an
- * implementation that sends over a network must override them. The messages that add details to a status are sent
- * before {@link #sendStatus}, with the same nonce.
+ * nothing and returns false. Arguments are copied before the call returns. The messages that add details to a status
+ * are sent before {@link #sendStatus}, with the same nonce.
  */
 @Internal
 public interface ReplyOutbox
@@ -48,91 +47,51 @@ public interface ReplyOutbox
      * Sends the value of this member's {@code members} option, in at most {@link MemberStatus#MAX_LIST_LENGTH} ASCII
      * characters. Precedes {@link #sendStatus}.
      */
-    default boolean sendMemberList(final long nonce, final String members)
-    {
-        return true;
-    }
+    boolean sendMemberList(long nonce, String members);
 
     /** Sends an alarm of this member, with a cause made by {@link Alarm#causeOf}. Precedes {@link #sendStatus}. */
-    default boolean sendAlarm(final long nonce, final Alarm alarm)
-    {
-        return true;
-    }
+    boolean sendAlarm(long nonce, Alarm alarm);
 
     /** Sends the state of this member's key file. Precedes {@link #sendStatus}. */
-    default boolean sendKeyStatus(final long nonce, final KeyStatus status)
-    {
-        return true;
-    }
+    boolean sendKeyStatus(long nonce, KeyStatus status);
 
     /** Sends this member's summary of the named logs. Precedes {@link #sendStatus}. */
-    default boolean sendNamedLogsStatus(final long nonce, final NamedLogsStatus status)
-    {
-        return true;
-    }
+    boolean sendNamedLogsStatus(long nonce, NamedLogsStatus status);
 
     /** Sends the zones, and the largest named logs of this member. Precedes {@link #sendStatus}. */
-    default boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
-    {
-        return true;
-    }
+    boolean sendPlacementStatus(long nonce, PlacementStatus status);
 
     /** Sends the measurements of one link of this member. Precedes {@link #sendStatus}. */
-    default boolean sendLinkStatus(final long nonce, final LinkStatus status)
-    {
-        return true;
-    }
+    boolean sendLinkStatus(long nonce, LinkStatus status);
 
     /** Sends the state of this member's journal and snapshots. Precedes {@link #sendStatus}. */
-    default boolean sendLogStatus(final long nonce, final LogStatus status)
-    {
-        return true;
-    }
+    boolean sendLogStatus(long nonce, LogStatus status);
 
     /**
      * Sends the state machine's answer to a query. {@code result} is the sequence of the last applied command, or a
      * code of {@link MachineReplies}.
      */
-    default boolean sendMachineAnswer(
-        final long nonce, final long result, final DirectBuffer buffer, final int offset, final int length)
-    {
-        return true;
-    }
+    boolean sendMachineAnswer(long nonce, long result, DirectBuffer buffer, int offset, int length);
 
     /** The longest result, in bytes, that is sent whole. Longer results are sent in parts of at least this length. */
-    default int maxWholeReply()
-    {
-        return MachineReplies.MAX_PART_LENGTH;
-    }
+    int maxWholeReply();
 
     /**
      * Sends a part of a long result. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
-    default boolean sendAnswerPart(final AnswerPart part)
-    {
-        return true;
-    }
+    boolean sendAnswerPart(AnswerPart part);
 
     /**
      * Reports that the results up to a request have been discarded, so results that the client has not received are
      * lost. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
-    default boolean sendAnswersLost(final long sessionId, final long throughRequest)
-    {
-        return true;
-    }
+    boolean sendAnswersLost(long sessionId, long throughRequest);
 
     /** Reports where a subscription starts, or that the member is still searching. */
-    default boolean sendStartFound(final long nonce, final StartFound found)
-    {
-        return true;
-    }
+    boolean sendStartFound(long nonce, StartFound found);
 
     /** Sends the progress of a snapshot that the client asked for. */
-    default boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
-    {
-        return true;
-    }
+    boolean sendSnapshotTaken(long nonce, SnapshotAnswer answer);
 
     /** Sends a named subscription's position. {@code result} is 0, or a {@code Proposal} code if saving it failed. */
     boolean sendSavedPosition(long nonce, SavedPosition position, long result);
@@ -143,17 +102,11 @@ public interface ReplyOutbox
      * Responds to a request to change the members. {@code result} is the slot in which the change was decided, or a
      * {@code Proposal} code.
      */
-    default boolean sendMemberChanged(final long nonce, final long result)
-    {
-        return true;
-    }
+    boolean sendMemberChanged(long nonce, long result);
 
     /**
      * Sends the membership as this member knows it, if it has changed since the cluster was formed. The addresses have
      * at most {@link MemberStatus#MAX_LIST_LENGTH} characters.
      */
-    default boolean sendClusterMembers(final ClusterMembers members)
-    {
-        return true;
-    }
+    boolean sendClusterMembers(ClusterMembers members);
 }

@@ -61,10 +61,8 @@ public interface RequestInbox
 
     void onUnsubscribe(long connectionId, long subscriptionId);
 
-    default void onCredit(final long connectionId, final long subscriptionId, final long byteLimit)
-    {
-        // Only named logs use credit-based flow control.
-    }
+    /** Only named logs use credit-based flow control. */
+    void onCredit(long connectionId, long subscriptionId, long byteLimit);
 
     void onAskStatus(long connectionId, long nonce);
 

@@ -61,10 +61,7 @@ public interface RequestOutbox
     boolean sendUnsubscribe(long subscriptionId);
 
     /** Raises the flow-control limit, in bytes, of a subscription to a named log: see {@link SubscriptionCredit}. */
-    default boolean sendCredit(final long subscriptionId, final long byteLimit)
-    {
-        return true;
-    }
+    boolean sendCredit(long subscriptionId, long byteLimit);
 
     boolean sendAskStatus(long nonce);
 
@@ -72,10 +69,7 @@ public interface RequestOutbox
      * Asks the member to take a snapshot. Each request is answered immediately, so poll with the same nonce until the
      * snapshot is written.
      */
-    default boolean sendTakeSnapshot(final long nonce)
-    {
-        return true;
-    }
+    boolean sendTakeSnapshot(long nonce);
 
     /**
      * Asks for a backup of the member's log.

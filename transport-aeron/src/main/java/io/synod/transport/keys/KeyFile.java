@@ -298,7 +298,8 @@ public final class KeyFile
         return change(file, lines ->
         {
             final Keys added = Keys.create();
-            lines.add(1 + firstLine(lines), "secret " + Base64.getUrlEncoder().withoutPadding()
+            final int firstLine = (int)lines.stream().takeWhile(line -> !line.contains(CLUSTER)).count();
+            lines.add(1 + firstLine, "secret " + Base64.getUrlEncoder().withoutPadding()
                 .encodeToString(added.secrets.values().iterator().next()));
         });
     }
@@ -342,16 +343,6 @@ public final class KeyFile
                 isAbout(GRANT, client, wordsOf(content(line))));
             lines.addAll(restriction);
         });
-    }
-
-    private static int firstLine(final List<String> lines)
-    {
-        int index = 0;
-        while (!lines.get(index).contains(CLUSTER))
-        {
-            index++;
-        }
-        return index;
     }
 
     /** Edits the cluster's key file and replaces it atomically. Other lines, such as comments, are preserved. */

@@ -105,7 +105,6 @@ public final class Session
         return id;
     }
 
-    /** Sets the session that this one will replace in {@link #takeOver}. */
     void follow(final Session session)
     {
         previous = session;
