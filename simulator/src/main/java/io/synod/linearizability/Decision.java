@@ -7,6 +7,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether the history of one key is linearizable. The search first keeps only a few {@link Configuration}s,
@@ -36,7 +37,6 @@ final class Decision<S, I, O>
         this.timeline = new Timeline<>(operations);
     }
 
-    /** Whether some sequential order of the operations produces the recorded responses. */
     boolean isLinearizable()
     {
         int width = FIRST_WIDTH;
@@ -124,23 +124,10 @@ final class Decision<S, I, O>
 
     private List<Integer> operationsBetween(final int from, final int limit)
     {
-        final List<Integer> operations = new ArrayList<>();
-        for (final int operation : timeline.pendingBefore(from))
-        {
-            if (operation >= 0)
-            {
-                operations.add(operation);
-            }
-        }
-        for (int event = from; event < limit; event++)
-        {
-            if (!timeline.isReturn(event))
-            {
-                operations.add(timeline.operationOf(event));
-            }
-        }
-        operations.sort(null);
-        return operations;
+        final IntStream pending = IntStream.of(timeline.pendingBefore(from)).filter(operation -> operation >= 0);
+        final IntStream called =
+            IntStream.range(from, limit).filter(event -> !timeline.isReturn(event)).map(timeline::operationOf);
+        return IntStream.concat(pending, called).sorted().boxed().collect(Collectors.toCollection(ArrayList::new));
     }
 
     private boolean hasNoOrder(final BitSet ignored, final int from, final int limit, final Frontier<S> start)

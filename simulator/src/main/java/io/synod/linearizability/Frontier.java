@@ -16,7 +16,6 @@ final class Frontier<S>
 {
     private final Map<StateNode<S>, List<Configuration<S>>> byState = new LinkedHashMap<>();
 
-    /** Adds a configuration, or returns false if another one covers it. */
     boolean add(final Configuration<S> added)
     {
         final List<Configuration<S>> others = byState.computeIfAbsent(added.state, state -> new ArrayList<>(2));

@@ -3,6 +3,7 @@ package io.synod.linearizability;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Records client operations, with timestamps from {@link System#nanoTime}. This class is thread-safe.
@@ -37,7 +38,7 @@ public final class History<I, O>
     {
         synchronized (calls)
         {
-            return calls.stream().filter(call -> !call.isWithdrawn()).map(Call::toOperation).toList();
+            return calls.stream().flatMap(Call::toOperation).toList();
         }
     }
 
@@ -78,14 +79,10 @@ public final class History<I, O>
             isWithdrawn = true;
         }
 
-        private synchronized boolean isWithdrawn()
+        private synchronized Stream<Operation<I, O>> toOperation()
         {
-            return isWithdrawn;
-        }
-
-        private synchronized Operation<I, O> toOperation()
-        {
-            return returned != null ? returned : Operation.withoutAnswer(client, calledAt, input);
+            return isWithdrawn ? Stream.empty() :
+                Stream.of(returned != null ? returned : Operation.withoutAnswer(client, calledAt, input));
         }
     }
 }

@@ -34,7 +34,6 @@ final class Search<S, I, O>
     /**
      * Creates a search that starts at any event of one key's timeline.
      *
-     * @param ignored  the operations that need not have taken effect, and whose responses are not checked.
      * @param event    the first event to process.
      * @param from     the configurations before that event; null at the start of the history.
      * @param maxSteps the maximum number of configurations to examine.
@@ -185,7 +184,6 @@ final class Search<S, I, O>
         return settled;
     }
 
-    /** Whether an operation is pending, would change the state, and would give the recorded response. */
     private boolean canHappen(final Configuration<S> before, final int slot)
     {
         if (!graph.isPending(slot) || before.isTaken(slot) ||
@@ -274,7 +272,6 @@ final class Search<S, I, O>
         return result;
     }
 
-    /** Marks as free each operation that could happen now without changing the state. */
     private Configuration<S> freeWithoutEffect(final Configuration<S> configuration)
     {
         Configuration<S> result = configuration;

@@ -94,7 +94,6 @@ final class StateGraph<S, I, O>
         return pending[slot] >= 0;
     }
 
-    /** The operation in a slot, or -1. */
     int pending(final int slot)
     {
         return pending[slot];

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The calls and returns of a history, in time order. Each operation has a slot: a small number that no other operation
@@ -38,21 +39,11 @@ final class Timeline<I, O>
      */
     private static <I, O> int[] eventsOf(final List<Operation<I, O>> operations)
     {
-        final List<Integer> events = new ArrayList<>(2 * operations.size());
-        for (int operation = 0; operation < operations.size(); operation++)
-        {
-            events.add(2 * operation);
-            if (operations.get(operation).hasReturned())
-            {
-                events.add(2 * operation + 1);
-            }
-        }
-        events.sort(Comparator.<Integer>comparingLong(event ->
-        {
-            final Operation<I, O> operation = operations.get(event >> 1);
-            return (event & 1) == 0 ? operation.calledAt() : operation.returnedAt();
-        }).thenComparingInt(event -> event & 1));
-        return events.stream().mapToInt(Integer::intValue).toArray();
+        final Comparator<Integer> byTime = Comparator.comparingLong(event ->
+            (event & 1) == 0 ? operations.get(event >> 1).calledAt() : operations.get(event >> 1).returnedAt());
+        return IntStream.range(0, 2 * operations.size())
+            .filter(event -> (event & 1) == 0 || operations.get(event >> 1).hasReturned())
+            .boxed().sorted(byTime.thenComparingInt(event -> event & 1)).mapToInt(Integer::intValue).toArray();
     }
 
     private int assignSlots()

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.stream.IntStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -27,7 +28,6 @@ final class CutLinks
      */
     private final UnsafeBuffer pairs;
 
-    /** Opens the file that all processes share, or creates it with all links up. */
     CutLinks(final Path file) throws IOException
     {
         try (FileChannel channel = FileChannel.open(
@@ -59,11 +59,6 @@ final class CutLinks
     /** Whether a member's links allow it to lead: it reaches more than half of the members, including itself. */
     boolean reachesMajority(final int memberId, final int size)
     {
-        int reached = 0;
-        for (int other = 0; other < size; other++)
-        {
-            reached += isCut(memberId, other) ? 0 : 1;
-        }
-        return reached > size / 2;
+        return IntStream.range(0, size).filter(other -> !isCut(memberId, other)).count() > size / 2;
     }
 }

@@ -2,7 +2,7 @@
 package io.synod.processes;
 
 import java.util.List;
-import java.util.StringJoiner;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.synod.protocol.ConfigException;
@@ -37,12 +37,8 @@ public final class FreePorts
      */
     public static String members(final int count)
     {
-        final StringJoiner members = new StringJoiner(",");
         final List<Integer> ports = find(count);
-        for (int memberId = 0; memberId < count; memberId++)
-        {
-            members.add(memberId + "=127.0.0.1:" + ports.get(memberId));
-        }
-        return members.toString();
+        return IntStream.range(0, count).mapToObj(memberId -> memberId + "=127.0.0.1:" + ports.get(memberId))
+            .collect(Collectors.joining(","));
     }
 }

@@ -59,12 +59,6 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, Supplier.class.getName());
     }
 
-    private boolean isCut(final int party)
-    {
-        return links.isCut(memberId, party);
-    }
-
-    /** The id of the member that listens on a port, or {@link CutLinks#CLIENTS} if none does. */
     private int partyAt(final int port)
     {
         final int[] party = {CutLinks.CLIENTS};
@@ -74,7 +68,8 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 
     private boolean isLost(final int streamId)
     {
-        return streamId != PEERS_STREAM_ID && streamId != HEARTBEATS_STREAM_ID && isCut(CutLinks.CLIENTS);
+        return streamId != PEERS_STREAM_ID && streamId != HEARTBEATS_STREAM_ID &&
+            links.isCut(memberId, CutLinks.CLIENTS);
     }
 
     /** Public because Aeron instantiates it by name. */
@@ -115,14 +110,14 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
         @Override
         protected boolean losesDatagram()
         {
-            return isCut(party);
+            return links.isCut(memberId, party);
         }
 
         @Override
         public InetSocketAddress receive(final ByteBuffer buffer)
         {
             final InetSocketAddress source = super.receive(buffer);
-            return isCut(party) ? null : source;
+            return links.isCut(memberId, party) ? null : source;
         }
     }
 

@@ -251,7 +251,6 @@ public final class ProcessCluster implements AutoCloseable
         }
     }
 
-    /** Waits for a condition. Fails at once if a member has exited unexpectedly. */
     private void await(final String what, final BooleanSupplier condition)
     {
         final long startNs = System.nanoTime();

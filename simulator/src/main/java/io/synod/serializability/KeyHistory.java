@@ -34,7 +34,6 @@ abstract class KeyHistory
     /** Records a read. {@code own} is the reader's latest write to this key before the read, or null. */
     abstract void onRead(int reader, List<Long> result, Version own);
 
-    /** Adds the dependencies that follow from the order of the versions. */
     abstract void addOrder(DependencyGraph graph);
 
     /** Adds the dependencies that hold only if the order of the versions respects real time. */
@@ -126,7 +125,6 @@ abstract class KeyHistory
         }
     }
 
-    /** Adds edges from the writer and the readers of the earlier version to the writer of the later one. */
     final void addSuccession(final DependencyGraph graph, final Version earlier, final Version later)
     {
         if (earlier != initial)

@@ -130,7 +130,12 @@ final class OrderSearch
                 tried = NO_NODE;
                 continue;
             }
-            onDeadEnd();
+            deadEnds.add(placed);
+            if (order.size() > longest)
+            {
+                longest = order.size();
+                blocked = ready.stream().filter(graph::isTransaction).limit(MAX_BLOCKED).mapToInt(id -> id).toArray();
+            }
             if (order.isEmpty())
             {
                 return Result.NONE;
@@ -173,16 +178,6 @@ final class OrderSearch
             }
         }
         return NO_NODE;
-    }
-
-    private void onDeadEnd()
-    {
-        deadEnds.add(placed);
-        if (order.size() > longest)
-        {
-            longest = order.size();
-            blocked = ready.stream().filter(graph::isTransaction).limit(MAX_BLOCKED).mapToInt(node -> node).toArray();
-        }
     }
 
     private void place(final int node)

@@ -4,6 +4,7 @@ package io.synod.serializability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /**
  * Generates random transactions whose histories {@link Serializability} can check. The same seed and settings give the
@@ -48,33 +49,25 @@ public final class Workload
     /** Sets the number of keys in the window; 8 by default. Fewer keys cause more conflicts. */
     public Workload withKeys(final int count)
     {
-        final Workload copy = copy();
-        copy.keys = positive("keys", count);
-        return copy;
+        return with(copy -> copy.keys = positive("keys", count));
     }
 
     /** Sets the number of writes after which the window slides by one key; 16 by default. */
     public Workload withWritesPerKey(final int count)
     {
-        final Workload copy = copy();
-        copy.writesPerKey = positive("writes per key", count);
-        return copy;
+        return with(copy -> copy.writesPerKey = positive("writes per key", count));
     }
 
     /** Sets the largest number of accesses in a transaction; 4 by default. */
     public Workload withMaxAccesses(final int count)
     {
-        final Workload copy = copy();
-        copy.maxAccesses = positive("accesses", count);
-        return copy;
+        return with(copy -> copy.maxAccesses = positive("accesses", count));
     }
 
     /** Makes a third of the reads cover a range of up to four keys. */
     public Workload withRangeReads()
     {
-        final Workload copy = copy();
-        copy.hasRangeReads = true;
-        return copy;
+        return with(copy -> copy.hasRangeReads = true);
     }
 
     /**
@@ -83,9 +76,7 @@ public final class Workload
      */
     public Workload withFirstValue(final long value)
     {
-        final Workload copy = copy();
-        copy.firstValue = value;
-        return copy;
+        return with(copy -> copy.firstValue = value);
     }
 
     /** Returns the plan of the next transaction, for {@link Access#runAll}. */
@@ -124,7 +115,7 @@ public final class Workload
         return plans;
     }
 
-    private Workload copy()
+    private Workload with(final Consumer<Workload> change)
     {
         final Workload copy = new Workload(isOfLists, seed);
         copy.keys = keys;
@@ -132,6 +123,7 @@ public final class Workload
         copy.maxAccesses = maxAccesses;
         copy.hasRangeReads = hasRangeReads;
         copy.firstValue = firstValue;
+        change.accept(copy);
         return copy;
     }
 

@@ -24,7 +24,6 @@ record ClientGroup(int count, Function<? super Random, byte[]> source)
         return groups.stream().mapToInt(ClientGroup::count).sum();
     }
 
-    /** Generates the random requests of all clients for one run. Every client gets {@code each} commands or queries. */
     static List<List<byte[]>> draw(final List<ClientGroup> groups, final long seed, final int each)
     {
         final SplittableRandom seeds = new SplittableRandom(seed);

@@ -18,7 +18,6 @@ import io.synod.Consistency;
  */
 final class Clients
 {
-    /** A command or query that a client has sent. */
     private static final class Request
     {
         private final ByteBuffer bytes;
@@ -68,7 +67,6 @@ final class Clients
         }
     }
 
-    /** A state machine's answer to a query. */
     private record Answered(ByteBuffer query, long sequence, ByteBuffer answer)
     {
     }
@@ -103,7 +101,6 @@ final class Clients
         refusals.add(refusal);
     }
 
-    /** Appends the next command of the log to {@link #order}, and returns its name. */
     Name place(final Event command)
     {
         final Session session = sessions.get(command.sessionId());
@@ -119,7 +116,6 @@ final class Clients
         return name;
     }
 
-    /** Records the state machine's answer to the command that was last passed to {@link #place}. */
     void onApplied(final ByteBuffer answer)
     {
         answers.add(answer == null ? ByteBuffer.allocate(0) : answer);
@@ -128,11 +124,7 @@ final class Clients
     /** Returns the name of the command at a sequence; null if no such command is known yet. */
     Name at(final long sequence)
     {
-        if (sequence > order.size())
-        {
-            return null;
-        }
-        return order.get((int)sequence - 1);
+        return sequence > order.size() ? null : order.get((int)sequence - 1);
     }
 
     /** Records a query's answer, which is null if the state machine has thrown an exception or deferred the query. */
@@ -217,7 +209,6 @@ final class Clients
         }
     }
 
-    /** Checks that every acknowledged command is in the log at its acknowledged sequence. */
     void checkEnd()
     {
         requests.forEach((name, command) -> check(
@@ -226,7 +217,6 @@ final class Clients
             "an acknowledged command is not at its acknowledged sequence", name));
     }
 
-    /** Describes a request for a failure report, as in "command 3 of client 1 (...)". */
     String describe(final Name name)
     {
         return (requests.get(name).isQuery() ? "query " : "command ") + name.number() + " of " +

@@ -35,16 +35,15 @@ final class ConsensusCatalog extends SimulatedCatalog
     private final Map<Integer, ConsensusLog> logs = new TreeMap<>();
     private final ConsensusLog catalogLog;
 
-    /** Creates a cluster of at least {@code replicas} nodes. */
     ConsensusCatalog(final VirtualWorld world, final Map<String, MachineKind> kinds, final int replicas)
     {
         super(world, kinds);
         final NodeSettings settings = new NodeSettings(Math.max(replicas, 3 + world.random.nextInt(3)),
             SPARE_CLIENTS + world.settings.programs(), world.settings.longest(),
-            world.hasFaults() && world.random.nextBoolean(), false);
+            world.settings.hasFaults() && world.random.nextBoolean(), false);
         nodes = new WholeNodes(world.random.nextLong(), settings, world.events, this::logOf, null);
         catalogLog = new ConsensusLog(this, new Catalog().entry(Catalog.ID).info(), null);
-        if (!world.hasFaults())
+        if (!world.settings.hasFaults())
         {
             nodes.heal();
         }
@@ -76,7 +75,6 @@ final class ConsensusCatalog extends SimulatedCatalog
             .toList();
     }
 
-    /** Pauses a node, including the tasks of its state machines. */
     void pause(final int nodeId, final long durationNs)
     {
         nodes.faults().pause(nodeId, durationNs);

@@ -29,7 +29,6 @@ record Event(
         return new Event(0, 0, timerId, timeNs, null, false, null);
     }
 
-    /** The event that follows a restore from a backup. */
     static Event ofRestored(final long timeNs)
     {
         return new Event(0, 0, 0, timeNs, null, true, null);

@@ -25,13 +25,11 @@ final class Failure extends Error
         this.what = what;
     }
 
-    /** Returns a copy with the location of the failure appended to its message. */
     Failure at(final String where)
     {
         return new Failure(what, getMessage().substring(what.length()) + where, getCause());
     }
 
-    /** Whether another run has failed for the same reason. */
     boolean isSame(final Failure other)
     {
         return other != null && what.equals(other.what);

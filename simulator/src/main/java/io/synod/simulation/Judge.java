@@ -32,7 +32,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     final Clients clients;
     /** The objects that all programs of this run share, by type. */
     private final Map<Class<?>, Object> shared = new HashMap<>();
-    /** The maximum command length that members accept. */
     private final int longest;
     private LongSupplier clock = () -> 0;
     private Failure failure;
@@ -75,8 +74,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     {
         return reference;
     }
-
-    // The following methods observe the members.
 
     @Override
     public ReplicatedStateMachine newMachine(final int memberId)
@@ -123,7 +120,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         }
     }
 
-    /** Describes a command, timer or restore for a failure report. */
     String describe(final Event event, final int index)
     {
         if (event.isRestored())
@@ -144,18 +140,13 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
      */
     Failure fail(final int memberId, final String where, final Throwable thrown)
     {
-        if (failure == null)
-        {
-            final Failure found = thrown instanceof Failure known ? known :
-                new Failure("the state machine throws " + thrown.getClass().getName(),
-                    thrown.getMessage() == null ? "" : ": " + thrown.getMessage(), thrown);
-            failure = found.at("\n  at " + where + "\n  on member " + memberId + ", at " +
-                Texts.ofTime(clock.getAsLong()) + " of virtual time");
-        }
+        final Failure found = thrown instanceof Failure known ? known :
+            new Failure("the state machine throws " + thrown.getClass().getName(),
+                thrown.getMessage() == null ? "" : ": " + thrown.getMessage(), thrown);
+        recordFailure("at " + where + "\n  on member " + memberId, found);
         return failure;
     }
 
-    /** Returns the failure that ended the run: the recorded one, or else one made from the exception. */
     Failure failureOf(final Throwable thrown)
     {
         if (failure != null || thrown instanceof Failure)
@@ -207,8 +198,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         faults.accept(fault.number());
         tell(() -> Texts.ofFault(fault));
     }
-
-    // The following methods observe the clients.
 
     @Override
     public void onSession(final int client, final long sessionId, final LongToIntFunction numbers)
@@ -268,8 +257,6 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return clients.lastKnown();
     }
 
-    // The following methods run the programs.
-
     @Override
     public CompletableFuture<?> startProgram(final int client, final SimProcess process) throws Exception
     {
@@ -287,22 +274,21 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     @Override
     public void onProgramFailed(final int client, final Throwable thrown)
     {
-        recordFailure(client, Failure.ofProgram(thrown));
+        recordFailure("in " + workload.who(client), Failure.ofProgram(thrown));
     }
 
     @Override
     public void onProgramEndless(final int client, final String state)
     {
-        recordFailure(
-            client, new Failure("a program does not finish, although all faults have stopped", ": " + state, null));
+        recordFailure("in " + workload.who(client),
+            new Failure("a program does not finish, although all faults have stopped", ": " + state, null));
     }
 
-    private void recordFailure(final int client, final Failure found)
+    private void recordFailure(final String where, final Failure found)
     {
         if (failure == null)
         {
-            failure = found.at("\n  in " + workload.who(client) + ", at " + Texts.ofTime(clock.getAsLong()) +
-                " of virtual time");
+            failure = found.at("\n  " + where + ", at " + Texts.ofTime(clock.getAsLong()) + " of virtual time");
         }
     }
 }

@@ -84,7 +84,6 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
         return new Outcome(null, Map.of(), machine.digest(), withSnapshot ? snapshot() : null);
     }
 
-    /** Runs a query. If the state machine neither answers nor defers, the answer is empty. */
     QueryOutcome ask(final ReplicatedStateMachine.Query query)
     {
         final WatchedQuery watched = new WatchedQuery(query, timers != null);

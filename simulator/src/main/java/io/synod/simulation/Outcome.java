@@ -31,7 +31,6 @@ record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffe
         return stateDifferenceFrom(other, mine, others);
     }
 
-    /** Like {@link #differenceFrom}, but compares only digests and snapshots. */
     String stateDifferenceFrom(final Outcome other, final String mine, final String others)
     {
         if (digest != other.digest)

@@ -84,7 +84,6 @@ final class Reference<M extends ReplicatedStateMachine>
         return index == 0 ? start : outcomes.get(index - 1);
     }
 
-    /** Applies the next command or timer to the reference instances, and records its outcome. */
     void add(final Event event)
     {
         final boolean withSnapshot = snapshotBytes <= (long)SNAPSHOT_BUDGET * (events.size() + 1);
@@ -96,7 +95,12 @@ final class Reference<M extends ReplicatedStateMachine>
         outcomes.add(outcome);
         if (restored != null)
         {
-            compareRestored(event, outcome);
+            final String difference = outcome.differenceFrom(
+                restored.apply(event, null, outcome.snapshot() != null), "written", "restored");
+            if (difference != null)
+            {
+                throw restoredDiffers(difference, restoredAt);
+            }
         }
         if (outcome.snapshot() != null && events.size() >= restoredAt + SNAPSHOT_INTERVAL)
         {
@@ -125,7 +129,6 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    /** Checks that a query has not changed an instance's state. */
     void checkUnchanged(final int index, final MachineInstance<M> instance)
     {
         final Outcome before = state(index);
@@ -153,24 +156,12 @@ final class Reference<M extends ReplicatedStateMachine>
         }
     }
 
-    private void compareRestored(final Event event, final Outcome outcome)
-    {
-        final String difference = outcome.differenceFrom(
-            restored.apply(event, null, outcome.snapshot() != null), "written", "restored");
-        if (difference != null)
-        {
-            throw restoredDiffers(difference, restoredAt);
-        }
-    }
-
-    /** The failure of an instance that was restored from the snapshot taken after {@code index} events. */
     Failure restoredDiffers(final String difference, final int index)
     {
         return new Failure(
             RESTORED_DIFFERS, difference + "\n    The snapshot was taken " + describePosition(index), null);
     }
 
-    /** Restores the snapshot, either into a new instance or over an instance's existing state. */
     private void restore(final Outcome outcome)
     {
         restoredAt = events.size();
@@ -182,7 +173,6 @@ final class Reference<M extends ReplicatedStateMachine>
         failIfDifferent(RESTORED_DIFFERS, outcome.stateDifferenceFrom(restored.state(true), "written", "restored"));
     }
 
-    /** The sequence of the last command among the first {@code index} commands and timers; 0 if there is none. */
     long sequenceAt(final int index)
     {
         int last = index - 1;
@@ -193,7 +183,6 @@ final class Reference<M extends ReplicatedStateMachine>
         return last < 0 ? 0 : events.get(last).sequence();
     }
 
-    /** Describes the position in the log after {@code index} events. */
     String describePosition(final int index)
     {
         final long sequence = sequenceAt(index);

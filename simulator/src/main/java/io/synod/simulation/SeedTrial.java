@@ -84,21 +84,6 @@ final class SeedTrial<M extends ReplicatedStateMachine>
      */
     Failure run(final IntPredicate isKept, final List<String> trace)
     {
-        while (true)
-        {
-            try
-            {
-                return runOnce(isKept, trace);
-            }
-            catch (final LongCommand found)
-            {
-                longest = BitUtil.findNextPositivePowerOfTwo(found.length);
-            }
-        }
-    }
-
-    private Failure runOnce(final IntPredicate isKept, final List<String> trace)
-    {
         happened.clear();
         if (trace != null)
         {
@@ -117,7 +102,8 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
         catch (final LongCommand found)
         {
-            throw found;
+            longest = BitUtil.findNextPositivePowerOfTwo(found.length);
+            return run(isKept, trace);
         }
         catch (final Throwable thrown)
         {
@@ -137,7 +123,6 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         }
     }
 
-    /** The kinds of all faults that happened in the last run. */
     List<String> kindsOfFaults()
     {
         final Set<Integer> counted = new TreeSet<>();
@@ -147,7 +132,6 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             .map(fault -> fault.kind().name()).toList();
     }
 
-    /** The failure message of the first run. */
     String failure()
     {
         return failure.getMessage();

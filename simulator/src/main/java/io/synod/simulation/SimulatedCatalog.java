@@ -28,19 +28,21 @@ abstract class SimulatedCatalog
      */
     abstract VirtualProcess newProcess(int nodeId, String name);
 
-    /** Creates the logs that exist from the start. */
     abstract void createAll(Map<String, LogOptions> logs);
 
     /** The logs that can be used now, in the order of their names. */
     abstract List<SimulatedLog> all();
 
-    /** Ends the faults that would otherwise last forever. */
-    abstract void calm();
+    /** Ends the faults that would otherwise last forever. Without consensus, every fault ends by itself. */
+    void calm()
+    {
+    }
 
-    /** Runs the last checks, after all programs have finished. */
-    abstract void finish();
+    /** Runs the last checks, after all programs have finished. Without consensus, each command was already checked. */
+    void finish()
+    {
+    }
 
-    /** See {@link LogsHost#restore}. */
     abstract void restore(Map<String, Long> sequences);
 
     abstract Optional<SimulatedLog> find(String name);

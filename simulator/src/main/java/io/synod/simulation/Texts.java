@@ -19,7 +19,6 @@ final class Texts
     {
     }
 
-    /** Formats bytes as text if they are printable, and otherwise in hexadecimal. */
     static String ofBytes(final byte[] bytes)
     {
         return ofBytes(ByteBuffer.wrap(bytes), 0);

@@ -71,18 +71,6 @@ final class VirtualCatalog extends SimulatedCatalog
     }
 
     @Override
-    void calm()
-    {
-        // Nothing to do: without consensus, every fault ends by itself.
-    }
-
-    @Override
-    void finish()
-    {
-        // Nothing to do: the replicas have already been compared after each command.
-    }
-
-    @Override
     void restore(final Map<String, Long> sequences)
     {
         for (final VirtualLog log : List.copyOf(logs.values()))

@@ -228,7 +228,6 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         isLeader = newIsLeader;
     }
 
-    /** Stops the replica, and returns its unanswered queries. */
     List<VirtualRequest> close()
     {
         process.kill();

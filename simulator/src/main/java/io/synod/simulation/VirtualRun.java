@@ -85,7 +85,7 @@ final class VirtualRun
                 }
                 injectLater(kinds, intervalNs);
             }
-            else if (world.hasFaults())
+            else if (world.settings.hasFaults())
             {
                 catalog.calm();
             }

@@ -54,17 +54,11 @@ final class VirtualWorld
         return settings.longest > 0;
     }
 
-    boolean hasFaults()
-    {
-        return settings.hasFaults;
-    }
-
     void after(final long delayNs, final Runnable action)
     {
         events.after(Math.min(delayNs, Long.MAX_VALUE / 2), action);
     }
 
-    /** Returns a random duration for a message or a write. */
     long delayNs()
     {
         return between(MS / 50, isFaulty() && random.nextInt(slowOdds) == 0 ? 20 * MS : MS / 2);
@@ -93,7 +87,7 @@ final class VirtualWorld
 
     boolean isFaulty()
     {
-        return hasFaults() && isFaultPeriod();
+        return settings.hasFaults && isFaultPeriod();
     }
 
     void runUntil(final BooleanSupplier isDone)

@@ -18,13 +18,11 @@ record Workload(
     List<Supplier<? extends Program>> programs,
     Function<byte[], String> text)
 {
-    /** The total number of commands and queries, not counting those of programs. */
     int size()
     {
         return Stream.of(commands, queries).flatMap(List::stream).mapToInt(List::size).sum();
     }
 
-    /** The length of the longest command or query. */
     int longest()
     {
         return Stream.of(commands, queries).flatMap(List::stream).flatMap(List::stream)
@@ -66,7 +64,6 @@ record Workload(
         return client - commands.size() - queries.size();
     }
 
-    /** Names a client for a failure report, as in "client 1" or "program 1". */
     String who(final int client)
     {
         final int program = programOf(client);

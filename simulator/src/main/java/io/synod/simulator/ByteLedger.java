@@ -123,7 +123,6 @@ final class ByteLedger
         return fill.sentNs >= uninformedSinceNs.getOrDefault(fill.from, Long.MAX_VALUE);
     }
 
-    /** Records that a heartbeat from a peer's stream was delivered. */
     void onHeartbeat(final int from)
     {
         queuedHeartbeats.get(from).poll();
@@ -155,7 +154,6 @@ final class ByteLedger
             .toList().forEach(this::forget);
     }
 
-    /** Records that this member has started or crashed. */
     void onStartOrCrash()
     {
         generation++;
@@ -163,7 +161,6 @@ final class ByteLedger
         queuedHeartbeats.values().forEach(Queue::clear);
     }
 
-    /** Records how many slots the member knows to be decided when it restarts. */
     void onRestart(final long decidedThrough)
     {
         decidedAtRestart = decidedThrough;

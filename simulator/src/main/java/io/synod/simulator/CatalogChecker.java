@@ -126,7 +126,6 @@ final class CatalogChecker
         state.acknowledged = Math.max(state.acknowledged, sequence);
     }
 
-    /** Records that a client asks to drop the log that currently has this name. */
     void onDropping(final String name)
     {
         entries.values().stream().filter(entry -> entry.name().equals(name))
@@ -190,7 +189,6 @@ final class CatalogChecker
             "C4", "a voter leaves before its successor votes", id, gone, group.epoch());
     }
 
-    /** Checks that a node's catalog agent changes a log's membership only after the catalog has recorded its epoch. */
     void onOrder(final int id, final int epoch)
     {
         final CatalogEntry entry = entries.get(id);

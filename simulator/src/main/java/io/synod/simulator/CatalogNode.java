@@ -81,7 +81,6 @@ final class CatalogNode implements Replicas
         }
     }
 
-    /** Stops the node permanently, and erases its disk. */
     void erase()
     {
         isInUse = false;
@@ -92,7 +91,6 @@ final class CatalogNode implements Replicas
         node.disk.erase();
     }
 
-    /** Restarts the node without the directories of some named logs. */
     void lose(final Collection<Integer> logIds)
     {
         node.shutDown();
@@ -100,7 +98,6 @@ final class CatalogNode implements Replicas
         node.start();
     }
 
-    /** Damages the directories of some named logs, and restarts the node. */
     void damage(final Collection<Integer> logIds)
     {
         logIds.forEach(logId -> directories.get(logId).damage(whole.random.chance(0.5)));

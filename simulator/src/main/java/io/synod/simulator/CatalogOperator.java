@@ -99,7 +99,6 @@ final class CatalogOperator
         return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
     }
 
-    /** Crashes, stalls, pauses or cuts off a node for a few seconds. */
     void strike(final int nodeId)
     {
         final long durationNs = whole.random.exponential(2 * WholeNodes.SECOND_NS);
@@ -117,7 +116,6 @@ final class CatalogOperator
         }
     }
 
-    /** Deletes or damages some directories of a running node. */
     private void damage(final CatalogNode node)
     {
         if (!isBusy && !whole.isHealed && node.isRunning() && mayLoseDisk(node))
@@ -291,7 +289,6 @@ final class CatalogOperator
         whole.events.after(STEP_NS, () -> remove(node));
     }
 
-    /** The node that leads the main log, if it knows the current list of nodes. */
     private Optional<CatalogNode> leader()
     {
         return whole.log(WholeNodes.MAIN_LOG).leader().map(member -> whole.machines.get(member.memberId))

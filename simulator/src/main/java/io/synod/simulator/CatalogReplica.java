@@ -103,7 +103,6 @@ final class CatalogReplica
         return backup == null ? null : new Remains(contents, backup, lastSlot, log);
     }
 
-    /** Stops the replica, and keeps its directory. */
     void stop(final String cause)
     {
         remains = remains();
@@ -114,7 +113,6 @@ final class CatalogReplica
         }
     }
 
-    /** Stops the replica, and damages its directory so that it cannot start again. */
     void damage(final boolean isReadable)
     {
         stop("damaged");
@@ -173,7 +171,6 @@ final class CatalogReplica
         return log != null && member().leads();
     }
 
-    /** The last slot that the running replica's state machine has applied. */
     long appliedThrough()
     {
         return member().clientSide.machineSnapshots().appliedThrough();
@@ -207,7 +204,6 @@ final class CatalogReplica
         return new Replicas.Local(false, isJoining(), founders, membership, leads(), heard, fault, isRemoved);
     }
 
-    /** Looks for the other founders, or for a member that has admitted this directory. */
     void seek()
     {
         final long[] digests = new long[Long.SIZE];

@@ -123,7 +123,6 @@ final class CatalogUser
             }));
     }
 
-    /** Recovers the log from its best surviving replica, if it has one and has lost its majority. */
     private CompletableFuture<LogSurvivors> recover(final LogSurvivors found)
     {
         final LogSurvivors.Replica best = found.best().orElse(null);

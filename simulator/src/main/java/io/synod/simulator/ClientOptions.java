@@ -56,7 +56,6 @@ public record ClientOptions(
             1, pauseNs, window, 0, sessionTimeoutNs, maxConnections, maxPartLength, streamLength, spoilt, faults / 4);
     }
 
-    /** Returns a copy with one appender, and enough connections for clients of other kinds. */
     ClientOptions withSpareConnections()
     {
         return new ClientOptions(

@@ -48,7 +48,6 @@ public final class EventQueue
         return true;
     }
 
-    /** Runs events until the virtual time reaches the limit. */
     void runUntil(final long limitNs)
     {
         while (step(limitNs))

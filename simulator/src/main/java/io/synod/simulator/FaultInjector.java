@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.stream.LongStream;
+
 import io.synod.protocol.BatchDescriptor;
 
 /** Injects planned faults into a cluster. */
@@ -29,7 +31,12 @@ record FaultInjector(SimCluster cluster)
             case EXPIRE -> expire(fault.other());
             case RESTORE -> cluster.restores.begin(fault.amount());
             case CLIENT_CUT, CLIENT_LOSS, CLIENT_PAUSE, CLIENT_VANISH -> cluster.clients.inject(fault);
-            default -> changeLinks(fault);
+            case CUT_ONE_WAY -> cluster.network.set(fault.member(), fault.other(), false);
+            case CUT -> cluster.network.setBothWays(fault.member(), fault.other(), false);
+            case HEAL -> cluster.network.setBothWays(fault.member(), fault.other(), true);
+            case SHAPE -> cluster.network.shape(fault.other(), fault.member());
+            case FLAP -> flap(fault.member(), fault.other(), fault.amount(), 8);
+            default -> cluster.network.healAll();
         }
     }
 
@@ -45,22 +52,6 @@ record FaultInjector(SimCluster cluster)
         });
     }
 
-    private void changeLinks(final Fault fault)
-    {
-        final SimNetwork network = cluster.network;
-        final int a = fault.member();
-        final int b = fault.other();
-        switch (fault.kind())
-        {
-            case CUT_ONE_WAY -> network.set(a, b, false);
-            case CUT -> network.setBothWays(a, b, false);
-            case HEAL -> network.setBothWays(a, b, true);
-            case SHAPE -> network.shape(b, a);
-            case FLAP -> flap(a, b, fault.amount(), 8);
-            default -> network.healAll();
-        }
-    }
-
     private void flap(final int a, final int b, final long intervalNs, final int times)
     {
         cluster.network.setBothWays(a, b, times % 2 != 0);
@@ -72,33 +63,19 @@ record FaultInjector(SimCluster cluster)
 
     private void handOver(final int to)
     {
-        for (final SimMember member : cluster.members)
-        {
-            if (member.leads() && member.memberId != to && cluster.options.membership().isVoter(to))
-            {
-                order(member, () -> member.replica().transferLeadership(to));
-            }
-        }
+        cluster.members.stream()
+            .filter(member -> member.leads() && member.memberId != to && cluster.options.membership().isVoter(to))
+            .forEach(member -> order(member, () -> member.replica().transferLeadership(to)));
     }
 
     private void expire(final int slot)
     {
-        for (final SimMember member : cluster.members)
+        cluster.members.stream().filter(SimMember::leads).forEach(member ->
         {
-            if (member.leads())
-            {
-                // A session's id is the slot that opened it, so search the slots for an open session.
-                final long last = Math.max(1, member.replica().decidedThrough());
-                for (long id = slot % last; id <= last; id++)
-                {
-                    if (member.replica().sessions().isOpen(id))
-                    {
-                        final long sessionId = id;
-                        order(member, () -> member.replica().closeSession(sessionId, BatchDescriptor.CLOSED));
-                        break;
-                    }
-                }
-            }
-        }
+            // A session's id is the slot that opened it, so search the slots for an open session.
+            final long last = Math.max(1, member.replica().decidedThrough());
+            LongStream.rangeClosed(slot % last, last).filter(member.replica().sessions()::isOpen).findFirst()
+                .ifPresent(id -> order(member, () -> member.replica().closeSession(id, BatchDescriptor.CLOSED)));
+        });
     }
 }

@@ -134,7 +134,6 @@ public final class FaultPlan
         }
     }
 
-    /** Adds faults that fill one or more disks permanently. */
     private void addFullDisks(final SimRandom random)
     {
         if (options.otherFaults() > 0 && random.chance(0.3))
@@ -211,7 +210,6 @@ public final class FaultPlan
         }
     }
 
-    /** Adds a fault of a random member at a random time. */
     private void add(final Fault.Kind kind, final SimRandom random, final int other, final long amount)
     {
         plan.add(new Fault(

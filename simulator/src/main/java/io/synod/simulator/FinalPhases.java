@@ -12,7 +12,7 @@ import io.synod.simulator.check.Violation;
  * Optional phases at the end of a {@link SimRun}. Each phase injects one kind of fault into the core, which is the set
  * of members whose earlier faults have been healed.
  */
-final class FinalPhases
+record FinalPhases(SimCluster cluster, long core, SimRandom random)
 {
     private static final int PAUSES = 4;
     private static final double CHANCE = 0.3;
@@ -21,17 +21,9 @@ final class FinalPhases
     /** The time allowed for a leadership transfer. It covers a wait for a late segment file, and several attempts. */
     private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
 
-    private final SimCluster cluster;
-    private final long core;
-    private final SimRandom random;
-    private final long timeoutNs;
-
-    FinalPhases(final SimCluster cluster, final long core, final SimRandom random)
+    private long timeoutNs()
     {
-        this.cluster = cluster;
-        this.core = core;
-        this.random = random;
-        timeoutNs = cluster.options.timing().leaderTimeoutNs();
+        return cluster.options.timing().leaderTimeoutNs();
     }
 
     /**
@@ -93,12 +85,12 @@ final class FinalPhases
                 // The leader cannot hand over while slow members are still storing its proposals.
                 movedNs = cluster.events.nowNs();
             }
-            if (cluster.events.nowNs() - movedNs > LEADER_TIMEOUTS_TO_HAND_OVER * timeoutNs)
+            if (cluster.events.nowNs() - movedNs > LEADER_TIMEOUTS_TO_HAND_OVER * timeoutNs())
             {
                 throw new Violation("V2", "a leader without room stays; " + cluster.describe(core));
             }
         }
-        cluster.events.runFor(timeoutNs);
+        cluster.events.runFor(timeoutNs());
         return !leader.leads();
     }
 
@@ -112,9 +104,9 @@ final class FinalPhases
         final long before = cluster.trace.elections();
         for (int i = 0; i < PAUSES; i++)
         {
-            final long pauseNs = random.between(timeoutNs / 2, 5 * timeoutNs);
+            final long pauseNs = random.between(timeoutNs() / 2, 5 * timeoutNs());
             cluster.members.forEach(member -> member.pause(pauseNs));
-            cluster.events.runFor(pauseNs + 2 * timeoutNs);
+            cluster.events.runFor(pauseNs + 2 * timeoutNs());
         }
         final long elections = cluster.trace.elections() - before;
         if (elections > SimRun.MAX_ELECTIONS_WHEN_STABLE)
@@ -136,7 +128,7 @@ final class FinalPhases
         }
         final int dead = MemberSet.first(leaders);
         cluster.member(dead).dieForGood();
-        final long limitNs = cluster.events.nowNs() + SimRun.LEADER_TIMEOUTS_OF_STABILITY * timeoutNs;
+        final long limitNs = cluster.events.nowNs() + SimRun.LEADER_TIMEOUTS_OF_STABILITY * timeoutNs();
         cluster.members.forEach(member -> keepPaused(member, limitNs));
         cluster.events.runUntil(limitNs);
         if (alive() == followersOf(dead))
@@ -152,7 +144,7 @@ final class FinalPhases
         {
             return;
         }
-        final long pauseNs = random.between(timeoutNs * 5 / 8, timeoutNs * 7 / 8);
+        final long pauseNs = random.between(timeoutNs() * 5 / 8, timeoutNs() * 7 / 8);
         member.pause(pauseNs);
         cluster.events.after(pauseNs, () ->
         {

@@ -22,7 +22,7 @@ import io.synod.simulator.check.Violation;
  * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
  * </ul>
  */
-final class IdleChecks
+record IdleChecks(SimOptions options, SimNodes nodes)
 {
     private static final int TIMEOUTS_TO_LEAD = 10;
     /**
@@ -32,16 +32,10 @@ final class IdleChecks
     private static final int TIMEOUTS_TO_SLEEP = 1500;
     private static final long LONGEST_ALARM_NS = 1_000_000_000L;
 
-    private final SimOptions options;
-    private final SimNodes nodes;
     /** The leader timeout on the slowest clock. */
-    private final long timeoutNs;
-
-    IdleChecks(final SimOptions options, final SimNodes nodes)
+    private long timeoutNs()
     {
-        this.options = options;
-        this.nodes = nodes;
-        timeoutNs = slowest(options.timing().leaderTimeoutNs());
+        return slowest(options.timing().leaderTimeoutNs());
     }
 
     private long slowest(final long durationNs)
@@ -52,7 +46,7 @@ final class IdleChecks
     /** Checks that live clients keep their sessions, although their logs sleep between keep-alives. */
     void keepSessions()
     {
-        nodes.events.runFor(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs);
+        nodes.events.runFor(SimRun.LEADER_TIMEOUTS_TO_SETTLE * timeoutNs());
         final long lost = sum(nodes.logs, log -> log.clients.sessionsLost());
         nodes.events.runFor(2 * slowest(options.clients().sessionTimeoutNs()));
         Violation.check(sum(nodes.logs, log -> log.clients.sessionsLost()) == lost, "V5",
@@ -61,7 +55,7 @@ final class IdleChecks
 
     void awaitNotice(final int dead)
     {
-        nodes.events.runFor(3 * timeoutNs / 2 + 2 * slowest(options.timing().heartbeatIntervalNs()));
+        nodes.events.runFor(3 * timeoutNs() / 2 + 2 * slowest(options.timing().heartbeatIntervalNs()));
         for (final SimCluster log : nodes.logs)
         {
             final boolean isHeard =
@@ -100,7 +94,7 @@ final class IdleChecks
         final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
         final long before = sum(logs, log -> log.trace.elections());
         disturbance.run();
-        nodes.events.runFor(6 * timeoutNs);
+        nodes.events.runFor(6 * timeoutNs());
         final long elections = sum(logs, log -> log.trace.elections()) - before;
         Violation.check(elections == 0, "V12", "elections though no leader has failed", elections);
     }
@@ -111,13 +105,13 @@ final class IdleChecks
      */
     void awaitSleep(final long running)
     {
-        final long limitNs = nodes.events.nowNs() + TIMEOUTS_TO_SLEEP * timeoutNs / (hasPriorities() ? 1 : 25);
-        final long quietNs = Math.max(timeoutNs, slowest(LONGEST_ALARM_NS)) + timeoutNs;
+        final long limitNs = nodes.events.nowNs() + TIMEOUTS_TO_SLEEP * timeoutNs() / (hasPriorities() ? 1 : 25);
+        final long quietNs = Math.max(timeoutNs(), slowest(LONGEST_ALARM_NS)) + timeoutNs();
         final long[] steps = new long[nodes.logs.size()];
         long stepNs = nodes.events.nowNs();
         while (nodes.events.nowNs() - stepNs < quietNs)
         {
-            nodes.events.runFor(timeoutNs / 2);
+            nodes.events.runFor(timeoutNs() / 2);
             for (int i = 0; i < steps.length; i++)
             {
                 final SimCluster log = nodes.logs.get(i);
@@ -133,7 +127,6 @@ final class IdleChecks
             .forEach(log -> log.membersOf(running).forEach(member -> checkDone(log, member, running)));
     }
 
-    /** Checks that the sleeping logs take no step during this time. */
     void keepSleeping(final long durationNs)
     {
         final List<SimCluster> logs = nodes.logs.stream().filter(this::canSleep).toList();
@@ -187,7 +180,7 @@ final class IdleChecks
 
     private boolean await(final int timeouts, final BooleanSupplier isDone)
     {
-        final long limitNs = nodes.events.nowNs() + timeouts * timeoutNs;
+        final long limitNs = nodes.events.nowNs() + timeouts * timeoutNs();
         while (!isDone.getAsBoolean() && nodes.events.nowNs() < limitNs)
         {
             nodes.events.runFor(options.timing().heartbeatIntervalNs());

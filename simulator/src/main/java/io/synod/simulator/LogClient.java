@@ -145,7 +145,7 @@ public final class LogClient
             }
             else
             {
-                hasCapacity = hasCapacity && session.submit(number, request.bytes()) && unsent.remove(number);
+                hasCapacity = hasCapacity && session.offer(number, request.bytes(), true) && unsent.remove(number);
             }
         }
         // Send the queries that were just added.

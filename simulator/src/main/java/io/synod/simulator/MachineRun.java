@@ -33,17 +33,12 @@ public final class MachineRun
         options = plan.options();
         cluster = new SimCluster(options, application, null);
         final FaultInjector injector = new FaultInjector(cluster);
-        for (final Fault fault : plan.faults())
-        {
-            if (isKept.test(fault.number()))
+        plan.faults().stream().filter(fault -> isKept.test(fault.number()))
+            .forEach(fault -> cluster.events.after(fault.timeNs(), () ->
             {
-                cluster.events.after(fault.timeNs(), () ->
-                {
-                    application.onFault(fault);
-                    injector.inject(fault);
-                });
-            }
-        }
+                application.onFault(fault);
+                injector.inject(fault);
+            }));
         plan.commands().forEach(
             commands -> users.add(new SimSubmitter(users.size() + 1, cluster.clients, application, commands)));
         plan.queries().forEach(queries -> users.add(new SimQuerier(users.size() + 1, cluster.clients, application,

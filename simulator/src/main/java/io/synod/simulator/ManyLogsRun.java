@@ -2,6 +2,7 @@
 package io.synod.simulator;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
@@ -22,6 +23,9 @@ public final class ManyLogsRun
     private static final int MAX_NODES = 5;
     private static final int BURST = 70;
     private static final long FOREVER_NS = 1L << 50;
+    private static final Set<Fault.Kind> SHARED_FAULTS = Set.of(
+        Fault.Kind.PAUSE, Fault.Kind.CLOCK_STEP, Fault.Kind.CUT_ONE_WAY, Fault.Kind.CUT, Fault.Kind.CUT_LEADER,
+        Fault.Kind.SHAPE, Fault.Kind.HEAL, Fault.Kind.HEAL_ALL, Fault.Kind.FLAP);
 
     private final SimOptions options;
     private final SimNodes nodes;
@@ -114,7 +118,7 @@ public final class ManyLogsRun
             {
                 nodes.events.after(fault.timeNs(), () -> nodes.all.forEach(node -> node.crash(fault.amount())));
             }
-            else if (isFirst || !isShared(fault.kind()))
+            else if (isFirst || !SHARED_FAULTS.contains(fault.kind()))
             {
                 nodes.events.after(fault.timeNs(), () -> injector.inject(fault));
             }
@@ -124,15 +128,6 @@ public final class ManyLogsRun
             final int memberId = i % options.memberCount();
             nodes.events.after(random.between(0L, options.safetyNs()), () -> log.member(memberId).read());
         }
-    }
-
-    private static boolean isShared(final Fault.Kind kind)
-    {
-        return switch (kind)
-        {
-            case PAUSE, CLOCK_STEP, CUT_ONE_WAY, CUT, CUT_LEADER, SHAPE, HEAL, HEAL_ALL, FLAP -> true;
-            default -> false;
-        };
     }
 
     private void runPhases()
@@ -209,7 +204,6 @@ public final class ManyLogsRun
         }
     }
 
-    /** Cuts the links to a node, from it, or both. */
     private void cutOff(final int memberId, final long others)
     {
         final int directions = random.between(1, 3);

@@ -54,14 +54,9 @@ final class NodeDisk extends SimPart
                 logId -> journals.get(logId).storage);
             return true;
         }
-        catch (final CrashNow died)
+        catch (final CrashNow | StorageFault fault)
         {
-            onFailed.run();
-            return false;
-        }
-        catch (final StorageFault fault)
-        {
-            Violation.check(journals.values().stream().anyMatch(SimDisk::isFull), "S3",
+            Violation.check(fault instanceof CrashNow || journals.values().stream().anyMatch(SimDisk::isFull), "S3",
                 "a sound write-ahead file is refused: " + fault.getMessage());
             onFailed.run();
             return false;
@@ -151,7 +146,6 @@ final class NodeDisk extends SimPart
         return isPowerLost;
     }
 
-    /** Makes the node crash at one of its next operations on the write-ahead file. */
     void crashInside(final int calls)
     {
         crashPoint.arm(calls);

@@ -25,22 +25,12 @@ public final class NodeFaults
     {
         final SimNode node = nodes.get(nodeId);
         final List<SimMember> running = node.members().stream().filter(SimMember::isAlive).toList();
-        final int kind = running.isEmpty() ? 0 : random.between(0, 7);
-        if (kind < 5)
+        switch (running.isEmpty() ? 0 : random.between(0, 7))
         {
-            node.crash(downNs);
-        }
-        else if (kind == 5)
-        {
-            node.disk.crashInside(random.between(1, 8));
-        }
-        else if (kind == 6)
-        {
-            random.pick(running).crashPoint.arm(random.between(1, 37));
-        }
-        else
-        {
-            random.pick(running).disk.fail();
+            case 5 -> node.disk.crashInside(random.between(1, 8));
+            case 6 -> random.pick(running).crashPoint.arm(random.between(1, 37));
+            case 7 -> random.pick(running).disk.fail();
+            default -> node.crash(downNs);
         }
     }
 

@@ -142,13 +142,10 @@ final class SimApplier implements MemberServices
         bridge.onFrame(frame, 0, length);
     }
 
-    /** Whether the state machine has applied every decided slot. */
     boolean isAtEnd()
     {
         return snapshots().appliedThrough() >= replica.decidedThrough();
     }
-
-    // The following methods serve client requests.
 
     @Override
     public void fill(final MemberStatus status)

@@ -165,7 +165,6 @@ final class SimClient extends SimPolled implements AckHandler
             core.outcomeOf(requestId) == Appender.UNKNOWN, "I14", "another outcome than was told", requestId);
     }
 
-    /** Removes the oldest pending request, and checks that outcomes arrive in request order, one per request. */
     private Request next(final long requestId)
     {
         final Request request = requests.poll();

@@ -163,13 +163,11 @@ final class SimClientService implements ResponseLinks, Feeds
         return service != null;
     }
 
-    /** Schedules a step of the member, in which it polls its clients. */
     void wake()
     {
         cluster.member(memberId).input(this::poll);
     }
 
-    /** Passes the requests that have arrived to the service. */
     void poll()
     {
         for (int i = 0; i < links.size(); i++)
@@ -200,7 +198,6 @@ final class SimClientService implements ResponseLinks, Feeds
         }
     }
 
-    /** Handles a frame with digests of a peer's state. */
     void onDigests(final DirectBuffer frame, final int length)
     {
         if (applier != null)
@@ -237,7 +234,6 @@ final class SimClientService implements ResponseLinks, Feeds
         return applier == null ? null : applier.snapshots();
     }
 
-    /** Whether the state machine, if any, has applied every slot that this member knows to be decided. */
     boolean hasAppliedAll()
     {
         return applier == null || applier.isAtEnd();

@@ -78,7 +78,6 @@ final class SimClients
         return ++instances;
     }
 
-    /** Injects a fault into a client, or into the link between the client and a member. */
     void inject(final Fault fault)
     {
         final SimParticipant who = all.get((fault.other() & 0xffff) % all.size());
@@ -96,13 +95,11 @@ final class SimClients
         }
     }
 
-    /** Adds a client that is neither an appender nor a subscriber. */
     void add(final SimParticipant client)
     {
         all.add(client);
     }
 
-    /** Restarts the clients that append or read, after the cluster has been restored from a backup. */
     void restore()
     {
         checker.restore();
@@ -112,7 +109,6 @@ final class SimClients
             .forEach(SimParticipant::crash);
     }
 
-    /** Ends the fault phase: clients send no new requests, and all their links are healed. */
     void finish()
     {
         positions.finish();
@@ -121,14 +117,12 @@ final class SimClients
         all.forEach(SimParticipant::finish);
     }
 
-    /** Stops all appenders and subscribers permanently. */
     void leave()
     {
         appenders.forEach(SimPolled::leave);
         subscribers.forEach(SimPolled::leave);
     }
 
-    /** Whether every request has an outcome, and every subscriber has read the whole log. */
     boolean isSatisfied()
     {
         return appenders.stream().allMatch(SimClient::isIdle) &&

@@ -49,7 +49,6 @@ final class SimCluster
     /** Increases with each restore from a backup, so that clients can detect that the cluster was replaced. */
     long formation = 1;
 
-    /** Creates a cluster in which each member has its own machine. */
     SimCluster(final SimOptions options, final MachineSource application, final Consumer<String> lines)
     {
         this(options, application, null, 0, null, lines);
@@ -150,27 +149,23 @@ final class SimCluster
             chosen.names(member.memberId, member.origin.digest());
     }
 
-    /** The members that {@linkplain #isIn must converge}, given the set {@code core} of healed members. */
     Stream<SimMember> membersOf(final long core)
     {
         return members.stream().filter(member -> isIn(core, member));
     }
 
-    /** The members that satisfy a predicate, as a {@link MemberSet}. */
     long setOf(final Predicate<SimMember> test)
     {
         return members.stream().filter(test).mapToLong(member -> MemberSet.of(member.memberId))
             .reduce(MemberSet.EMPTY, (a, b) -> a | b);
     }
 
-    /** Of the members that think they lead, the one with the highest ballot. */
     Optional<SimMember> leader()
     {
         return members.stream().filter(SimMember::leads)
             .max(Comparator.comparingLong(member -> member.replica().leaderBallot()));
     }
 
-    /** Describes the clients and the members that must converge, for a failure report. */
     String describe(final long core)
     {
         final StringBuilder text = new StringBuilder("not converged").append(clients.describe());

@@ -181,15 +181,9 @@ final class SimDisk extends SimPart
         return mayRefuse;
     }
 
-    /** Runs after each step: prepares a segment, and starts an fsync if one is needed and none is in flight. */
     void work()
     {
         mapped.syncer().makeSegment(events.nowNs());
-        startSync();
-    }
-
-    private void startSync()
-    {
         if (isForcing || durableRecords == ends.size())
         {
             return;
@@ -292,7 +286,6 @@ final class SimDisk extends SimPart
         return isForcing;
     }
 
-    /** Reduces the journal's capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
         capacity = options.disks().size() - othersLength;
@@ -320,8 +313,6 @@ final class SimDisk extends SimPart
     {
         return isFull;
     }
-
-    /** Clears all faults except a full disk. */
 
     void mend()
     {

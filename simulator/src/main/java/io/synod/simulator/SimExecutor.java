@@ -50,13 +50,6 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return new SimFuture<>(this);
     }
 
-    /** Reports an exception that would otherwise be visible only in the task's future. */
-    void onTaskFailed(final Throwable thrown)
-    {
-        process.onTaskFailed(thrown);
-        onOutcome(thrown);
-    }
-
     /**
      * Called when a future of this executor completes. An AssertionError fails the run, even if the future is never
      * read.
@@ -219,7 +212,6 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return isShutdown;
     }
 
-    /** Does not wait. */
     @Override
     public boolean awaitTermination(final long timeout, final TimeUnit unit)
     {

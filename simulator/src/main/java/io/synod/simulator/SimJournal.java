@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -93,8 +94,10 @@ final class SimJournal implements Journal
         return onAppended.applyAsLong(end);
     }
 
-    private long appended(final long end, final Runnable inMemory)
+    private long append(final LongSupplier onDisk, final Runnable inMemory)
     {
+        crashPoint.onCall();
+        final long end = onDisk.getAsLong();
         if (end != FULL)
         {
             inMemory.run();
@@ -105,46 +108,39 @@ final class SimJournal implements Journal
     @Override
     public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        crashPoint.onCall();
-        return appended(
-            mapped.appendAccept(chainFrom, recoveryEnd, entry), () ->
-            memory.appendAccept(chainFrom, recoveryEnd, entry));
+        return append(() -> mapped.appendAccept(chainFrom, recoveryEnd, entry),
+            () -> memory.appendAccept(chainFrom, recoveryEnd, entry));
     }
 
     @Override
     public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendReAccept(ballot, chainFrom, recoveryEnd, slot),
+        return append(() -> mapped.appendReAccept(ballot, chainFrom, recoveryEnd, slot),
             () -> memory.appendReAccept(ballot, chainFrom, recoveryEnd, slot));
     }
 
     @Override
     public long appendDecidedEntry(final Entry entry)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendDecidedEntry(entry), () -> memory.appendDecidedEntry(entry));
+        return append(() -> mapped.appendDecidedEntry(entry), () -> memory.appendDecidedEntry(entry));
     }
 
     @Override
     public long appendPromise(final long ballot)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendPromise(ballot), () -> memory.appendPromise(ballot));
+        return append(() -> mapped.appendPromise(ballot), () -> memory.appendPromise(ballot));
     }
 
     @Override
     public long appendDecidedMark(final long decidedThrough)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendDecidedMark(decidedThrough), () -> memory.appendDecidedMark(decidedThrough));
+        return append(() -> mapped.appendDecidedMark(decidedThrough), () -> memory.appendDecidedMark(decidedThrough));
     }
 
     @Override
     public long appendState(final AcceptorState state)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendState(state), () -> memory.appendState(state));
+        return append(() -> mapped.appendState(state), () -> memory.appendState(state));
     }
 
     @Override
@@ -162,8 +158,7 @@ final class SimJournal implements Journal
     @Override
     public long appendSnapshot(final long ballot, final long slot)
     {
-        crashPoint.onCall();
-        return appended(mapped.appendSnapshot(ballot, slot), () -> memory.appendSnapshot(ballot, slot));
+        return append(() -> mapped.appendSnapshot(ballot, slot), () -> memory.appendSnapshot(ballot, slot));
     }
 
     @Override
@@ -173,7 +168,6 @@ final class SimJournal implements Journal
         memory.dropThrough(slot);
     }
 
-    /** Removes old slots from both journals. */
     void truncate(final long throughSlot, final long neededPosition)
     {
         if (mapped.truncate(throughSlot, neededPosition))
@@ -357,7 +351,6 @@ final class SimJournal implements Journal
         }
     }
 
-    /** Returns the next record of the reference journal, and checks that the replayed record matches it. */
     private MemoryRecord expect(final Predicate<MemoryRecord> isSame)
     {
         Violation.check(replayed < memory.records().size(), "S1", "a record comes back that was never appended, or cut",

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.List;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.codecs.client.AppendAtomicDecoder;
@@ -39,6 +41,7 @@ final class SimLink extends SimPart
     private final SimStream requests;
     private final SimStream answers;
     private final SimStream commands;
+    private final List<SimStream> streams;
     private boolean isClientThere = true;
     private boolean isCalm;
     private boolean isCut;
@@ -60,6 +63,7 @@ final class SimLink extends SimPart
         requests = new SimStream(length);
         answers = new SimStream(length);
         commands = new SimStream(length);
+        streams = List.of(requests, answers, commands);
         connectLater();
     }
 
@@ -242,37 +246,28 @@ final class SimLink extends SimPart
     }
 
     /**
-     * Drops frames in flight without either side noticing. The bits of {@code streams} select requests (1), answers (2)
-     * and commands (4).
+     * Drops frames in flight without either side noticing. The bits of {@code selected} select requests (1), answers
+     * (2) and commands (4).
      */
-    void loseSilently(final int streams)
+    void loseSilently(final int selected)
     {
-        if ((streams & 1) != 0)
+        for (int i = 0; i < streams.size(); i++)
         {
-            requests.lose(random.between(0, requests.size()));
-        }
-        if ((streams & 2) != 0)
-        {
-            answers.lose(random.between(0, answers.size()));
-        }
-        if ((streams & 4) != 0)
-        {
-            commands.lose(random.between(0, commands.size()));
+            if ((selected >> i & 1) != 0)
+            {
+                streams.get(i).lose(random.between(0, streams.get(i).size()));
+            }
         }
     }
 
-    /** Heals the link and disables its faults. */
     void calm()
     {
         isCalm = true;
-        requests.widen(CALM_LENGTH);
-        answers.widen(CALM_LENGTH);
-        commands.widen(CALM_LENGTH);
+        streams.forEach(stream -> stream.widen(CALM_LENGTH));
         heal();
         connectLater();
     }
 
-    /** The number of frames in flight on each stream. */
     String describe()
     {
         return "(" + requests.size() + ", " + answers.size() + ", " + commands.size() + (isConnected ? ")" : ") lost");
@@ -281,9 +276,7 @@ final class SimLink extends SimPart
     private void breakOff()
     {
         isConnected = false;
-        requests.lose(0);
-        answers.lose(0);
-        commands.lose(0);
+        streams.forEach(stream -> stream.lose(0));
         noticeLater();
     }
 

@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.synod.client.MemberLinks;
 import io.synod.client.Members;
@@ -38,10 +39,9 @@ final class SimLinks implements MemberLinks
         final List<SimMember> members = clients.cluster.members;
         this.connectionId = connectionId;
         isNamedLog = members.get(0).clientSide.isNamedLog();
-        memberIds = new int[members.size()];
+        memberIds = IntStream.range(0, members.size()).toArray();
         for (int i = 0; i < memberIds.length; i++)
         {
-            memberIds[i] = i;
             final SimClientService side = members.get(i).clientSide;
             final SimLink link = new SimLink(clients, random, side, connectionId);
             side.attach(link);
@@ -123,7 +123,6 @@ final class SimLinks implements MemberLinks
         links.forEach(link -> link.pollCommands(commands));
     }
 
-    /** Describes for a failure report which members are connected, and which are serving. */
     String describe(final Members known)
     {
         final StringBuilder text = new StringBuilder(" members");

@@ -30,10 +30,6 @@ final class SimLog implements ProgramLog, ClientListener
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Unsent(int number, byte[] command, boolean wantsAnswer)
     {
-        private boolean trySend(final SimSession session)
-        {
-            return wantsAnswer ? session.submit(number, command) : session.append(number, command);
-        }
     }
 
     private final SimProgram program;
@@ -189,7 +185,8 @@ final class SimLog implements ProgramLog, ClientListener
             return;
         }
         session.poll(nowNs);
-        while (!unsent.isEmpty() && unsent.peek().trySend(session))
+        while (!unsent.isEmpty() &&
+            session.offer(unsent.peek().number, unsent.peek().command, unsent.peek().wantsAnswer))
         {
             unsent.remove();
         }
@@ -263,8 +260,6 @@ final class SimLog implements ProgramLog, ClientListener
         final SimFuture<?> future = sequences.containsKey(number) ? sequences.remove(number) : answers.remove(number);
         process.after(0, () -> future.completeExceptionally(reason));
     }
-
-    // The following methods are unsupported, because they need a thread.
 
     private static UnsupportedOperationException needsThread(final String method)
     {

@@ -119,8 +119,6 @@ final class SimMember extends SimPart
         return backup[0];
     }
 
-    // The following methods crash and restart the member.
-
     /** Handles a fault in the middle of a step. On a shared disk the fault stops the node, as in production. */
     void fail(final long meanDownNs)
     {
@@ -166,7 +164,6 @@ final class SimMember extends SimPart
         });
     }
 
-    /** Crashes the machine and corrupts a durable record. */
     void rot(final long downNs, final boolean isHeader)
     {
         if (isAlive)
@@ -176,7 +173,6 @@ final class SimMember extends SimPart
         }
     }
 
-    /** Stops the machine permanently. */
     void dieForGood()
     {
         isDeadForGood = true;
@@ -338,7 +334,6 @@ final class SimMember extends SimPart
         input(() -> isReading = true);
     }
 
-    /** Runs an input and then, usually, the duty cycle. A paused machine queues the input until it resumes. */
     void input(final Runnable input)
     {
         if (!isAlive)
@@ -382,7 +377,6 @@ final class SimMember extends SimPart
         });
     }
 
-    /** Updates the free space of the journal and of the snapshots, which share one disk. */
     private void shareDisk()
     {
         if (options.disks().isLimited())
@@ -426,30 +420,25 @@ final class SimMember extends SimPart
 
     void onFrame(final DirectBuffer frame, final int length)
     {
+        input(() -> dispatch(frame, length));
+    }
+
+    private void dispatch(final DirectBuffer frame, final int length)
+    {
         final int templateId = PeerAdapter.templateId(frame, 0, length);
         if (SnapshotAdapter.takes(templateId))
         {
-            input(() -> snapshots.onFrame(frame, length));
+            snapshots.onFrame(frame, length);
         }
         else if (templateId == DigestAdapter.TEMPLATE_ID)
         {
-            input(() -> clientSide.onDigests(frame, length));
+            clientSide.onDigests(frame, length);
         }
-        else
-        {
-            input(() -> onPeerFrame(frame, length));
-        }
-    }
-
-    private void onPeerFrame(final DirectBuffer frame, final int length)
-    {
-        if (adapter.onFrame(frame, 0, length) && wire.network().isMeasured())
+        else if (adapter.onFrame(frame, 0, length) && wire.network().isMeasured())
         {
             replica.onTraffic(adapter.senderId());
         }
     }
-
-    // The following methods inject and clear faults.
 
     void pause(final long durationNs)
     {
@@ -468,7 +457,6 @@ final class SimMember extends SimPart
         return node == null ? events.nowNs() < pausedUntilNs : node.isPaused();
     }
 
-    /** Processes the inputs that were queued during the pause, in order. */
     private void resume()
     {
         while (isAlive && !isPaused() && !waiting.isEmpty())
@@ -477,14 +465,12 @@ final class SimMember extends SimPart
         }
     }
 
-    /** Clears all faults of this machine. */
     void mend()
     {
         disk.freeSpace();
         mendExceptFullDisk();
     }
 
-    /** Clears all faults of this machine except a full disk. */
     void mendExceptFullDisk()
     {
         isMended = true;
@@ -560,7 +546,7 @@ final class SimMember extends SimPart
             " follows " + Ballot.toString(replica.leaderBallot()) + (view.isLeaderAlive() ? " alive" : "") +
             " chain " + Ballot.toString(view.chainBallot()) + " [" + view.chainFrom() + ", " +
             view.acceptedThrough() + "] decided " + replica.decidedThrough() +
-            " kept " + snapshots.firstSlotKept() +
+            " kept " + snapshots.journal().firstSlotKept() +
             (disk.isAllDurable() ? "" : " not durable") + " " + view.describeElection();
     }
 }

@@ -80,7 +80,6 @@ final class SimNetwork extends SimPart
         return true;
     }
 
-    /** Delivers bytes once, twice, or never. */
     void carry(final int from, final int to, final byte[] datagram)
     {
         final boolean isCalmLink = isCalm(from, to);
@@ -166,7 +165,6 @@ final class SimNetwork extends SimPart
         heal(MemberSet.ofFirst(isUp.length));
     }
 
-    /** Partitions the network into one of the {@link Shapes}. */
     void shape(final int shape, final int centre)
     {
         final int n = isUp.length;

@@ -77,7 +77,6 @@ final class SimNode extends SimPart implements LogClient.Owner
         }
     }
 
-    /** The journals of the named logs, by log id. */
     private Map<Integer, SimDisk> journals()
     {
         final Map<Integer, SimDisk> journals = new TreeMap<>();
@@ -86,13 +85,11 @@ final class SimNode extends SimPart implements LogClient.Owner
         return journals;
     }
 
-    /** Crashes in the middle of an operation, and restarts soon. */
     void fail()
     {
         crash(random.exponential(options.timing().leaderTimeoutNs()));
     }
 
-    /** Crashes, and stays down until the next {@link #start}. */
     void shutDown()
     {
         crash(0);
@@ -170,7 +167,6 @@ final class SimNode extends SimPart implements LogClient.Owner
         input(() -> replicas.onPulseFrame(frame, 0, length));
     }
 
-    /** Runs an input and then, usually, the duty cycle. A paused node queues the input until it resumes. */
     void input(final Runnable input)
     {
         if (isAlive() && isPaused())

@@ -52,7 +52,6 @@ final class SimNodes
         return log;
     }
 
-    /** The totals of all logs. */
     SimReport report(final long seed, final String failure)
     {
         final SimReport ofNodes = new SimReport(seed, failure, trace.digest(), events.nowNs(), 0, 0, 0,

@@ -138,13 +138,9 @@ final class SimOperator
     /** Whether a machine has durably stored everything that was decided before the current membership. */
     private static boolean isSettled(final SimMember member, final Membership now)
     {
-        if (member.replica() == null)
-        {
-            // The member has not started yet.
-            return false;
-        }
-        final ReplicaView view = member.replica().view();
-        return view.group().epoch() == now.epoch() &&
+        // A member that has not started yet has no replica.
+        final ReplicaView view = member.replica() == null ? null : member.replica().view();
+        return view != null && view.group().epoch() == now.epoch() &&
             view.markedThrough() >= view.group().fromSlot() && view.durablePosition() >= view.markPosition();
     }
 
@@ -173,13 +169,10 @@ final class SimOperator
     private boolean knowsNobody(final int memberId, final Group group)
     {
         final long peers = MemberSet.without(group.membership().members(), memberId);
-        int known = 0;
-        for (int id = MemberSet.first(peers); id != MemberSet.NOBODY; id = MemberSet.next(peers, id))
-        {
-            final boolean hasLeft = cluster.member(id).isDeadForGood() && !cluster.chosen.membership().isMember(id);
-            known += group.digest(id) == cluster.member(id).origin.digest() && !hasLeft ? 1 : 0;
-        }
-        return known == 0 && peers != MemberSet.EMPTY;
+        return peers != MemberSet.EMPTY && cluster.members.stream()
+            .filter(peer -> MemberSet.contains(peers, peer.memberId))
+            .filter(peer -> !peer.isDeadForGood() || cluster.chosen.membership().isMember(peer.memberId))
+            .noneMatch(peer -> group.digest(peer.memberId) == peer.origin.digest());
     }
 
     private void admit(final int memberId)

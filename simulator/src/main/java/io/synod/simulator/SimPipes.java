@@ -99,7 +99,6 @@ final class SimPipes extends SimPart
         }
     }
 
-    /** Queues a frame, or returns false if the queue is full or the receiver is down. */
     boolean send(final int from, final int to, final byte[] frame)
     {
         final Pipe pipe = pipes[from][to];
@@ -173,7 +172,6 @@ final class SimPipes extends SimPart
         });
     }
 
-    /** Resets the streams of a member that has started or crashed. */
     void onStartOrCrash(final int memberId, final boolean isAlive)
     {
         generations[memberId]++;

@@ -21,7 +21,6 @@ abstract class SimPolled extends SimPart implements SimParticipant
         clock = new SimClock(options, events, random);
     }
 
-    /** Starts polling the client, at about this interval. */
     final void pollEvery(final long pauseNs)
     {
         events.after(random.between(pauseNs / 2, 3 * pauseNs / 2), () ->
@@ -39,7 +38,6 @@ abstract class SimPolled extends SimPart implements SimParticipant
         }
     }
 
-    /** Runs one duty cycle of the client. */
     abstract void poll(long nowNs);
 
     /** Starts a new client, with new links and no pending requests. */

@@ -37,7 +37,6 @@ final class SimPositionSaver
         return links;
     }
 
-    /** Starts a new client, which asks for the subscription's saved position. */
     void start()
     {
         links = clients.newLinks(random);
@@ -72,7 +71,10 @@ final class SimPositionSaver
         links.pollReplies();
         if (wasWaiting && !saver.isWaiting())
         {
-            check(position());
+            final long decided = clients.order.positions().positionOf(name);
+            Violation.check(position() >= requested && position() >= confirmed && position() <= decided, "I15",
+                "a position is told that is not saved", position(), requested, confirmed, decided);
+            confirmed = position();
         }
         final boolean isDue = saver.isWaiting() ?
             nextSequence > requested && random.chance(REPLACE_CHANCE) :
@@ -82,13 +84,5 @@ final class SimPositionSaver
             save(nextSequence);
         }
         core.work();
-    }
-
-    private void check(final long position)
-    {
-        final long decided = clients.order.positions().positionOf(name);
-        Violation.check(position >= requested && position >= confirmed && position <= decided, "I15",
-            "a position is told that is not saved", position, requested, confirmed, decided);
-        confirmed = position;
     }
 }

@@ -29,7 +29,6 @@ public final class SimProcess implements SimExecutor.Owner
     private long pausedUntilNs;
     private int scheduled;
 
-    /** Creates a process that starts at once. */
     SimProcess(final SimProgram program)
     {
         this.program = program;
@@ -184,7 +183,6 @@ public final class SimProcess implements SimExecutor.Owner
         events.after(durationNs, this::resume);
     }
 
-    /** Runs the actions that became due during the pause. */
     private void resume()
     {
         if (isAlive && !isPaused())
@@ -197,7 +195,6 @@ public final class SimProcess implements SimExecutor.Owner
         }
     }
 
-    /** Ends all faults of this process. */
     void calm()
     {
         log.calm();
@@ -208,7 +205,6 @@ public final class SimProcess implements SimExecutor.Owner
         }
     }
 
-    /** Kills the process: none of its tasks runs any more, and its log delivers no more results. */
     void die()
     {
         isAlive = false;
@@ -221,7 +217,6 @@ public final class SimProcess implements SimExecutor.Owner
         return log.linksTo(memberId);
     }
 
-    /** Whether the program has no request in flight and no scheduled task to wait for. */
     boolean isIdle()
     {
         return ending != null && scheduled == 0 && late.isEmpty() && !log.isWaiting();

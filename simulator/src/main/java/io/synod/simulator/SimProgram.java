@@ -19,7 +19,6 @@ final class SimProgram implements SimParticipant
     private boolean isCalm;
     private boolean isAtEnd;
 
-    /** Creates a client that starts either immediately or after a random delay. */
     SimProgram(final int client, final SimClients clients, final Application application)
     {
         this.client = client;

@@ -42,18 +42,13 @@ final class SimQuerier extends SimUser
         session.poll(nowNs);
         while (!session.isAsking() && asked < queries.size() && tryBegin())
         {
-            ask(queries.get(asked));
-        }
-    }
-
-    private void ask(final byte[] query)
-    {
-        asked++;
-        if (query != null)
-        {
-            final Consistency consistency = hasAnyConsistency ? anyConsistency() : Consistency.LINEARIZABLE;
-            application.onQuery(client, asked, query, consistency);
-            session.ask(asked, query, consistency);
+            final byte[] query = queries.get(asked++);
+            if (query != null)
+            {
+                final Consistency consistency = hasAnyConsistency ? anyConsistency() : Consistency.LINEARIZABLE;
+                application.onQuery(client, asked, query, consistency);
+                session.ask(asked, query, consistency);
+            }
         }
     }
 

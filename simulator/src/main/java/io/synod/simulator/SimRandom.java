@@ -45,7 +45,6 @@ final class SimRandom
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** An exponentially distributed waiting time with the given mean. */
     long exponential(final long meanNs)
     {
         return (long)(-StrictMath.log1p(-random.nextDouble()) * meanNs);

@@ -43,7 +43,6 @@ final class SimReleases extends SimRoutine
         }
     }
 
-    /** The last sequence that the applications of all members of this group have released. */
     long releasedByAll(final Group group)
     {
         final long known = group.membership().members();

@@ -34,7 +34,6 @@ public record SimReport(
     long memberships,
     boolean leaderLate)
 {
-    /** The report of a run that has not executed anything. */
     static SimReport empty(final long seed, final String failure)
     {
         return new SimReport(seed, failure, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false);

@@ -3,7 +3,6 @@ package io.synod.simulator;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 
 import org.agrona.DirectBuffer;
 
@@ -40,11 +39,10 @@ final class SimRestores
      */
     void begin(final long delayNs)
     {
-        final Optional<SimMember> source = cluster.members.stream()
+        final DirectBuffer backup = cluster.members.stream()
             .filter(member -> phase % 2 == 0 && member.isAlive() && !member.isPaused() &&
                 member.replica().decidedThrough() == cluster.chosen.decidedThrough())
-            .findFirst();
-        final DirectBuffer backup = source.map(SimMember::backUp).orElse(null);
+            .findFirst().map(SimMember::backUp).orElse(null);
         final BackupSummary summary = backup == null ? null : check(backup);
         if (summary != null)
         {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
@@ -9,6 +10,7 @@ import io.synod.protocol.InvariantViolation;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.quorum.Membership;
+import io.synod.replica.Replica;
 import io.synod.simulator.check.Violation;
 
 /**
@@ -45,16 +47,6 @@ public final class SimRun
         random = new SimRandom(options.seed(), "simulation");
     }
 
-    private SimRun(final SimOptions options, final IntPredicate isKept, final Consumer<String> lines)
-    {
-        this(new SimCluster(options, null, lines));
-        final FaultInjector injector = new FaultInjector(cluster);
-        for (final Fault fault : FaultPlan.draw(options, isKept))
-        {
-            cluster.events.after(fault.timeNs(), () -> injector.inject(fault));
-        }
-    }
-
     public static SimReport run(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null);
@@ -69,7 +61,6 @@ public final class SimRun
         return run(options, isKept, lines, cluster -> {});
     }
 
-    /** Runs a seed with members that encrypt their frames. */
     static SimReport runWithKeys(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
@@ -92,8 +83,12 @@ public final class SimRun
         String failure = null;
         try
         {
-            simulation = new SimRun(options, isKept, lines);
-            setUp.accept(simulation.cluster);
+            final SimCluster cluster = new SimCluster(options, null, lines);
+            final FaultInjector injector = new FaultInjector(cluster);
+            FaultPlan.draw(options, isKept)
+                .forEach(fault -> cluster.events.after(fault.timeNs(), () -> injector.inject(fault)));
+            simulation = new SimRun(cluster);
+            setUp.accept(cluster);
             simulation.run();
         }
         catch (final RuntimeException | AssertionError | InvariantViolation | StackOverflowError |
@@ -198,7 +193,6 @@ public final class SimRun
         return full & ~core & ~options.disks().rotten();
     }
 
-    /** Frees the full disks, and waits until their members have caught up. */
     private void freeSpace(final long core)
     {
         final long full = fullDisksOutside(core);
@@ -233,17 +227,10 @@ public final class SimRun
      */
     private long longestRecovery()
     {
-        long last = 0;
-        long leastDecided = Long.MAX_VALUE;
-        for (final SimMember member : cluster.members)
-        {
-            if (member.isAlive())
-            {
-                last = Math.max(last, member.replica().view().acceptedThrough());
-                leastDecided = Math.min(leastDecided, member.replica().decidedThrough());
-            }
-        }
-        return Math.max(0, last - leastDecided);
+        final List<Replica> alive =
+            cluster.members.stream().filter(SimMember::isAlive).map(SimMember::replica).toList();
+        final long last = alive.stream().mapToLong(replica -> replica.view().acceptedThrough()).max().orElse(0);
+        return Math.max(0, last - alive.stream().mapToLong(Replica::decidedThrough).min().orElse(last));
     }
 
     /**

@@ -120,21 +120,16 @@ final class SimSession implements AckHandler
         core.work();
     }
 
-    /** Offers a command that needs only an acknowledgement. Returns false without a session or capacity. */
-    boolean append(final int number, final byte[] command)
+    /**
+     * Offers a command. Without {@code wantsAnswer}, it needs only an acknowledgement. Returns false without a session
+     * or capacity.
+     */
+    boolean offer(final int number, final byte[] command, final boolean wantsAnswer)
     {
-        return add(core.offer(new UnsafeBuffer(command), 0, command.length), new Request(number, false));
-    }
-
-    /** As {@link #append}, but also asks for the state machine's answer. */
-    boolean submit(final int number, final byte[] command)
-    {
-        return add(core.submit(new UnsafeBuffer(command), 0, command.length), new Request(number, true));
-    }
-
-    private boolean add(final long requestId, final Request request)
-    {
-        return requestId > 0 && requests.add(request);
+        final UnsafeBuffer bytes = new UnsafeBuffer(command);
+        final long requestId =
+            wantsAnswer ? core.submit(bytes, 0, command.length) : core.offer(bytes, 0, command.length);
+        return requestId > 0 && requests.add(new Request(number, wantsAnswer));
     }
 
     void ask(final int number, final byte[] query, final Consistency consistency)
@@ -151,14 +146,12 @@ final class SimSession implements AckHandler
         }
     }
 
-    /** Requests that the session be closed, without waiting for a response. */
     void close()
     {
         core.closeSession();
         core.members().disconnect();
     }
 
-    /** Number of commands that the client waits for. */
     long waiting()
     {
         return requests.stream().filter(request -> !request.hasEnded()).count();

@@ -89,7 +89,6 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    /** Opens the snapshots that survived the last crash. */
     LogState open()
     {
         isDead = false;
@@ -100,7 +99,6 @@ final class SimSnapshots extends SimPart
         return SnapshotSections.newestLog(store);
     }
 
-    /** The snapshot store that was opened at the last start. */
     SnapshotStore store()
     {
         return store;
@@ -218,7 +216,6 @@ final class SimSnapshots extends SimPart
         return disk.used();
     }
 
-    /** Reduces the snapshots' capacity by the space that other files use on the same disk. */
     void share(final long othersLength)
     {
         disk.capacity(options.disks().size() - othersLength);
@@ -273,11 +270,6 @@ final class SimSnapshots extends SimPart
     void onAppend(final MemoryRecord record)
     {
         installs += record.type() == MemoryRecord.Type.SNAPSHOT ? 1 : 0;
-    }
-
-    long firstSlotKept()
-    {
-        return journal.firstSlotKept();
     }
 
     long truncations()

@@ -26,7 +26,6 @@ final class SimStream
         this.capacity = capacity;
     }
 
-    /** Raises the capacity to at least this many frames. */
     void widen(final int newCapacity)
     {
         capacity = Math.max(capacity, newCapacity);
@@ -45,7 +44,6 @@ final class SimStream
         return lastArrivalNs;
     }
 
-    /** Inserts a corrupted copy of the last frame before that frame. */
     void corrupt(final SimRandom random)
     {
         final Frame good = inFlight.removeLast();
@@ -72,7 +70,6 @@ final class SimStream
         inFlight.remove();
     }
 
-    /** Drops all but the oldest {@code kept} frames. */
     void lose(final int kept)
     {
         while (inFlight.size() > kept)

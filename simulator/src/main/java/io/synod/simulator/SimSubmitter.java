@@ -53,7 +53,7 @@ final class SimSubmitter extends SimUser
     private boolean offer()
     {
         final byte[] command = commands.get(offered);
-        final boolean isSent = command != null && session.submit(offered + 1, command);
+        final boolean isSent = command != null && session.offer(offered + 1, command, true);
         if (isSent)
         {
             application.onCommand(client, offered + 1, command);

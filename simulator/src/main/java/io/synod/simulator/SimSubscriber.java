@@ -102,7 +102,6 @@ final class SimSubscriber extends SimPolled implements CommandHandler
         }
     }
 
-    /** Whether the subscriber has read the whole log, or is waiting at a start position beyond the end. */
     boolean isAtEnd()
     {
         return core != null && expected > clients.order.commandCount();

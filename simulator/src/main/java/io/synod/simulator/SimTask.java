@@ -56,7 +56,8 @@ final class SimTask<V> extends FutureTask<V> implements RunnableScheduledFuture<
     @Override
     protected void setException(final Throwable thrown)
     {
-        executor.onTaskFailed(thrown);
+        executor.process.onTaskFailed(thrown);
+        executor.onOutcome(thrown);
         super.setException(thrown);
     }
 

@@ -37,13 +37,11 @@ abstract class SimUser extends SimPolled
         });
     }
 
-    /** Whether client faults may still be injected. */
     boolean hasFaults()
     {
         return !isDone && options.clients().faults() > 0;
     }
 
-    /** Returns whether the next request is due, and if so schedules the one after it. */
     boolean tryBegin()
     {
         if (!isDone && events.nowNs() < dueNs)
@@ -54,7 +52,6 @@ abstract class SimUser extends SimPolled
         return true;
     }
 
-    /** Whether all requests have been sent and answered. */
     abstract boolean isAtEnd();
 
     @Override
@@ -74,7 +71,6 @@ abstract class SimUser extends SimPolled
         return "client " + client + links.describe(session.core.members());
     }
 
-    /** Creates new links to the members. They are reliable if the fault phase is over. */
     void connect()
     {
         links = clients.newLinks(random);

@@ -22,7 +22,6 @@ record SimWire(int memberId, SimNetwork network, Trace trace) implements FrameSi
         return network.send(memberId, to, frame);
     }
 
-    /** Copies the two parts of a frame into one array. */
     static byte[] join(
         final DirectBuffer head, final int headLength, final DirectBuffer body, final int offset, final int length)
     {

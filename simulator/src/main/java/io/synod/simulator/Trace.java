@@ -117,7 +117,6 @@ final class Trace
             view.leaderRecoveryEnd());
     }
 
-    /** Traces an advance of the member's decided slot. */
     void decided(final int memberId, final Replica replica)
     {
         final Membership membership = replica.view().membership();
@@ -157,7 +156,6 @@ final class Trace
         mix(hash);
     }
 
-    /** Adds the member's state after a step to the digest. */
     void state(final int memberId, final Replica replica)
     {
         final ReplicaView view = replica.view();

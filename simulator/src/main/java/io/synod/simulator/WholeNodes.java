@@ -236,7 +236,6 @@ public final class WholeNodes
         log(MAIN_LOG).clients.checkEnd();
     }
 
-    /** Creates a client of a log. The client runs outside the nodes, and never pauses or crashes. */
     LogClient connect(final int logId)
     {
         return new LogClient(this, logId, OUTSIDE, events::after);

@@ -218,24 +218,20 @@ public final class ChosenLog
         }
         chosenOrigin.put(slot, originBallot);
         chosenThrough = Math.max(chosenThrough, slot);
-        change(slot, proposed.get(key(originBallot, slot)));
-        for (final Accepted other : accepted.get((int)slot))
-        {
-            if (other.ballot() > ballot)
-            {
-                checkAfterChosen(slot, other.ballot(), other.originBallot());
-            }
-        }
-    }
-
-    private void change(final long slot, final DirectBuffer description)
-    {
+        final DirectBuffer description = proposed.get(key(originBallot, slot));
         if (description != null)
         {
             final Group next = new Group(description, slot);
             checkQuorumsMeet(membership(), next.membership(), slot);
             checkQuorumsMeet(next.membership(), membership(), slot);
             changes.add(new Change(slot, next));
+        }
+        for (final Accepted other : accepted.get((int)slot))
+        {
+            if (other.ballot() > ballot)
+            {
+                checkAfterChosen(slot, other.ballot(), other.originBallot());
+            }
         }
     }
 

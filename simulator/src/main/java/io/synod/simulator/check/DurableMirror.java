@@ -51,10 +51,7 @@ final class DurableMirror
         switch (record.type())
         {
             case ACCEPT, RE_ACCEPT -> onAccept(record);
-            case DECIDED_ENTRY ->
-            {
-                skipThrough(record.slot());
-            }
+            case DECIDED_ENTRY -> skipThrough(record.slot());
             case SNAPSHOT -> onSnapshot(record.slot());
             default ->
             {

@@ -129,7 +129,11 @@ public final class MemberChecker
         Violation.check(view.promisedBallot() >= promisedBefore, "I2", "the promise falls", memberId,
             view.promisedBallot(), promisedBefore);
         promisedBefore = view.promisedBallot();
-        checkBasic(view);
+        Violation.check(view.chainBallot() <= view.promisedBallot(), "I3", "the chain is above the promise", memberId,
+            view.chainBallot(), view.promisedBallot());
+        Violation.check(view.chainFrom() <= view.acceptedThrough() + 1, "I3", "the chain begins behind its end",
+            memberId, view.chainFrom(), view.acceptedThrough());
+
         if (replica.role() == Role.LEADER && (roleBefore != Role.LEADER || view.ledBallot() != ledBefore))
         {
             usesBallot(view.ledBallot());
@@ -140,14 +144,6 @@ public final class MemberChecker
         roleBefore = replica.role();
         ledBefore = view.ledBallot();
         checkDecided(replica, view, journal);
-    }
-
-    private void checkBasic(final ReplicaView view)
-    {
-        Violation.check(view.chainBallot() <= view.promisedBallot(), "I3", "the chain is above the promise", memberId,
-            view.chainBallot(), view.promisedBallot());
-        Violation.check(view.chainFrom() <= view.acceptedThrough() + 1, "I3", "the chain begins behind its end",
-            memberId, view.chainFrom(), view.acceptedThrough());
     }
 
     private void checkDecided(final Replica replica, final ReplicaView view, final MemoryJournal journal)
@@ -176,7 +172,7 @@ public final class MemberChecker
         }
         decidedBefore = decided;
         order.onSessions(memberId, decided, replica.sessions());
-        order.onPositions(memberId, decided, replica.positions());
+        order.positions().onTable(memberId, decided, decided == order.slotCount(), replica.positions());
     }
 
     /** Checks that a member that stops because of its removal has really been removed. */

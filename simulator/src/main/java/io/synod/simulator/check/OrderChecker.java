@@ -15,7 +15,6 @@ import org.agrona.collections.IntArrayList;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.EntryKind;
-import io.synod.session.SavedPositions;
 import io.synod.session.SessionTable;
 
 /**
@@ -147,14 +146,13 @@ public final class OrderChecker
     {
         if (onDigest(memberId, slot, sessions.digest()) && slot == slots)
         {
-            checkSessions(memberId, slot, sessions);
+            Violation.check(
+                sessions.openSessions() == lastRequestOf.size(), "I13", "sessions that are not those of the order",
+                memberId, slot, sessions.openSessions(), lastRequestOf.size());
+            lastRequestOf.forEach((sessionId, last) -> Violation.check(
+                sessions.expectedRequestId(sessionId) == last + 1, "I13", "a table that is not that of the order",
+                memberId, slot, sessionId, last));
         }
-    }
-
-    /** Checks a member's positions of named subscriptions after it has decided up to {@code slot}. */
-    public void onPositions(final int memberId, final long slot, final SavedPositions table)
-    {
-        positions.onTable(memberId, slot, slot == slots, table);
     }
 
     public ProducerChecker producers()
@@ -177,20 +175,6 @@ public final class OrderChecker
         Violation.check(
             before == null || before == digest, "I13", "another table of sessions at the same slot", memberId, slot);
         return before == null;
-    }
-
-    /**
-     * Compares a member's session table with the table derived from the order. Called for the first member that reaches
-     * a slot.
-     */
-    private void checkSessions(final int memberId, final long slot, final SessionTable sessions)
-    {
-        Violation.check(
-            sessions.openSessions() == lastRequestOf.size(), "I13", "sessions that are not those of the order",
-            memberId, slot, sessions.openSessions(), lastRequestOf.size());
-        lastRequestOf.forEach((sessionId, last) -> Violation.check(
-            sessions.expectedRequestId(sessionId) == last + 1, "I13", "a table that is not that of the order", memberId,
-            slot, sessionId, last));
     }
 
     /** Checks that an acknowledged command, identified by its unique number, is in the log at that sequence. */

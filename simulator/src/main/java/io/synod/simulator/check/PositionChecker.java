@@ -28,7 +28,6 @@ public final class PositionChecker
         return owners;
     }
 
-    /** Applies a newly decided entry that moves or removes a position. */
     void onDecided(final MemoryRecord record)
     {
         final long nextSequence = SubscriptionDescriptor.nextSequence(record.body(), 0);
@@ -56,7 +55,6 @@ public final class PositionChecker
         }
     }
 
-    /** Checks a member's table of positions after it has decided up to {@code slot}. */
     void onTable(final int memberId, final long slot, final boolean isNewest, final SavedPositions table)
     {
         final Long before = digests.putIfAbsent(slot, table.digest());

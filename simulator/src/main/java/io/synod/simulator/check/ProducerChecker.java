@@ -67,7 +67,6 @@ public final class ProducerChecker
         return TAG << TAG_SHIFT | instance << INSTANCE_SHIFT | number;
     }
 
-    /** Whether a command was created by {@link #command}. */
     static boolean isTagged(final long id)
     {
         return id >>> TAG_SHIFT == TAG;
