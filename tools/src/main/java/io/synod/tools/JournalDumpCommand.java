@@ -10,6 +10,7 @@ import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalInspection;
 import io.synod.journal.RecordDescriptor;
+import io.synod.tools.cli.JsonLines;
 
 /** Prints the records of a journal. */
 @Command(
@@ -18,6 +19,8 @@ import io.synod.journal.RecordDescriptor;
     footer = {"", "Exit codes: 0 the journal is readable; 1 it is damaged; 2 usage error."})
 final class JournalDumpCommand extends JournalTool
 {
+    private static final int LINES_BETWEEN_CHECKS = 1000;
+
     @Option(
         names = "--from",
         paramLabel = "SLOT",
@@ -45,55 +48,43 @@ final class JournalDumpCommand extends JournalTool
     {
         if (!isJsonWanted)
         {
-            journal.scan(new Selection(new TextRecordPrinter(out), out));
-            return JournalVerdict.print(journal, out);
+            print(journal, new TextRecordPrinter(out), out);
+            return printVerdict(journal, out);
         }
-        final JsonRecordPrinter printer = new JsonRecordPrinter(out);
-        journal.scan(new Selection(printer, out));
+        final JsonRecordPrinter printer = new JsonRecordPrinter(new JsonLines(out));
+        print(journal, printer, out);
         journal.damages().forEach(printer::onDamage);
-        return JournalVerdict.print(journal, new PrintWriter(PrintWriter.nullWriter()));
+        return printVerdict(journal, new PrintWriter(PrintWriter.nullWriter()));
     }
 
     /** Prints the selected records, up to the limit. */
-    private final class Selection implements InspectionHandler
+    private void print(final JournalInspection journal, final RecordPrinter printer, final PrintWriter out)
     {
-        private static final int LINES_BETWEEN_CHECKS = 1000;
-
-        private final RecordPrinter printer;
-        private final PrintWriter out;
-        private long printed;
-
-        private Selection(final RecordPrinter printer, final PrintWriter out)
+        journal.scan(new InspectionHandler()
         {
-            this.printer = printer;
-            this.out = out;
-        }
+            private long printed;
 
-        @Override
-        public boolean onRecord(final InspectedRecord record)
-        {
-            if (isWanted(record))
+            @Override
+            public boolean onRecord(final InspectedRecord record)
             {
-                printer.onRecord(record);
-                printed++;
-                // Stop if the reader has closed the pipe, as head and less do.
-                return printed < limit && (printed % LINES_BETWEEN_CHECKS != 0 || !out.checkError());
+                final boolean hasSlot =
+                    JournalNames.hasEntry(record.kind()) || record.kind() == RecordDescriptor.DECIDED_MARK;
+                if (fromSlot == 0 || hasSlot && record.entry().slot() >= fromSlot)
+                {
+                    printer.onRecord(record);
+                    printed++;
+                    // Stop if the reader has closed the pipe, as head and less do.
+                    return printed < limit && (printed % LINES_BETWEEN_CHECKS != 0 || !out.checkError());
+                }
+                return true;
             }
-            return true;
-        }
 
-        @Override
-        public boolean onGap(final long position, final long gapLimit)
-        {
-            printer.onGap(position, gapLimit);
-            return true;
-        }
-
-        private boolean isWanted(final InspectedRecord record)
-        {
-            final boolean hasSlot =
-                JournalNames.hasEntry(record.kind()) || record.kind() == RecordDescriptor.DECIDED_MARK;
-            return fromSlot == 0 || hasSlot && record.entry().slot() >= fromSlot;
-        }
+            @Override
+            public boolean onGap(final long position, final long gapLimit)
+            {
+                printer.onGap(position, gapLimit);
+                return true;
+            }
+        });
     }
 }

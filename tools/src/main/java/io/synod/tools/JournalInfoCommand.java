@@ -20,13 +20,6 @@ final class JournalInfoCommand extends JournalTool
     {
         final JournalSummary summary = new JournalSummary();
         journal.scan(summary);
-        printIdentity(journal, out);
-        summary.print(journal, out);
-        return JournalVerdict.print(journal, out);
-    }
-
-    private static void printIdentity(final JournalInspection journal, final PrintWriter out)
-    {
         CommandText.printField(out, "incarnation", journal.incarnation());
         CommandText.printField(out, "cluster", journal.clusterId());
         CommandText.printField(out, "member", journal.memberId());
@@ -37,6 +30,8 @@ final class JournalInfoCommand extends JournalTool
             (journal.isThisBoot() ? ", the current boot of this machine" : ", not the current boot of this machine"));
         CommandText.printField(out, "durability", journal.durability());
         CommandText.printField(out, "durable mark", journal.markedPosition());
+        summary.print(journal, out);
+        return printVerdict(journal, out);
     }
 
     private static String stateOf(final JournalInspection journal)

@@ -45,7 +45,13 @@ final class JournalSummary implements InspectionHandler
         }
         if (JournalNames.hasEntry(record.kind()))
         {
-            onEntry(entry);
+            firstSlot = Math.min(firstSlot, entry.slot());
+            lastSlot = Math.max(lastSlot, entry.slot());
+            if (entry.kind() == EntryKind.BATCH)
+            {
+                firstSequence = Math.min(firstSequence, entry.firstSequence());
+                lastSequence = Math.max(lastSequence, entry.nextSequence() - 1);
+            }
         }
         return true;
     }
@@ -78,17 +84,6 @@ final class JournalSummary implements InspectionHandler
             final long used = usedLimits.getOrDefault(file.name(), file.position()) - file.position();
             out.println("  " + file.name() + "  positions " + file.position() + " to " + file.limit() +
                 "  used " + used);
-        }
-    }
-
-    private void onEntry(final Entry entry)
-    {
-        firstSlot = Math.min(firstSlot, entry.slot());
-        lastSlot = Math.max(lastSlot, entry.slot());
-        if (entry.kind() == EntryKind.BATCH)
-        {
-            firstSequence = Math.min(firstSequence, entry.firstSequence());
-            lastSequence = Math.max(lastSequence, entry.nextSequence() - 1);
         }
     }
 }

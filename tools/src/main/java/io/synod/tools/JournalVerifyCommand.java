@@ -24,7 +24,7 @@ final class JournalVerifyCommand extends JournalTool
     {
         final JournalSummary summary = new JournalSummary();
         journal.scan(summary);
-        final int exitCode = JournalVerdict.print(journal, out);
+        final int exitCode = printVerdict(journal, out);
         out.println((exitCode == Exit.OK ? "sound: " : "damaged: ") + summary.records() + " records in " +
             journal.segments().size() + " segments, up to position " + journal.tailPosition());
         final Path logs = directory().resolveSibling("logs");

@@ -2,7 +2,6 @@
 package io.synod.tools;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 
@@ -14,15 +13,8 @@ import io.synod.protocol.Entry;
 import io.synod.tools.cli.JsonLines;
 
 /** Prints one JSON object per line. Ballots are strings of the form {@code "round.member"}. */
-final class JsonRecordPrinter implements RecordPrinter
+record JsonRecordPrinter(JsonLines lines) implements RecordPrinter
 {
-    private final JsonLines lines;
-
-    JsonRecordPrinter(final PrintWriter out)
-    {
-        lines = new JsonLines(out);
-    }
-
     @Override
     public void onRecord(final InspectedRecord record)
     {

@@ -227,7 +227,7 @@ public final class BackupCommand extends ClientCommand
         throws IOException, InterruptedException
     {
         final Path partial = to.folder == null ? Path.of(to.target + ".partial") : to.folder.partialSet();
-        try (PartialSet directory = new PartialSet(to.target, partial, isReplacing))
+        try (PartialSet directory = new PartialSet(partial))
         {
             final BackupSet set = backup.copyTo(directory);
             final boolean isKeptSeparate = !set.isComplete() && (to.folder != null || Files.exists(to.target));

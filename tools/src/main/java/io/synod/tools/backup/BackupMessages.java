@@ -33,7 +33,6 @@ public final class BackupMessages
             StatusFormat.number(backup.lowestThrough()) + " on";
     }
 
-    /** Lists at most {@code limit} names, and the number of remaining ones. */
     public static String some(final List<String> names, final int limit)
     {
         return String.join(", ", names.subList(0, Math.min(limit, names.size()))) +

@@ -129,7 +129,6 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return Files.isRegularFile(path.resolve(MANIFEST));
     }
 
-    /** Deletes a backup, whether it is a set or a single file. */
     static void deleteAny(final Path backup) throws IOException
     {
         if (Files.isDirectory(backup))

@@ -265,7 +265,6 @@ final class ClusterBackup implements AutoCloseable
         messages.accept(warning);
     }
 
-    /** Describes the copy of the main log. */
     BackupSummary mainSummary()
     {
         return copies.get(0).summary();

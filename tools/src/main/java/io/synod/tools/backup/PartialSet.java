@@ -13,19 +13,15 @@ import io.synod.journal.DiskStorage;
 /** Writes a {@link BackupSet} into a temporary directory, which is renamed once all files are written and synced. */
 public final class PartialSet implements SetOutput, AutoCloseable
 {
-    private final Path target;
     private final Path directory;
-    private final boolean isReplacing;
 
     /**
      * Creates the temporary directory, after deleting what a killed backup has left there. The caller must keep
      * concurrent backups from using this directory.
      */
-    public PartialSet(final Path target, final Path directory, final boolean isReplacing) throws IOException
+    public PartialSet(final Path directory) throws IOException
     {
-        this.target = target;
         this.directory = directory;
-        this.isReplacing = isReplacing;
         if (Files.exists(directory))
         {
             BackupSet.delete(directory);
@@ -39,13 +35,8 @@ public final class PartialSet implements SetOutput, AutoCloseable
         return BackupWriter.create(BackupSet.fileOf(directory, id), false);
     }
 
-    public void finish(final BackupSet set) throws IOException
-    {
-        finish(set, target, isReplacing);
-    }
-
-    /** Finishes the set under a different name than planned, in the same parent directory. */
-    void finish(final BackupSet set, final Path name, final boolean mayReplace) throws IOException
+    /** Writes the manifest, and gives the set its final name, in the same parent directory. */
+    public void finish(final BackupSet set, final Path name, final boolean mayReplace) throws IOException
     {
         set.write(directory);
         final Path former = name.resolveSibling(name.getFileName() + ".old-" + set.writtenMs());

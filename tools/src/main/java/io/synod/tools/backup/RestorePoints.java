@@ -59,7 +59,6 @@ public record RestorePoints(StoredBackup backup)
         return SourceLog.exchangesMessages(log.options()) && backup.set().cut() != BackupSet.Cut.NONE;
     }
 
-    /** Describes the values of {@code --through} that are valid for a log. */
     public String describe(final BackupSet.Log log) throws IOException
     {
         final long last = last(log);
@@ -123,7 +122,6 @@ public record RestorePoints(StoredBackup backup)
         }
     }
 
-    /** Describes how an earlier end of one log affects the other logs. */
     public static String consequenceOf(final BackupSet.Log log)
     {
         final String head = BackupSet.titleOf(log.name()) + " ends at " + log.through() + ", before the other logs. ";

@@ -90,7 +90,6 @@ final class SetStream
         return HEAD.clone();
     }
 
-    /** Encodes the frame that starts at this position of a stream. */
     static byte[] frame(final long position, final int kind, final byte[] body)
     {
         return buffer(FRAME_HEAD_LENGTH + body.length)

@@ -24,11 +24,6 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
     /** The lag, in slots, above which a follower is tried last, because it would keep the backup waiting. */
     private static final long MAX_LAG = 4096;
 
-    static SourceState failed(final Throwable failure)
-    {
-        return new SourceState(Map.of(), false, 0, failure);
-    }
-
     static Optional<MemberStatus> leaderIn(final Map<Integer, MemberStatus> statuses)
     {
         return statuses.values().stream().filter(SourceState::leads)

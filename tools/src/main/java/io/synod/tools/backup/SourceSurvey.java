@@ -98,7 +98,8 @@ final class SourceSurvey
             permits.acquire();
             final CompletableFuture<?> unused = probe(log, stateOf(log)).whenComplete((state, failure) ->
             {
-                states.put(log.id(), failure == null ? state : SourceState.failed(Causes.unwrapAll(failure)));
+                states.put(log.id(),
+                    failure == null ? state : new SourceState(Map.of(), false, 0, Causes.unwrapAll(failure)));
                 permits.release();
             });
         }

@@ -27,7 +27,47 @@ final class StreamedSet implements SetOutput
     @Override
     public BackupWriter open(final int id)
     {
-        return new BackupWriter(name, new Copy(id));
+        return new BackupWriter(name, new BackupOutput()
+        {
+            private boolean isBegun;
+
+            @Override
+            public boolean pollCapacity() throws IOException
+            {
+                return output.pollCapacity();
+            }
+
+            @Override
+            public void write(final DirectBuffer buffer, final int index, final int length) throws IOException
+            {
+                if (!isBegun)
+                {
+                    append(SetStream.BEGIN, SetStream.bodyOfBegin(id));
+                    isBegun = true;
+                }
+                final byte[] body = new byte[length];
+                buffer.getBytes(index, body);
+                append(SetStream.DATA, body);
+            }
+
+            @Override
+            public void startAgain()
+            {
+                isBegun = false;
+            }
+
+            @Override
+            public void finish()
+            {
+                // Nothing marks the end of a copy. The manifest lists the copies that are complete.
+            }
+
+            @Override
+            public void close()
+            {
+                // The stream continues with the next log.
+            }
+        });
     }
 
     void finish(final BackupSet set) throws IOException
@@ -49,53 +89,5 @@ final class StreamedSet implements SetOutput
     {
         output.write(new UnsafeBuffer(bytes), 0, bytes.length);
         position += bytes.length;
-    }
-
-    private final class Copy implements BackupOutput
-    {
-        private final int id;
-        private boolean isBegun;
-
-        Copy(final int id)
-        {
-            this.id = id;
-        }
-
-        @Override
-        public boolean pollCapacity() throws IOException
-        {
-            return output.pollCapacity();
-        }
-
-        @Override
-        public void write(final DirectBuffer buffer, final int index, final int length) throws IOException
-        {
-            if (!isBegun)
-            {
-                append(SetStream.BEGIN, SetStream.bodyOfBegin(id));
-                isBegun = true;
-            }
-            final byte[] body = new byte[length];
-            buffer.getBytes(index, body);
-            append(SetStream.DATA, body);
-        }
-
-        @Override
-        public void startAgain()
-        {
-            isBegun = false;
-        }
-
-        @Override
-        public void finish()
-        {
-            // Nothing marks the end of a copy. The manifest lists the copies that are complete.
-        }
-
-        @Override
-        public void close()
-        {
-            // The stream continues with the next log.
-        }
     }
 }

@@ -76,7 +76,6 @@ public record Accounts(int count, long total)
             .thenApply(all -> all.stream().mapToLong(account -> Long.parseLong(account.text())).sum());
     }
 
-    /** Adds up all accounts with a read for each. */
     public CompletableFuture<Long> sumOneByOne(final AsyncTransaction tx)
     {
         return IntStream.range(0, count).mapToObj(account -> tx.get(keyOf(account)).thenApply(Accounts::numberOf))

@@ -23,7 +23,6 @@ public final class Loops
     {
     }
 
-    /** Repeats a step until the faults end, with a random pause before each. */
     public static CompletableFuture<Void> duringFaults(
         final LogsHost host, final int maxPauseMs, final Supplier<CompletableFuture<?>> step)
     {

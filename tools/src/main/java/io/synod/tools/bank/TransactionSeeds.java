@@ -22,7 +22,6 @@ public final class TransactionSeeds
      */
     public record Result(String failure, String invariant, Map<String, Integer> faults)
     {
-        /** Runs one seed of a workload's simulation. */
         public static Result of(final String workload, final long seed, final LogsSimulation simulation)
         {
             final String failure = simulation.findFailure(seed).orElse(null);

@@ -37,7 +37,6 @@ public final class ClusterOptions
     @Mixin
     private OptionSettings settings = new OptionSettings();
 
-    /** Matches the options that only clients have. */
     private static final String CLIENT_ONLY = "responseHost|maxCommandLength|times\\..*";
 
     /** The options from the file and the command line, not yet parsed. */

@@ -39,9 +39,8 @@ public final class CommandFailure extends RuntimeException
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = Causes.reasonOf(ex);
             throw new CommandFailure(
-                ex.getCause().getMessage(), reason == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
+                ex.getCause().getMessage(), Causes.reasonOf(ex) == Reason.NOT_PERMITTED ? Exit.USAGE : Exit.FINDING);
         }
     }
 }

@@ -44,14 +44,12 @@ public final class JsonLines
         }
     }
 
-    /** Prints one object for each item. */
     public static <T> void printAll(final PrintWriter out, final Collection<T> items, final ItemFields<T> fields)
     {
         final JsonLines lines = new JsonLines(out);
         items.forEach(item -> lines.print(json -> fields.write(json, item)));
     }
 
-    /** Writes a field whose value is an array with one object for each item. */
     public static <T> void writeArray(
         final JsonGenerator json, final String name, final Collection<T> items, final ItemFields<T> fields)
         throws IOException

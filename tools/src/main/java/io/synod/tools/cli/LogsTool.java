@@ -66,6 +66,12 @@ public abstract class LogsTool extends ClientCommand
         return connected;
     }
 
+    /** The cluster's named logs; valid during {@link #run}. */
+    public final NamedLogs logs()
+    {
+        return connected.logs();
+    }
+
     public final long timeoutNs()
     {
         return timeoutNs;
@@ -83,8 +89,7 @@ public abstract class LogsTool extends ClientCommand
             {
                 throw timedOut();
             }
-            final Reason reason = Causes.reasonOf(ex);
-            throw new SynodException(reason, ex.getCause().getMessage(), ex);
+            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex);
         }
         catch (final TimeoutException ex)
         {
@@ -98,7 +103,6 @@ public abstract class LogsTool extends ClientCommand
             Reason.TIMED_OUT, "no result within " + TimeOption.text(timeoutNs) + "; run 'synod doctor'");
     }
 
-    /** Prints rows in columns that fit their longest cell. */
     public final void printTable(final List<List<String>> rows)
     {
         CommandText.table(rows, "").forEach(out()::println);

@@ -36,7 +36,6 @@ public final class StopSignal implements AutoCloseable
         return isRequested;
     }
 
-    /** Signals that the command has finished. */
     @Override
     public void close()
     {

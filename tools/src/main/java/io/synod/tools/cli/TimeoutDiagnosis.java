@@ -17,11 +17,6 @@ import io.synod.transport.keys.Keys;
 /** Probes the members to explain why a command got no response. It names a cause only if the probes prove it. */
 public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, String noteOnCredentials)
 {
-    public TimeoutDiagnosis(final List<MemberAddress> members, final Probes probes)
-    {
-        this(members, probes, "");
-    }
-
     /** Probes the members once. This takes about a second for each member that ignores the probe. */
     public static TimeoutDiagnosis probe(final ClientConfig config)
     {
@@ -36,7 +31,7 @@ public record TimeoutDiagnosis(List<MemberAddress> members, Probes probes, Strin
         catch (final ConfigException ex)
         {
             // The key file has become unreadable since the command started. That must not change the exit code.
-            return new TimeoutDiagnosis(members, Probes.NONE);
+            return new TimeoutDiagnosis(members, Probes.NONE, "");
         }
     }
 

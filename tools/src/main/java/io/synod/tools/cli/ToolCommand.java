@@ -30,7 +30,6 @@ public abstract class ToolCommand implements Callable<Integer>
         return commandLine().getOut();
     }
 
-    /** Prints an error, and returns {@link Exit#FINDING}. */
     public final int printError(final String line)
     {
         return printError(line, Exit.FINDING);

@@ -88,7 +88,6 @@ final class Server
         this.front = front;
     }
 
-    /** Runs the server until it stops, and returns the exit code. */
     int run() throws InterruptedException
     {
         Hangup.defer();

@@ -28,23 +28,21 @@ public final class Watchdog
         watch(fault, GRACE_NS, () -> Runtime.getRuntime().halt(Exit.FAULT));
     }
 
+    /** Waits for a fault, and halts after the grace period. The thread allocates nothing, and depends on no other. */
     static void watch(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
     {
-        Daemon.start("synod-watchdog", () -> run(fault, graceNs, halt));
-    }
-
-    /** Waits for a fault, and halts after the grace period. This allocates nothing, and depends on no other thread. */
-    private static void run(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
-    {
-        while (fault.get() == null)
+        Daemon.start("synod-watchdog", () ->
         {
-            LockSupport.parkNanos(INTERVAL_NS);
-        }
-        final long startNs = System.nanoTime();
-        while (System.nanoTime() - startNs < graceNs)
-        {
-            LockSupport.parkNanos(INTERVAL_NS);
-        }
-        halt.run();
+            while (fault.get() == null)
+            {
+                LockSupport.parkNanos(INTERVAL_NS);
+            }
+            final long startNs = System.nanoTime();
+            while (System.nanoTime() - startNs < graceNs)
+            {
+                LockSupport.parkNanos(INTERVAL_NS);
+            }
+            halt.run();
+        });
     }
 }

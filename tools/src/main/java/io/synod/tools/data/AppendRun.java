@@ -177,7 +177,7 @@ final class AppendRun implements AckHandler
     private void refuse()
     {
         refused++;
-        report("synod append: line " + lineNumber + " is refused: " + next.length +
+        err.println("synod append: line " + lineNumber + " is refused: " + next.length +
             " bytes, a command has at most " + appender.maxCommandLength() + "; " +
             Appender.describe(Appender.TOO_LONG));
         waiting.add(new Waiting(lineNumber, nowNs, true));
@@ -199,7 +199,7 @@ final class AppendRun implements AckHandler
     {
         refused++;
         progressNs = nowNs;
-        report("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
+        err.println("synod append: line " + waiting.remove().lineNumber() + " is refused: " +
             Appender.describe(reason));
         print("refused");
         printRefused();
@@ -210,8 +210,8 @@ final class AppendRun implements AckHandler
     {
         unknown++;
         progressNs = nowNs;
-        report("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired before the " +
-            "line was acknowledged; it is in the log at most once");
+        err.println("synod append: line " + waiting.remove().lineNumber() + " is unknown: the session expired " +
+            "before the line was acknowledged; it is in the log at most once");
         print("unknown");
         printRefused();
     }
@@ -233,11 +233,6 @@ final class AppendRun implements AckHandler
         }
     }
 
-    private void report(final String line)
-    {
-        err.println(line);
-    }
-
     private boolean hasTimedOut()
     {
         final boolean isWaiting = !wasConnected || next != null || appender.inFlight() > 0;
@@ -250,7 +245,7 @@ final class AppendRun implements AckHandler
         if (obstacle != 0 && obstacle != reportedObstacle && nowNs - progressNs >= REPORT_OBSTACLE_AFTER_NS)
         {
             reportedObstacle = obstacle;
-            report("synod append: still retrying: " + Appender.describe(obstacle));
+            err.println("synod append: still retrying: " + Appender.describe(obstacle));
         }
     }
 
@@ -276,21 +271,21 @@ final class AppendRun implements AckHandler
     {
         if (lineNumber == 0 && isComplete())
         {
-            report("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
+            err.println("0 appended" + (lines.problem() == null ? ": the input was empty" : ""));
             return;
         }
         if (!wasConnected && !isStopped.getAsBoolean())
         {
-            report("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
+            err.println("synod append: gave up after " + TimeOption.text(timeoutNs) + ", nothing was appended: " +
                 diagnosis.get().causeOr(Appender.describe(appender.obstacle())));
             return;
         }
         final double rate = acknowledged / Math.max(1e-9, tookNs / 1e9);
-        report(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
+        err.println(String.format(Locale.ROOT, "%,d appended in %.2f s, %,.0f/s; latency %s; %,d unknown, %,d refused",
             acknowledged, tookNs / 1e9, rate, latencies.full(), unknown, refused));
         if (!isComplete())
         {
-            report("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
+            err.println("synod append: " + reasonForStop() + "; line " + (next == null ? lineNumber + 1 : lineNumber) +
                 " and those after it were not appended");
         }
     }

@@ -11,7 +11,6 @@ import io.synod.tools.cli.JsonLines;
 /** Prints the commands of the log, one per line. */
 interface CommandPrinter extends CommandHandler
 {
-    /** Prints human-readable text: sequence, time and command. */
     static CommandPrinter text(final PrintWriter out)
     {
         return (sequence, timeNs, sessionId, buffer, offset, length) -> out.println(

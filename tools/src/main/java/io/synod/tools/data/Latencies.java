@@ -47,7 +47,6 @@ public final class Latencies
         return text(histogram.getValueAtPercentile(percentile));
     }
 
-    /** Formats a duration for people, in us, ms or s. */
     public static String text(final long nanos)
     {
         if (nanos < 1_000_000)

@@ -35,16 +35,14 @@ final class LinePrinter implements AutoCloseable
 
     void print(final String line)
     {
-        thread.execute(() -> write(line));
-    }
-
-    private void write(final String line)
-    {
-        out.println(line);
-        if (thread.getQueue().isEmpty())
+        thread.execute(() ->
         {
-            out.flush();
-        }
+            out.println(line);
+            if (thread.getQueue().isEmpty())
+            {
+                out.flush();
+            }
+        });
     }
 
     /** Whether too many lines wait for the reader. Further lines are still accepted. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.data;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -130,10 +129,9 @@ public final class SubscriptionsCommand extends ClientCommand
 
     private int print(final List<NamedPosition> all)
     {
-        final PrintWriter out = out();
         if (isJsonWanted)
         {
-            JsonLines.printAll(out, all, (json, position) ->
+            JsonLines.printAll(out(), all, (json, position) ->
             {
                 json.writeStringField("name", position.name());
                 json.writeNumberField("nextSequence", position.nextSequence());
@@ -143,12 +141,12 @@ public final class SubscriptionsCommand extends ClientCommand
         }
         else if (all.isEmpty())
         {
-            out.println("there are no named subscriptions");
+            out().println("there are no named subscriptions");
         }
         else
         {
-            out.println(String.format(ROW, "name", "next", "behind", "saved"));
-            all.forEach(position -> out.println(String.format(ROW, position.name(),
+            out().println(String.format(ROW, "name", "next", "behind", "saved"));
+            all.forEach(position -> out().println(String.format(ROW, position.name(),
                 StatusFormat.number(position.nextSequence()), StatusFormat.number(position.behind()),
                 StatusFormat.duration(Math.max(0, position.savedAgo().toSeconds())) + " ago")));
         }

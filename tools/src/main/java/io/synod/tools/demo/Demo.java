@@ -22,7 +22,7 @@ import io.synod.tools.data.Latencies;
 import io.synod.transport.client.LinkStatus;
 
 /** Runs the demo: starts the members, appends, kills the leader, and checks the logs. */
-final class Demo
+record Demo(DemoCluster cluster, DemoPlan plan, DemoScreen screen)
 {
     /** The demo has failed. The message says why. */
     private static final class Failure extends RuntimeException
@@ -40,18 +40,6 @@ final class Demo
     private static final long MAX_PARK_NS = 200_000;
     private static final int LOG_LINES = 12;
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(2);
-
-    private final DemoCluster cluster;
-    private final DemoPlan plan;
-    private final DemoScreen screen;
-    private final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
-
-    Demo(final DemoCluster cluster, final DemoPlan plan, final DemoScreen screen)
-    {
-        this.cluster = cluster;
-        this.plan = plan;
-        this.screen = screen;
-    }
 
     int run() throws InterruptedException
     {
@@ -108,6 +96,7 @@ final class Demo
         final FailOver failOver = new FailOver(cluster, load, screen, () ->
             plan.isKillWanted && (load.isAllOffered() ||
                 plan.isKillDue(System.nanoTime() - startNs, load.ledger.offered())));
+        final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
         long tickNs = startNs;
         long progressNs = startNs;
         while (!load.isDone() || (plan.isKillWanted && failOver.stage() != FailOver.Stage.DONE))
@@ -248,6 +237,7 @@ final class Demo
 
     private void await(final String what, final BooleanSupplier condition)
     {
+        final IdleStrategy idle = new BackoffIdleStrategy(10, 10, 1_000, MAX_PARK_NS);
         final long deadlineNs = System.nanoTime() + TIMEOUT_NS;
         while (!condition.getAsBoolean())
         {

@@ -40,7 +40,6 @@ final class DemoInput
         return command.getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Whether no further command will come. */
     boolean isEnded()
     {
         return !isGenerating && lines.isEnded();

@@ -54,7 +54,6 @@ final class FailOver
         return stage == Stage.ANSWERED || stage == Stage.RESTARTED;
     }
 
-    /** Describes the measured times. */
     String summary()
     {
         return (failOverNs == 0 ? "not measured: the outcome of the next command is unknown" :

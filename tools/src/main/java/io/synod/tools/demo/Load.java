@@ -36,7 +36,6 @@ final class Load implements AckHandler
         this.pacer = pacer;
     }
 
-    /** Adds a command to those of the source. */
     void addExtra(final byte[] command)
     {
         extra = command;

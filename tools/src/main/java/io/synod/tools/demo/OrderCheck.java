@@ -69,24 +69,15 @@ final class OrderCheck implements CommandHandler
                 idle.idle(delivered);
             }
         }
-        if (problem == null)
-        {
-            problem = missing();
-        }
-        return this;
-    }
-
-    private String missing()
-    {
-        for (int requestId = nextRequest; requestId <= ledger.offered(); requestId++)
+        for (int requestId = nextRequest; problem == null && requestId <= ledger.offered(); requestId++)
         {
             if (ledger.isAcknowledged(requestId))
             {
-                return "command " + requestId + " was acknowledged with sequence " + ledger.sequence(requestId) +
+                problem = "command " + requestId + " was acknowledged with sequence " + ledger.sequence(requestId) +
                     ", but is missing";
             }
         }
-        return null;
+        return this;
     }
 
     @Override

@@ -28,12 +28,11 @@ import io.synod.tools.cli.LogsTool;
 })
 public abstract class DescribeTool extends LogsTool
 {
-    private static final List<String> HEADER = List.of("member", "zone", "role", "files", "first", "last");
+    private static final List<String> HEADER = List.of("log", "member", "zone", "role", "files", "first", "last");
 
     @Option(names = "--json", description = "Prints a JSON object for each log.")
     private boolean isJsonWanted;
 
-    /** Prints the heading and the replicas of the logs, and returns the exit code. */
     public final int print(final List<String> heading, final List<LogDescription> logs, final boolean areLogsNamed)
     {
         if (isJsonWanted)
@@ -44,25 +43,18 @@ public abstract class DescribeTool extends LogsTool
         {
             heading.forEach(out()::println);
             out().println();
-            final List<List<String>> rows = new ArrayList<>();
-            rows.add(prefixed("log", HEADER, areLogsNamed));
-            logs.forEach(log -> log.replicas()
-                .forEach(replica -> rows.add(prefixed(log.info().name(), rowOf(replica), areLogsNamed))));
-            printTable(rows);
+            final List<List<String>> rows = new ArrayList<>(List.of(HEADER));
+            logs.forEach(log -> log.replicas().forEach(replica -> rows.add(rowOf(log, replica))));
+            printTable(areLogsNamed ? rows : rows.stream().map(row -> row.subList(1, row.size())).toList());
         }
         return reportProblems(logs);
     }
 
-    private static List<String> prefixed(final String first, final List<String> row, final boolean isPrefixed)
-    {
-        return isPrefixed ? Stream.concat(Stream.of(first), row.stream()).toList() : row;
-    }
-
-    private static List<String> rowOf(final ReplicaInfo replica)
+    private static List<String> rowOf(final LogDescription log, final ReplicaInfo replica)
     {
         final boolean hasCommands = replica.hasResponded() && replica.firstSequence() <= replica.lastSequence();
-        return List.of(Integer.toString(replica.member()), replica.zone().isEmpty() ? "-" : replica.zone(),
-            CommandText.wordOf(replica.role()).replace('_', ' '),
+        return List.of(log.info().name(), Integer.toString(replica.member()),
+            replica.zone().isEmpty() ? "-" : replica.zone(), CommandText.wordOf(replica.role()).replace('_', ' '),
             replica.hasResponded() ? StatusFormat.bytes(replica.bytes()) : "-",
             hasCommands ? StatusFormat.number(replica.firstSequence()) : "-",
             replica.hasResponded() ? StatusFormat.number(replica.lastSequence()) : "-");
@@ -90,7 +82,6 @@ public abstract class DescribeTool extends LogsTool
         }
     }
 
-    /** Lists the first few names, and the number of the remaining ones. */
     public static String some(final List<String> names)
     {
         final int named = Math.min(names.size(), 5);

@@ -27,11 +27,7 @@ import io.synod.topics.format.TopicLogs;
         "Options that are not given stay as they are. The members apply the change in the background. It is safe to " +
             "repeat the command. For the logs of a topic, use 'synod topic alter'."
     },
-    footer = {
-        "",
-        "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a missing right; 3 the cluster " +
-            "does not respond, and a change may still take effect."
-    })
+    footer = {"", LogCommand.EXIT_CODES})
 final class LogAlterCommand extends LogsTool
 {
     private static final String AUTO = "auto";

@@ -46,12 +46,11 @@ import io.synod.topics.format.TopicLogs;
     })
 public final class LogCommand extends CommandGroup
 {
+    static final String EXIT_CODES = "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a " +
+        "missing right; 3 the cluster does not respond, and a change may still take effect.";
+
     /** A command that makes one request to the catalog. */
-    @Command(footer = {
-        "",
-        "Exit codes: 0 success; 1 the cluster rejected the request; 2 usage error or a missing right; 3 the cluster " +
-            "does not respond, and a change may still take effect."
-    })
+    @Command(footer = {"", EXIT_CODES})
     abstract static class CatalogTool extends ClientCommand
     {
         @Option(
@@ -136,17 +135,7 @@ public final class LogCommand extends CommandGroup
         {
             final Listing found = request(logs ->
                 logs.list(prefix).thenCombine(MissingParts.find(logs, prefix), Listing::new));
-            print(found.logs());
-            found.gaps().forEach(this::printError);
-            return Exit.OK;
-        }
-
-        private record Listing(List<LogInfo> logs, List<String> gaps)
-        {
-        }
-
-        private void print(final List<LogInfo> all)
-        {
+            final List<LogInfo> all = found.logs();
             if (isJsonWanted)
             {
                 JsonLines.printAll(out(), all, (json, log) ->
@@ -173,6 +162,12 @@ public final class LogCommand extends CommandGroup
                 all.forEach(log -> out().printf(row, log.name(), log.id(), CommandText.wordOf(log.state()),
                     membersOf(log), log.options().machine().orElse("-"), LogSettings.retentionOf(log.options())));
             }
+            found.gaps().forEach(this::printError);
+            return Exit.OK;
+        }
+
+        private record Listing(List<LogInfo> logs, List<String> gaps)
+        {
         }
     }
 

@@ -57,7 +57,6 @@ public final class LogSettings
         return unmet;
     }
 
-    /** Returns a warning if the log has fewer replicas than {@code --replicas} asked for. */
     public Optional<String> missingReplicas(final LogInfo log)
     {
         return replicas != null && replicas == log.options().replicas() && log.replicas().size() < replicas ?

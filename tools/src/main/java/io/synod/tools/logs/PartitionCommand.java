@@ -44,12 +44,7 @@ public final class PartitionCommand extends CommandGroup
         private static final List<String> HEADER = List.of("log", "first key", "keys", "heap", "state");
 
         @Parameters(index = "0", paramLabel = "STORE", description = "The store's name.")
-        private String name;
-
-        final PartitionedStore open(final NamedLogs logs) throws InterruptedException
-        {
-            return await(PartitionedStore.open(logs, name));
-        }
+        String name;
 
         final StoreGaps.Status print(final NamedLogs logs) throws InterruptedException
         {
@@ -122,7 +117,7 @@ public final class PartitionCommand extends CommandGroup
             {
                 throw mistake("with --hex, KEY must have two hexadecimal digits for each byte");
             }
-            final PartitionedStore store = open(logs);
+            final PartitionedStore store = await(PartitionedStore.open(logs, name));
             await(store.split(isHex ? HexFormat.of().parseHex(key) : key.getBytes(StandardCharsets.UTF_8)));
             print(logs);
             return Exit.OK;

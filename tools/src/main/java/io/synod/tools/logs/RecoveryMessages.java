@@ -21,7 +21,6 @@ final class RecoveryMessages
     {
     }
 
-    /** Lists a log's replicas, and describes what is lost if the log continues from one of them. */
     static List<String> describe(final LogSurvivors found, final Optional<LogSurvivors.Replica> survivor)
     {
         final List<String> lines = new ArrayList<>();

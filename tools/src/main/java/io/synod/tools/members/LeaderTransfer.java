@@ -20,25 +20,10 @@ import io.synod.tools.topics.TopicDescribeCommand;
 import io.synod.topics.format.TopicLogs;
 
 /** Makes a member the leader of a named log, or of all logs of a topic, and waits until it has taken over. */
-final class LeaderTransfer
+record LeaderTransfer(ClientConfig config, int memberId, long timeoutNs, PrintWriter out)
 {
-    private static final String LOG = "log";
     private static final long POLL_MS = 200;
     private static final long MIN_REQUEST_TIMEOUT_NS = 5_000_000_000L;
-
-    private final ClientConfig config;
-    private final int memberId;
-    private final long timeoutNs;
-    private final long startNs = System.nanoTime();
-    private final PrintWriter out;
-
-    LeaderTransfer(final ClientConfig config, final int memberId, final long timeoutNs, final PrintWriter out)
-    {
-        this.config = config;
-        this.memberId = memberId;
-        this.timeoutNs = timeoutNs;
-        this.out = out;
-    }
 
     /**
      * Transfers the leadership. If a log and a topic both have this name, the log is chosen. Returns an error message,
@@ -46,23 +31,22 @@ final class LeaderTransfer
      */
     Optional<String> run(final String name) throws InterruptedException
     {
+        final long startNs = System.nanoTime();
         try (SynodClient client = SynodClient.connect(config))
         {
-            final NamedLogs logs = client.logs();
-            final boolean isLog = await(logs.find(name)).isPresent();
-            return transfer(logs, isLog ? LOG : "topic", name, () -> isLog ?
-                logs.describe(name).thenApply(List::of) :
-                logs.describeAll(name + "/").thenApply(all ->
-                    all.isEmpty() ? all : TopicDescribeCommand.partsOf(new TopicLogs(name), all)));
+            return transfer(client.logs(), name, startNs);
         }
     }
 
-    private Optional<String> transfer(
-        final NamedLogs logs,
-        final String kind,
-        final String name,
-        final Supplier<CompletableFuture<List<LogDescription>>> parts) throws InterruptedException
+    private Optional<String> transfer(final NamedLogs logs, final String name, final long startNs)
+        throws InterruptedException
     {
+        final boolean isLog = await(logs.find(name)).isPresent();
+        final String kind = isLog ? "log" : "topic";
+        final Supplier<CompletableFuture<List<LogDescription>>> parts = () -> isLog ?
+            logs.describe(name).thenApply(List::of) :
+            logs.describeAll(name + "/").thenApply(all ->
+                all.isEmpty() ? all : TopicDescribeCommand.partsOf(new TopicLogs(name), all));
         final List<LogDescription> all = await(parts.get());
         final List<String> chosen = namesOf(all, this::votes);
         final String describe = "'synod " + kind + " describe " + name + "'";
@@ -72,8 +56,7 @@ final class LeaderTransfer
                 "member " + memberId + " has no running replica of " + kind + " " + name + " that votes, so it " +
                 "cannot lead: choose a follower from " + describe);
         }
-        final String undo = "'synod log alter " + (LOG.equals(kind) ? name : "--prefix " + name + "/") +
-            " --leader auto'";
+        final String undo = "'synod log alter " + (isLog ? name : "--prefix " + name + "/") + " --leader auto'";
         await(CompletableFuture.allOf(chosen.stream().map(log ->
             logs.alter(log, options -> options.withLeader(memberId))).toArray(CompletableFuture<?>[]::new)));
         final Set<String> awaited = Set.copyOf(chosen);

@@ -6,11 +6,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import io.synod.protocol.MembershipDescriptor;
 import io.synod.tools.cli.CommandGroup;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.transport.client.MemberChange;
-import io.synod.transport.client.MemberOrder;
 
 /** Shows and changes the members of a cluster. */
 @Command(
@@ -35,7 +33,7 @@ public final class MemberCommand extends CommandGroup
             description = "Keeps the member a learner, which stores the log and serves subscribers but does not vote.")
         final boolean isLearner) throws InterruptedException
     {
-        return isLearner ? target.change(MemberChange.ADMIT_LEARNER, "is copying the log") : admit(target);
+        return isLearner ? target.change(MemberChange.ADMIT_LEARNER, "is copying the log") : target.admit();
     }
 
     @Command(
@@ -47,15 +45,7 @@ public final class MemberCommand extends CommandGroup
         })
     int replace(@Mixin final MemberTarget target) throws InterruptedException
     {
-        return admit(target);
-    }
-
-    private static int admit(final MemberTarget target) throws InterruptedException
-    {
-        return target.change(
-            new MemberTarget.Step(new MemberOrder(MemberChange.ADMIT, target.memberId()), "is copying the log"),
-            new MemberTarget.Step(
-                new MemberOrder(MemberChange.PROMOTE, target.memberId()), "has caught up, and votes"));
+        return target.admit();
     }
 
     @Command(
@@ -111,11 +101,6 @@ public final class MemberCommand extends CommandGroup
             index = "1", paramLabel = "0-8", description = "Members with a lower number are preferred as leader.")
         final int priority) throws InterruptedException
     {
-        if (priority < 0 || priority > MembershipDescriptor.MAX_PRIORITY)
-        {
-            throw target.mistake("priority=" + priority + " must be in [0, " + MembershipDescriptor.MAX_PRIORITY + "]");
-        }
-        return target.change(new MemberTarget.Step(
-            new MemberOrder(MemberChange.PRIORITY, target.memberId(), priority), "has priority " + priority));
+        return target.setPriority(priority);
     }
 }

@@ -13,7 +13,6 @@ final class MemberMessages
     {
     }
 
-    /** Describes how many of the voters may fail. */
     static String survives(final long voters)
     {
         final int count = MemberSet.size(voters);
@@ -22,7 +21,6 @@ final class MemberMessages
             (spare == 0 ? "none" : Integer.toString(spare));
     }
 
-    /** Explains why a membership change was not made. */
     static String of(final MemberChangeResult result, final int memberId)
     {
         return switch (result)

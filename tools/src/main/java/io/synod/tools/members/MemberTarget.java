@@ -16,6 +16,7 @@ import picocli.CommandLine.Spec;
 
 import io.synod.node.ClusterAdmin;
 import io.synod.node.MemberChangeResult;
+import io.synod.protocol.MembershipDescriptor;
 import io.synod.tools.cli.ClusterOptions;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.TimeOption;
@@ -42,7 +43,7 @@ public final class MemberTarget
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(700);
 
     /** A membership change, and the words that report its success. */
-    record Step(MemberOrder order, String done)
+    private record Step(MemberOrder order, String done)
     {
     }
 
@@ -63,19 +64,31 @@ public final class MemberTarget
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
-    int memberId()
-    {
-        return memberId;
-    }
-
-    /** Makes one change, and prints its result. Returns an exit code. */
     int change(final MemberChange change, final String done) throws InterruptedException
     {
         return change(new Step(new MemberOrder(change, memberId), done));
     }
 
+    /** Admits the member, and promotes it to a voter. */
+    int admit() throws InterruptedException
+    {
+        return change(
+            new Step(new MemberOrder(MemberChange.ADMIT, memberId), "is copying the log"),
+            new Step(new MemberOrder(MemberChange.PROMOTE, memberId), "has caught up, and votes"));
+    }
+
+    int setPriority(final int priority) throws InterruptedException
+    {
+        if (priority < 0 || priority > MembershipDescriptor.MAX_PRIORITY)
+        {
+            throw new ParameterException(spec.commandLine(),
+                "priority=" + priority + " must be in [0, " + MembershipDescriptor.MAX_PRIORITY + "]");
+        }
+        return change(new Step(new MemberOrder(MemberChange.PRIORITY, memberId, priority), "has priority " + priority));
+    }
+
     /** Makes the changes in order, and stops at the first failure. They share one timeout. Returns an exit code. */
-    int change(final Step... steps) throws InterruptedException
+    private int change(final Step... steps) throws InterruptedException
     {
         try (ClusterAdmin admin = ClusterAdmin.connect(cluster.toConfig()))
         {
@@ -130,15 +143,9 @@ public final class MemberTarget
         return exitCode;
     }
 
-    /** Makes the member the leader of a named log or a topic. Returns an exit code. */
     int lead(final String name) throws InterruptedException
     {
         return new LeaderTransfer(cluster.toConfig(), memberId, timeoutNs, spec.commandLine().getOut()).run(name)
             .map(problem -> fail(Exit.FINDING, problem)).orElse(Exit.OK);
-    }
-
-    ParameterException mistake(final String message)
-    {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

@@ -110,7 +110,7 @@ final class CheckedConsumer implements AssignmentListener
             .withLease(Duration.ofSeconds(areFaultsOver ? 10 : 2))
             .withCommitInterval(Duration.ofMillis(50L << host.random().nextInt(6))).withListener(this)
             .withErrorPolicy(errorPolicy().withBackoff(Duration.ofMillis(10), Duration.ofMillis(200)));
-        final Store store = Store.on(topic.groupsLog(), host.executor(), host.clock());
+        final Store store = TopicWorkload.storeOf(host, topic);
         consumer = isOneIn(3) ? topic.simulatedBatchConsumer(store, options, Codec.utf8(), this::onBatch) :
             topic.simulatedConsumer(store, options, Codec.utf8(), record -> onBatch(List.of(record)));
     }

@@ -129,7 +129,6 @@ final class GroupLedger
             "neither finished nor a dead letter", "offset " + offset + " of partition " + partition);
     }
 
-    /** Whether the group has finished this many records of a partition. */
     boolean hasProcessed(final int partition, final long count)
     {
         final int processed = partitions.get(partition).processed.size();

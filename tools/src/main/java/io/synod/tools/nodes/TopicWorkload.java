@@ -39,8 +39,11 @@ import io.synod.topics.lag.GroupsKind;
  * A simulated workload: producers write to a topic while the consumers of a group join, leave and fail. When the faults
  * are over, consumers hand the partitions over to each other a few more times, and then read the rest. Unless the
  * appends are atomic, two operators add partitions meanwhile.
+ *
+ * @param isAtomic whether the producers compete to advance a shared offset from n - 1 to n. The atomic append that
+ *     does so also adds record n to each partition.
  */
-final class TopicWorkload
+record TopicWorkload(String name, int partitions, boolean isAtomic)
 {
     private static final String APPENDER = "appender";
     private static final String OFFSET = "steps";
@@ -48,27 +51,15 @@ final class TopicWorkload
     private static final int FAULT_FREE_HANDOVERS = 2;
     private static final int MAX_ADDED = 2;
 
-    private final String name;
-    private final int partitions;
-    private final int finalPartitions;
-    private final boolean isAtomic;
-
     /** The ledgers of one run, by topic. */
     private static final class Ledgers
     {
         private final Map<String, GroupLedger> byTopic = new HashMap<>();
     }
 
-    /**
-     * With {@code isAtomic}, the producers compete to advance a shared offset from n - 1 to n. The atomic append that
-     * does so also adds record n to each partition.
-     */
-    TopicWorkload(final String name, final int partitions, final boolean isAtomic)
+    private int finalPartitions()
     {
-        this.name = name;
-        this.partitions = partitions;
-        this.isAtomic = isAtomic;
-        finalPartitions = isAtomic ? partitions : partitions + MAX_ADDED;
+        return isAtomic ? partitions : partitions + MAX_ADDED;
     }
 
     LogsSimulation simulation()
@@ -93,14 +84,14 @@ final class TopicWorkload
     private CompletableFuture<?> grow(final LogsHost host, final int total)
     {
         host.tell("increases the partitions of " + name + " to " + total);
-        return Loops.ignoring(thrown -> total < finalPartitions && Causes.hasReason(thrown, Reason.REJECTED),
+        return Loops.ignoring(thrown -> total < finalPartitions() && Causes.hasReason(thrown, Reason.REJECTED),
             Loops.untilDone(() -> Topics.on(host.logs()).increasePartitions(name, total)));
     }
 
     private GroupLedger ledger(final LogsHost host)
     {
         return host.shared(Ledgers.class, Ledgers::new).byTopic
-            .computeIfAbsent(name, topic -> new GroupLedger("topic " + topic, finalPartitions));
+            .computeIfAbsent(name, topic -> new GroupLedger("topic " + topic, finalPartitions()));
     }
 
     private CompletableFuture<Topic> open(final LogsHost host)
@@ -208,7 +199,7 @@ final class TopicWorkload
             .thenCombine(isAtomic ? CompletableFuture.completedFuture(topic) : growAndFill(host), (done, all) -> all)
             .thenCompose(grown -> countRecords(host, grown));
         final BooleanSupplier isBehind = () -> !counts.isDone() ||
-            IntStream.range(0, finalPartitions).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
+            IntStream.range(0, finalPartitions()).anyMatch(each -> !ledger.hasProcessed(each, counts.join().get(each)));
         return consumeWhile(host, topic, true, isBehind).thenCompose(closed -> visits)
             .thenRun(ledger::checkAcknowledged);
     }
@@ -219,10 +210,10 @@ final class TopicWorkload
      */
     private CompletableFuture<Topic> growAndFill(final LogsHost host)
     {
-        return grow(host, finalPartitions).thenCompose(grown -> open(host)).thenCompose(topic ->
+        return grow(host, finalPartitions()).thenCompose(grown -> open(host)).thenCompose(topic ->
         {
             final byte[] record = topic.producer(Codec.utf8()).encode("key", "added", Map.of()).command();
-            return CompletableFuture.allOf(IntStream.range(partitions, finalPartitions)
+            return CompletableFuture.allOf(IntStream.range(partitions, finalPartitions())
                 .flatMap(each -> IntStream.of(each, each))
                 .mapToObj(each -> Loops.untilDone(() -> topic.partitionLog(each).appendAsync(record)))
                 .toArray(CompletableFuture<?>[]::new)).thenApply(appended -> topic);
@@ -237,7 +228,7 @@ final class TopicWorkload
                 .thenApply(last -> Collections.nCopies(partitions, last));
         }
         final List<CompletableFuture<Long>> ends =
-            IntStream.range(0, finalPartitions).mapToObj(each -> topic.partitionLog(each).endSequence()).toList();
+            IntStream.range(0, finalPartitions()).mapToObj(each -> topic.partitionLog(each).endSequence()).toList();
         return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new))
             .thenApply(found -> ends.stream().map(end -> end.join() - 1).toList());
     }

@@ -54,7 +54,6 @@ abstract class ImportCommand extends LogsTool
     /** Selects the logs to restore from the backup, and verifies them. */
     abstract List<LogCopy> select(StoredBackup backup) throws IOException;
 
-    /** Restores the logs, and prints the result. */
     abstract void restore(LogImport steps, List<LogCopy> copies) throws IOException, InterruptedException;
 
     @Override
@@ -92,7 +91,6 @@ abstract class ImportCommand extends LogsTool
         return newName == null ? original : newName;
     }
 
-    /** Returns a log of the backup, or fails with the reason for its absence. */
     final BackupSet.Log find(final StoredBackup backup, final String name)
     {
         final Optional<BackupSet.Missing> missing =

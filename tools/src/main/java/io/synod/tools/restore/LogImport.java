@@ -48,7 +48,6 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         restore(copy, ImportSource.uploadOptions(copy.options()));
     }
 
-    /** Creates the upload, restores the log from it, and then drops the upload. */
     void restore(final LogCopy copy, final LogOptions uploadOptions) throws IOException, InterruptedException
     {
         final LogInfo upload = createUpload(copy, uploadOptions);

@@ -9,12 +9,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import io.synod.Consistency;
 import io.synod.LogInfo;
+import io.synod.LogPosition;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.store.Condition;
+import io.synod.store.Store;
+import io.synod.store.Txn;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
+import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
+import io.synod.topics.format.TopicParts;
 
 /** Restores one named log into a running cluster. */
 @Command(
@@ -48,11 +56,57 @@ public final class LogRestoreCommand extends ImportCommand
     {
         final LogCopy copy = copies.get(0);
         final Optional<TopicLogs> topic = TopicLogs.owning(original).filter(names -> copy.name().equals(name));
-        steps.restore(topic.isEmpty() ? copy : new TopicPartImport(steps, topic.get()).prepare(original, copy));
+        steps.restore(topic.isEmpty() ? copy : fitInto(topic.get(), copy));
         out().println("restored the log " + name + " as " + copy.name() +
             (copy.through() == 0 ? ", without commands" : ", through sequence " + StatusFormat.number(copy.through())));
         topic.filter(names -> !names.groups().equals(name)).ifPresent(names -> out().println(
             "For each group, stop its consumers and run 'synod group reset " + names.topic() + " GROUP --to-unread'."));
         topic.ifPresent(names -> out().println("Applications must open the topic again."));
+    }
+
+    /**
+     * Prepares a copy to replace a log that was dropped from a live topic. A partition's options are updated to match
+     * the live topic, which may have gained partitions since the backup.
+     */
+    private LogCopy fitInto(final TopicLogs names, final LogCopy copy) throws IOException, InterruptedException
+    {
+        final TopicParts live = new TopicParts(names, await(logs().list(names.prefix())));
+        final LogInfo template = live.template()
+            .filter(log -> TopicLogs.topicIdOf(log).equals(TopicLogs.topicIdOf(original)))
+            .orElseThrow(() -> new IOException("the log '" + copy.name() + "' belongs to a topic '" + names.topic() +
+            "' that this cluster does not have: use 'synod topic restore', or choose another name with --as"));
+        if (copy.name().equals(names.groups()))
+        {
+            return copy;
+        }
+        if (live.missing().contains(copy.name()) && live.groups().isPresent())
+        {
+            markLostOffsets(names, copy.name());
+        }
+        final int topicId = Integer.parseInt(TopicLogs.topicIdOf(template));
+        return copy.with(TopicLogs.withTopicId(TopicLogs.firstOptions(copy.options(), live.partitions()), topicId));
+    }
+
+    /**
+     * Marks the groups' offsets in this partition as lost if they have no log id. Otherwise they would seem valid once
+     * the restored partition has grown past them.
+     */
+    private void markLostOffsets(final TopicLogs names, final String partition) throws InterruptedException
+    {
+        try (Store store = Store.on(await(logs().logAsync(names.groups()))))
+        {
+            for (final StoredGroups.Entry entry :
+                await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets())
+            {
+                final int index = entry.partition();
+                if (names.partition(index).equals(partition) && entry.offset().logId() == LogPosition.UNKNOWN_LOG)
+                {
+                    final GroupOffset lost = GroupOffset.of(GroupOffset.LOST_LOG, entry.offset().sequence());
+                    await(store.commit(
+                        Txn.when(Condition.isUnchanged(entry.keys().offset(index), entry.revision()))
+                        .then(entry.keys().putOffset(index, lost))));
+                }
+            }
+        }
     }
 }

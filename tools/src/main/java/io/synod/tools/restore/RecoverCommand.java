@@ -263,7 +263,7 @@ public final class RecoverCommand extends ToolCommand
     {
         final List<BackupSet.Log> written = new ArrayList<>();
         long length = 0;
-        try (PartialSet partial = new PartialSet(file, file.resolveSibling(file.getFileName() + ".part"), isReplacing))
+        try (PartialSet partial = new PartialSet(file.resolveSibling(file.getFileName() + ".part")))
         {
             for (final SurvivingCopy copy : logs.copies.values())
             {
@@ -277,7 +277,7 @@ public final class RecoverCommand extends ToolCommand
             }
             final BackupSet set =
                 new BackupSet(System.currentTimeMillis(), written, BackupSet.Cut.RECOVERED, logs.missing, report);
-            partial.finish(set);
+            partial.finish(set, file, isReplacing);
             announce(set.describe(length), set.isComplete() ? "" : " --allow-incomplete");
         }
     }

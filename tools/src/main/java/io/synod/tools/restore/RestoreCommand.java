@@ -87,7 +87,6 @@ public final class RestoreCommand extends ToolCommand
         try
         {
             final StoredBackup backup = StoredBackup.open(file);
-            warnOfUnusedOptions();
             return isOnlyChecked ? check(backup) : restore(backup);
         }
         catch (final BackupDamage damage)
@@ -100,23 +99,14 @@ public final class RestoreCommand extends ToolCommand
         }
     }
 
-    private void warnOfUnusedOptions()
+    private int check(final StoredBackup backup) throws IOException
     {
         final List<String> unused = commandLine().getParseResult().matchedOptions().stream()
             .map(option -> option.longestName()).filter(option -> !"--check".equals(option)).distinct().toList();
-        if (isOnlyChecked && !unused.isEmpty())
+        if (!unused.isEmpty())
         {
             printError("--check only reads the backup, and does not use " + String.join(", ", unused));
         }
-    }
-
-    private NodeConfig config()
-    {
-        return ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
-    }
-
-    private int check(final StoredBackup backup) throws IOException
-    {
         final BackupSet set = backup.set();
         if (backup.isSingleLog())
         {
@@ -143,7 +133,7 @@ public final class RestoreCommand extends ToolCommand
             return printError("not restored: " + file + " is incomplete. Use another backup, or add " +
                 "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
         }
-        final NodeConfig config = config();
+        final NodeConfig config = ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
         final List<BackupSet.Log> shortened = new RestorePoints(backup).shorten(points);
         if (backup.isSingleLog())
         {

@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.synod.LogOptions;
 import io.synod.backup.BackupInput;
@@ -22,51 +21,31 @@ import io.synod.protocol.MemberSet;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 
-/** Creates the data directory of one new member from a {@link BackupSet}. */
-final class SetRestore
+/**
+ * Creates the data directory of one new member from a {@link BackupSet}. Nothing is written until {@link #run()}.
+ *
+ * @param shortened    the logs to restore only up to an earlier sequence than the backup's last.
+ * @param keepsExpired whether to remove the retention limits of logs that have an age limit.
+ */
+record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keepsExpired, NodeConfig config)
 {
-    private final StoredBackup from;
-    private final BackupSet set;
-    private final Map<Integer, Long> ends;
-    private final boolean keepsExpired;
-    private final NodeConfig config;
-    private final LogDirectories directories;
-    /** A temporary file that holds one generated backup at a time, for an empty log or for the catalog. */
-    private Path synthetic;
-    private int replicas;
-
-    /**
-     * Prepares the restore. Nothing is written until {@link #run()}.
-     *
-     * @param shortened    the logs to restore only up to an earlier sequence than the backup's last.
-     * @param keepsExpired whether to remove the retention limits of logs that have an age limit.
-     */
-    SetRestore(
-        final StoredBackup from, final List<BackupSet.Log> shortened, final boolean keepsExpired,
-        final NodeConfig config)
-    {
-        this.from = from;
-        this.keepsExpired = keepsExpired;
-        this.config = config;
-        set = from.set();
-        ends = shortened.stream().collect(Collectors.toMap(BackupSet.Log::id, BackupSet.Log::through));
-        directories = new LogDirectories(config.dataDirectory());
-    }
-
     /** Verifies the whole set, and then restores it. Returns how many named logs have a replica on this member. */
     int run() throws IOException
     {
         from.verify();
-        synthetic = Files.createTempFile("synod-", ".synod");
+        final AtomicInteger replicas = new AtomicInteger();
+        // This file holds one generated backup at a time, for an empty log or for the catalog.
+        final Path synthetic = Files.createTempFile("synod-", ".synod");
         try
         {
             // Restore the main log even if it is empty, so that members restored from different backups refuse to form
             // a cluster.
-            final BackupSet.Log main = set.hasMainLog() ? set.logs().get(0) : null;
+            final BackupSet.Log main = from.set().hasMainLog() ? from.set().logs().get(0) : null;
             final long through = main == null ? 0 : endOf(main);
-            Restore.restore(through == 0 ? synthesize(List.of()) : from.input(main), config.dataDirectory(),
-                config.journalConfig(), through == 0 ? Restore.ALL : through, this::restoreNamedLogs);
-            return replicas;
+            Restore.restore(through == 0 ? synthesize(synthetic, List.of()) : from.input(main), config.dataDirectory(),
+                config.journalConfig(), through == 0 ? Restore.ALL : through,
+                () -> restoreNamedLogs(synthetic, replicas));
+            return replicas.get();
         }
         finally
         {
@@ -76,20 +55,20 @@ final class SetRestore
 
     private long endOf(final BackupSet.Log log)
     {
-        return ends.getOrDefault(log.id(), log.through());
+        return shortened.stream().filter(each -> each.id() == log.id()).findFirst().orElse(log).through();
     }
 
-    private BackupInput synthesize(final List<byte[]> commands) throws IOException
+    private BackupInput synthesize(final Path synthetic, final List<byte[]> commands) throws IOException
     {
-        SyntheticBackup.write(synthetic, set.writtenMs(), commands);
+        SyntheticBackup.write(synthetic, from.set().writtenMs(), commands);
         return BackupInput.of(synthetic);
     }
 
-    private void restoreNamedLogs() throws IOException
+    private void restoreNamedLogs(final Path synthetic, final AtomicInteger replicas) throws IOException
     {
         final long members = config.members().members();
         final RestoredCatalog catalog = new RestoredCatalog(members);
-        for (final BackupSet.Log log : set.namedLogs())
+        for (final BackupSet.Log log : from.set().namedLogs())
         {
             final LogOptions options =
                 keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
@@ -98,18 +77,19 @@ final class SetRestore
             if (MemberSet.contains(founders, config.memberId()))
             {
                 final boolean isEmpty = endOf(log) == 0;
-                restoreReplica(
-                    isEmpty ? synthesize(List.of()) : from.input(log), plan, isEmpty ? Restore.ALL : endOf(log));
-                replicas++;
+                restoreReplica(isEmpty ? synthesize(synthetic, List.of()) : from.input(log), plan,
+                    isEmpty ? Restore.ALL : endOf(log));
+                replicas.incrementAndGet();
             }
         }
-        restoreReplica(synthesize(catalog.commands()),
+        restoreReplica(synthesize(synthetic, catalog.commands()),
             new LogPlan(Catalog.ID, Catalog.NAME, members, false, new Catalog().entry(Catalog.ID).options()),
             Restore.ALL);
     }
 
     private void restoreReplica(final BackupInput file, final LogPlan plan, final long through) throws IOException
     {
+        final LogDirectories directories = new LogDirectories(config.dataDirectory());
         Restore.restore(file, directories.of(plan.id()),
             NamedConfig.journal(config.journalConfig(), config.limits(), plan.id()), through, () -> {});
         directories.write(plan);

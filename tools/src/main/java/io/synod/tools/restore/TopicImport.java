@@ -8,7 +8,6 @@ import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.LogPosition;
-import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.catalog.ImportSource;
 import io.synod.failure.Reason;
@@ -29,7 +28,7 @@ import io.synod.topics.format.TopicParts;
  * <i>marker</i> that keeps clients from creating the topic meanwhile. The marker's log id becomes the topic's id, so
  * that a repeated restore can recognize the logs left by an interrupted one.
  */
-final class TopicImport
+record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
 {
     /**
      * The topic id given to uploads. No topic has this id, so {@code synod topic drop} deletes the uploads as
@@ -37,21 +36,6 @@ final class TopicImport
      */
     private static final int NO_TOPIC = 0;
     private static final int OFFSETS_PER_COMMIT = 16;
-
-    private final LogImport steps;
-    private final LogsTool tool;
-    private final NamedLogs logs;
-    private final TopicParts original;
-    private final TopicLogs names;
-
-    TopicImport(final LogImport steps, final TopicParts original, final TopicLogs names)
-    {
-        this.steps = steps;
-        this.original = original;
-        this.names = names;
-        tool = steps.tool();
-        logs = steps.logs();
-    }
 
     /** Restores the topic. {@code copies} has the partitions in order, followed by the log of the consumer groups. */
     void restore(final List<LogCopy> copies) throws IOException, InterruptedException
@@ -91,7 +75,7 @@ final class TopicImport
 
     private List<LogInfo> list() throws InterruptedException
     {
-        return tool.await(logs.list(names.prefix())).stream()
+        return steps.tool().await(steps.logs().list(names.prefix())).stream()
             .filter(log -> log.name().indexOf('/', names.prefix().length()) < 0).toList();
     }
 
@@ -140,10 +124,10 @@ final class TopicImport
         }
         catch (final SynodException ex)
         {
-            tool.printError("warning: the restored logs cannot be dropped: " + ex.getMessage());
+            steps.tool().printError("warning: the restored logs cannot be dropped: " + ex.getMessage());
         }
-        tool.printError("warning: logs of the topic '" + names.topic() + "' may remain: run 'synod topic drop " +
-            names.topic() + "' before you repeat the command");
+        steps.tool().printError("warning: logs of the topic '" + names.topic() +
+            "' may remain: run 'synod topic drop " + names.topic() + "' before you repeat the command");
     }
 
     private void refuseIfNamesAreTaken(final List<LogCopy> copies) throws InterruptedException
@@ -175,7 +159,8 @@ final class TopicImport
     /** Deletes the original topic's consumers from the restored groups, and adapts the offsets to the new logs. */
     private void rewriteGroups() throws InterruptedException
     {
-        try (Store store = Store.on(tool.await(logs.logAsync(names.groups()))))
+        final LogsTool tool = steps.tool();
+        try (Store store = Store.on(tool.await(steps.logs().logAsync(names.groups()))))
         {
             tool.await(store.commit(Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)))));
             final List<Op> puts = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets().stream()

@@ -85,6 +85,11 @@ abstract class SnapshotFilesTool extends ToolCommand
         return log == null && Files.isDirectory(directory.resolve("logs"));
     }
 
+    int printDamaged(final SnapshotStore store)
+    {
+        return store.damaged().stream().mapToInt(this::print).reduce(Exit.OK, Math::max);
+    }
+
     /** Reports a damaged snapshot, unless a running member has removed the file meanwhile. Returns the exit code. */
     int print(final SnapshotDamage damage)
     {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.snapshots;
 
-import java.io.PrintWriter;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,10 +8,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 import io.synod.diagnosis.StatusFormat;
-import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.JsonLines;
 
 /** Lists the snapshots of a member. */
@@ -33,12 +30,12 @@ final class SnapshotListCommand extends SnapshotFilesTool
     @Override
     public Integer call()
     {
-        int exitCode = Exit.OK;
         try (SnapshotStore store = open())
         {
+            final List<SnapshotInfo> snapshots = store.list();
             if (isJsonWanted)
             {
-                JsonLines.printAll(out(), store.list(), (json, info) ->
+                JsonLines.printAll(out(), snapshots, (json, info) ->
                 {
                     json.writeStringField("file", info.fileName());
                     json.writeNumberField("lastSequence", info.head().nextSequence() - 1);
@@ -47,31 +44,18 @@ final class SnapshotListCommand extends SnapshotFilesTool
                     json.writeNumberField("writtenMs", info.writtenMs());
                 });
             }
+            else if (snapshots.isEmpty())
+            {
+                out().println("no snapshots");
+            }
             else
             {
-                print(store.list(), out());
+                out().println(String.format(ROW, "file", "last sequence", "slot", "length", "written"));
+                snapshots.forEach(info -> out().println(String.format(ROW, info.fileName(),
+                    StatusFormat.number(info.head().nextSequence() - 1), StatusFormat.number(info.head().slot()),
+                    StatusFormat.bytes(info.length()), Instant.ofEpochMilli(info.writtenMs()))));
             }
-            for (final SnapshotDamage damage : store.damaged())
-            {
-                exitCode = Math.max(exitCode, print(damage));
-            }
-        }
-        return exitCode;
-    }
-
-    private static void print(final List<SnapshotInfo> snapshots, final PrintWriter out)
-    {
-        if (snapshots.isEmpty())
-        {
-            out.println("no snapshots");
-            return;
-        }
-        out.println(String.format(ROW, "file", "last sequence", "slot", "length", "written"));
-        for (final SnapshotInfo info : snapshots)
-        {
-            out.println(String.format(ROW, info.fileName(), StatusFormat.number(info.head().nextSequence() - 1),
-                StatusFormat.number(info.head().slot()), StatusFormat.bytes(info.length()),
-                Instant.ofEpochMilli(info.writtenMs())));
+            return printDamaged(store);
         }
     }
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.snapshots;
 
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -62,7 +61,6 @@ final class SnapshotTakeCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException
     {
-        final PrintWriter out = out();
         final Duration timeout = Duration.ofNanos(timeoutNs);
         int written = 0;
         int silent = 0;
@@ -77,10 +75,10 @@ final class SnapshotTakeCommand extends ClientCommand
                 final int id = member.address().memberId();
                 final SnapshotAnswer answer = member.status() == null ? null :
                     admin.takeSnapshot(id, timeout).orElse(null);
-                out.println("member " + id + ": " + describe(answer));
+                out().println("member " + id + ": " + describe(answer));
                 if (answer != null && answer.outcome() == SnapshotOutcome.WRITTEN)
                 {
-                    printIfNothingIsRemoved(admin, member, timeout, out);
+                    printIfNothingIsRemoved(admin, member, timeout);
                 }
                 written += answer != null && answer.outcome() == SnapshotOutcome.WRITTEN ? 1 : 0;
                 silent += answer == null ? 1 : 0;
@@ -95,8 +93,7 @@ final class SnapshotTakeCommand extends ClientCommand
     }
 
     /** Warns if a member is low on disk space and the new snapshot does not cause it to truncate its log. */
-    private static void printIfNothingIsRemoved(
-        final ClusterAdmin admin, final Answer member, final Duration timeout, final PrintWriter out)
+    private void printIfNothingIsRemoved(final ClusterAdmin admin, final Answer member, final Duration timeout)
         throws InterruptedException
     {
         final long startNs = System.nanoTime();
@@ -105,7 +102,7 @@ final class SnapshotTakeCommand extends ClientCommand
         {
             if (System.nanoTime() - startNs >= TRUNCATION_NS)
             {
-                out.println("  its log was not truncated: " + lowDiskAlarm(now).cause());
+                out().println("  its log was not truncated: " + lowDiskAlarm(now).cause());
                 return;
             }
             Thread.sleep(PAUSE_MS);

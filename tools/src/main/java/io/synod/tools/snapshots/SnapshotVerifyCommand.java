@@ -21,17 +21,14 @@ final class SnapshotVerifyCommand extends SnapshotFilesTool
     @Override
     public Integer call() throws IOException
     {
-        int exitCode = Exit.OK;
+        int exitCode;
         try (SnapshotStore store = open())
         {
             if (store.list().isEmpty() && store.damaged().isEmpty())
             {
                 out().println("no snapshots");
             }
-            for (final SnapshotDamage damage : store.damaged())
-            {
-                exitCode = Math.max(exitCode, print(damage));
-            }
+            exitCode = printDamaged(store);
             for (final SnapshotInfo info : store.list())
             {
                 exitCode = Math.max(exitCode, verify(store, info));

@@ -90,7 +90,7 @@ public final class DoctorCommand extends ClientCommand
         }
         final PrintWriter out = out();
         final TimeoutDiagnosis diagnosis = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
-            Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs));
+            Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs), "");
         final int exitCode = report(before, now, diagnosis, current, out);
         if (diagnosis.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
@@ -120,7 +120,8 @@ public final class DoctorCommand extends ClientCommand
         {
             symptoms.removeAll(ZoneDiagnosis.of(now));
         }
-        if (new NamedLogsView(now).isEnabled() && StatusFormat.leader(now) != null)
+        final NamedLogsView named = new NamedLogsView(now);
+        if (named.isEnabled() && StatusFormat.leader(now) != null)
         {
             symptoms.addAll(findMissingParts(config, symptoms.isEmpty()));
         }
@@ -131,7 +132,6 @@ public final class DoctorCommand extends ClientCommand
                 leader.address().memberId() + " leads with ballot " +
                 StatusFormat.ballot(leader.status().leaderBallot) + ", and all have decided at least up to sequence " +
                 StatusFormat.number(StatusFormat.decidedSequence(before)));
-            final NamedLogsView named = new NamedLogsView(now);
             if (named.isEnabled())
             {
                 out.println("named logs: " + named.totals());
@@ -143,7 +143,13 @@ public final class DoctorCommand extends ClientCommand
             printErrors(now, out);
             return Exit.OK;
         }
-        print(symptoms, out);
+        for (int i = 0; i < symptoms.size(); i++)
+        {
+            final Symptom symptom = symptoms.get(i);
+            out.println(i + 1 + ". " + symptom.found());
+            out.println(MEANS + symptom.means());
+            out.println(REMEDY + symptom.remedy());
+        }
         printErrors(now, out);
         return Exit.FINDING;
     }
@@ -187,17 +193,6 @@ public final class DoctorCommand extends ClientCommand
         final String[] parts = gap.split(": ", 2);
         return new Symptom(parts[0], "a part of it was dropped, or its creation or drop was interrupted",
             parts[parts.length - 1]);
-    }
-
-    private static void print(final List<Symptom> symptoms, final PrintWriter out)
-    {
-        for (int i = 0; i < symptoms.size(); i++)
-        {
-            final Symptom symptom = symptoms.get(i);
-            out.println(i + 1 + ". " + symptom.found());
-            out.println(MEANS + symptom.means());
-            out.println(REMEDY + symptom.remedy());
-        }
     }
 
     /** Prints the errors that members have logged. They do not make a member unhealthy, but help to find causes. */

@@ -19,19 +19,15 @@ final class LogTable
 
     static void print(final PrintWriter out, final List<Answer> answers)
     {
-        boolean isFirst = true;
-        for (final Answer answer : answers)
+        final List<Answer> shown =
+            answers.stream().filter(answer -> answer.status() != null && answer.status().log != null).toList();
+        if (!shown.isEmpty())
         {
-            if (answer.status() == null || answer.status().log == null)
-            {
-                continue;
-            }
-            if (isFirst)
-            {
-                out.println();
-                out.println(String.format(ROW, "member", "log", "newest snapshot", "files", "disk"));
-                isFirst = false;
-            }
+            out.println();
+            out.println(String.format(ROW, "member", "log", "newest snapshot", "files", "disk"));
+        }
+        for (final Answer answer : shown)
+        {
             final LogStatus log = answer.status().log;
             out.println(String.format(ROW, answer.address().memberId(),
                 sequences(log.firstSequence(), answer.status().decidedSequence), snapshot(log), files(log), disk(log)));

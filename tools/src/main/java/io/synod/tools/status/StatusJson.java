@@ -13,7 +13,6 @@ import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
 import io.synod.tools.cli.JsonLines;
-import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
@@ -76,7 +75,17 @@ final class StatusJson
         {
             json.writeStringField("keysFingerprint", Keys.fingerprintText(status.keys.fingerprint()));
         }
-        JsonLines.writeArray(json, "links", status.links, StatusJson::writeLink);
+        JsonLines.writeArray(json, "links", status.links, (item, link) ->
+        {
+            item.writeNumberField("peer", link.peerId());
+            item.writeNumberField("roundTripNs", link.roundTripNs());
+            item.writeNumberField("lossRatio", link.lossRatio());
+            item.writeNumberField("sentBytes", link.sentBytes());
+            item.writeNumberField("retransmittedBytes", link.resentBytes());
+            item.writeNumberField("reducedMtuLength", link.reducedMtuLength());
+            item.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
+            item.writeNumberField("offloadedBytes", link.offloadedBytes());
+        });
         JsonLines.writeArray(json, "alarms", status.alarms, (item, alarm) ->
         {
             item.writeStringField("kind", alarm.kind().name());
@@ -112,18 +121,6 @@ final class StatusJson
             JsonLines.writeNumber(item, "value", note.value(), note.kind() == LogNote.Kind.UNKNOWN_LAG);
         });
         json.writeEndObject();
-    }
-
-    private static void writeLink(final JsonGenerator json, final LinkStatus link) throws IOException
-    {
-        json.writeNumberField("peer", link.peerId());
-        json.writeNumberField("roundTripNs", link.roundTripNs());
-        json.writeNumberField("lossRatio", link.lossRatio());
-        json.writeNumberField("sentBytes", link.sentBytes());
-        json.writeNumberField("retransmittedBytes", link.resentBytes());
-        json.writeNumberField("reducedMtuLength", link.reducedMtuLength());
-        json.writeNumberField("receiveBufferLimit", link.receiveBufferLimit());
-        json.writeNumberField("offloadedBytes", link.offloadedBytes());
     }
 
     private static void write(final JsonGenerator json, final LogStatus log) throws IOException

@@ -79,9 +79,11 @@ public final class TopCommand extends ClientCommand
                 {
                     final Probes probes = Probes.ask(
                         config.clusterName(), KeyFile.readIfNamed(config.transport().keys()), now, TIMEOUT.toNanos());
-                    print(config.clusterName(),
-                        ClusterSample.of(
-                        (nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1), before, now, probes));
+                    final double seconds = (nowNs - beforeNs) / (double)TimeUnit.SECONDS.toNanos(1);
+                    final ClusterSample sample = ClusterSample.of(seconds, before, now, probes);
+                    out().print(Ansi.AUTO.enabled() ? CLEAR : "");
+                    TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), config.clusterName(), sample)
+                        .forEach(out()::println);
                 }
                 before = now;
                 beforeNs = nowNs;
@@ -99,11 +101,5 @@ public final class TopCommand extends ClientCommand
             admin.status(TIMEOUT);
         }
         TimeUnit.NANOSECONDS.sleep(endNs - System.nanoTime());
-    }
-
-    private void print(final String clusterName, final ClusterSample sample)
-    {
-        out().print(Ansi.AUTO.enabled() ? CLEAR : "");
-        TopScreen.lines(LocalTime.now(ZoneId.systemDefault()), clusterName, sample).forEach(out()::println);
     }
 }

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import com.fasterxml.jackson.core.JsonGenerator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import io.synod.Codec;
 import io.synod.Start;
@@ -47,13 +46,10 @@ import io.synod.topics.lag.PartitionEnd;
             "A missing key is shown as -, and a null value as \\N. Unprintable bytes are shown as \\xNN, and a " +
             "backslash is doubled."
     })
-final class ConsumeCommand extends TopicsTool
+final class ConsumeCommand extends TopicCommand.OneTopic
 {
     private static final int BATCH = 256;
     private static final Duration WAIT = Duration.ofMillis(100);
-
-    @Parameters(paramLabel = "TOPIC", description = TOPIC)
-    private String name;
 
     @Option(names = "--group", paramLabel = "GROUP", description = "Joins this consumer group, and resumes at its " +
         "offsets. Default: reads all partitions and stores nothing.")

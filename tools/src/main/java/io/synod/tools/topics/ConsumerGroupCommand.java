@@ -66,7 +66,6 @@ public final class ConsumerGroupCommand extends CommandGroup
             JsonLines.writeNumber(json, field, value, value == PartitionStatus.UNKNOWN);
         }
 
-        /** Explains each unknown lag, and returns the exit code. */
         final int explainUnknown(final Topics topics, final List<GroupStatus> groups) throws InterruptedException
         {
             if (groups.stream().noneMatch(group -> group.lag() == PartitionStatus.UNKNOWN))

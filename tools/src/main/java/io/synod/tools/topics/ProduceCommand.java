@@ -23,7 +23,6 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import io.synod.Codec;
 import io.synod.SynodException;
@@ -48,12 +47,9 @@ import io.synod.topics.Topics;
             "Records with the same key keep their order. Records without a key go to the partitions in turn. A " +
             "refused line, such as one that is too long, stops the command."
     })
-final class ProduceCommand extends TopicsTool
+final class ProduceCommand extends TopicCommand.OneTopic
 {
     private static final int WINDOW = 1024;
-
-    @Parameters(paramLabel = "TOPIC", description = TOPIC)
-    private String name;
 
     @Option(names = "--file", paramLabel = "FILE", description = "Reads this file. Default: standard input.")
     private Path file;

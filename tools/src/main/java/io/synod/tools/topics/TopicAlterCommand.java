@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
@@ -26,11 +25,8 @@ import io.synod.topics.format.TopicParts;
         "Options that are not given stay as they are. Sizes apply to each partition. The members apply the change in " +
             "the background. If the command is interrupted, run it again."
     })
-final class TopicAlterCommand extends TopicsTool
+final class TopicAlterCommand extends TopicCommand.OneTopic
 {
-    @Parameters(paramLabel = "TOPIC", description = TOPIC)
-    private String name;
-
     @Option(names = "--partitions", paramLabel = "N", description = "Adds partitions up to this total, at most " +
         "1024. Most keys then go to another partition, so their new records may be consumed before their old ones.")
     private Integer partitions;

@@ -38,12 +38,15 @@ import io.synod.topics.format.TopicLogs;
     })
 public final class TopicCommand extends CommandGroup
 {
-    @Command(name = "create", description = "Creates a topic, unless it exists. Fails if it exists with other options.")
-    static final class Create extends TopicsTool
+    abstract static class OneTopic extends TopicsTool
     {
         @Parameters(paramLabel = "TOPIC", description = TOPIC)
-        private String name;
+        String name;
+    }
 
+    @Command(name = "create", description = "Creates a topic, unless it exists. Fails if it exists with other options.")
+    static final class Create extends OneTopic
+    {
         @Option(names = "--partitions", paramLabel = "N", required = true, description = "From 1 to 1024. It " +
             "limits the number of consumers in a group. 'synod topic alter' can add more, which moves keys.")
         private int partitions;
@@ -90,12 +93,10 @@ public final class TopicCommand extends CommandGroup
                     json.writeNumberField("id", topic.id());
                     json.writeNumberField("partitions", topic.partitions());
                     json.writeNumberField("replicas", topic.options().replicas());
-                    json.writeArrayFieldStart("missing");
-                    for (final String log : missingLogs(topic, gaps))
-                    {
-                        json.writeString(log);
-                    }
-                    json.writeEndArray();
+                    final String[] missing = gaps.stream().filter(gap -> gap.topic().equals(topic.name()))
+                        .flatMap(gap -> gap.missingLogs().stream()).toArray(String[]::new);
+                    json.writeFieldName("missing");
+                    json.writeArray(missing, 0, missing.length);
                 });
             }
             else if (all.isEmpty())
@@ -110,12 +111,6 @@ public final class TopicCommand extends CommandGroup
             return Exit.OK;
         }
 
-        private static List<String> missingLogs(final TopicInfo topic, final List<TopicGap> gaps)
-        {
-            return gaps.stream().filter(gap -> gap.topic().equals(topic.name()))
-                .flatMap(gap -> gap.missingLogs().stream()).toList();
-        }
-
         private static List<String> rowOf(final TopicInfo topic)
         {
             return List.of(topic.name(), Integer.toString(topic.partitions()),
@@ -124,11 +119,8 @@ public final class TopicCommand extends CommandGroup
     }
 
     @Command(name = "repair", description = "Replaces the dropped logs of a topic with empty ones.")
-    static final class Repair extends TopicsTool
+    static final class Repair extends OneTopic
     {
-        @Parameters(paramLabel = "TOPIC", description = TOPIC)
-        private String name;
-
         @Override
         int run(final Topics topics) throws InterruptedException
         {
@@ -148,11 +140,8 @@ public final class TopicCommand extends CommandGroup
     }
 
     @Command(name = "drop", description = "Deletes a topic with all its records and consumer groups.")
-    static final class Drop extends TopicsTool
+    static final class Drop extends OneTopic
     {
-        @Parameters(paramLabel = "TOPIC", description = TOPIC)
-        private String name;
-
         @Override
         int run(final Topics topics) throws InterruptedException
         {

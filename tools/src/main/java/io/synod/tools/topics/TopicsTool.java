@@ -35,12 +35,6 @@ abstract class TopicsTool extends LogsTool
         return run(Topics.on(logs));
     }
 
-    /** The cluster's named logs; valid during {@link #run(Topics)}. */
-    final NamedLogs logs()
-    {
-        return client().logs();
-    }
-
     /** How long to wait for one partition, so that an unavailable one does not use up the command's timeout. */
     final Duration partitionTimeout()
     {

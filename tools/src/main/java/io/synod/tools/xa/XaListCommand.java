@@ -61,7 +61,17 @@ final class XaListCommand extends XaStoreCommand
             final Collection<BranchRecord> records = isAllWanted ? table.records() : table.inDoubt();
             if (isJsonWanted)
             {
-                printJson(table, records);
+                JsonLines.printAll(out(), records, (json, record) ->
+                {
+                    json.writeStringField("application", table.keys().application());
+                    json.writeStringField("branch", record.id());
+                    json.writeStringField("resource", record.resource());
+                    json.writeStringField("verdict", CommandText.wordOf(record.verdict()));
+                    json.writeStringField("why", table.reason(record));
+                    json.writeNumberField("ageMs", ageMs(record));
+                    json.writeStringField("detail", record.detail());
+                    json.writeStringField("xid", record.xid());
+                });
             }
             else
             {
@@ -109,21 +119,6 @@ final class XaListCommand extends XaStoreCommand
                     "offset " + printable(offset.text()) + " from a backup, and may repeat records");
             }
         }
-    }
-
-    private void printJson(final BranchTable table, final Collection<BranchRecord> records)
-    {
-        JsonLines.printAll(out(), records, (json, record) ->
-        {
-            json.writeStringField("application", table.keys().application());
-            json.writeStringField("branch", record.id());
-            json.writeStringField("resource", record.resource());
-            json.writeStringField("verdict", CommandText.wordOf(record.verdict()));
-            json.writeStringField("why", table.reason(record));
-            json.writeNumberField("ageMs", ageMs(record));
-            json.writeStringField("detail", record.detail());
-            json.writeStringField("xid", record.xid());
-        });
     }
 
     private static long ageMs(final BranchRecord record)

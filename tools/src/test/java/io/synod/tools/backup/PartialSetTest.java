@@ -22,9 +22,9 @@ final class PartialSetTest
         final Path kept = Files.writeString(directory.resolve("backup.old"), "kept");
         for (long writtenMs = 1; writtenMs <= 2; writtenMs++)
         {
-            try (PartialSet set = new PartialSet(target, directory.resolve("backup.partial"), true))
+            try (PartialSet set = new PartialSet(directory.resolve("backup.partial")))
             {
-                set.finish(new BackupSet(writtenMs, List.of()));
+                set.finish(new BackupSet(writtenMs, List.of()), target, true);
             }
         }
 
