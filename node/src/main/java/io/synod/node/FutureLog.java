@@ -60,11 +60,13 @@ public abstract class FutureLog implements OrderedLog
         return futures().client().commands();
     }
 
-    /** Throws if this process may not read. */
-    private RequestQueue queries()
+    /** Checks the right, and then the query. A query that fails either check does not start the futures' client. */
+    private <T> CompletableFuture<T> ask(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
+        throws InterruptedException
     {
         access().require(Right.READ);
-        return futures().client().queries();
+        final Request<T> request = Request.query(query, consistency, outcome);
+        return request.isTooLong() ? request.rejection() : futures().client().queries().add(request);
     }
 
     /** Throws if this process may not read the log. */
@@ -172,7 +174,7 @@ public abstract class FutureLog implements OrderedLog
     public CompletableFuture<byte[]> query(final byte[] query, final Consistency consistency)
         throws InterruptedException
     {
-        return queries().add(Request.query(query, consistency, Outcome.ANSWER));
+        return ask(query, consistency, Outcome.ANSWER);
     }
 
     @Override
@@ -190,7 +192,7 @@ public abstract class FutureLog implements OrderedLog
         final BiFunction<byte[], Throwable, ? extends CompletionStage<T>> next)
         throws InterruptedException
     {
-        return queries().add(Request.query(query, consistency, Outcome.continued(next)));
+        return ask(query, consistency, Outcome.continued(next));
     }
 
     @Override
@@ -208,6 +210,8 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public CompletableFuture<byte[]> queryAsync(final byte[] query, final Consistency consistency)
     {
-        return queries().tryAdd(Request.query(query, consistency, Outcome.ANSWER));
+        access().require(Right.READ);
+        final Request<byte[]> request = Request.query(query, consistency, Outcome.ANSWER);
+        return request.isTooLong() ? request.rejection() : futures().client().queries().tryAdd(request);
     }
 }

@@ -35,7 +35,7 @@ public final class Request<T>
     /** Null for commands. */
     Consistency consistency;
     /** Not null if the request is too long for any cluster. It then has no bytes, and is never queued. */
-    TooLongException tooLong;
+    private TooLongException tooLong;
     /** Set when the request is queued. */
     AppendFuture<T> future;
     final Outcome<T> outcome;
@@ -96,6 +96,17 @@ public final class Request<T>
         final Request<T> request = new Request<>(outcome);
         request.tooLong = new TooLongException(message);
         return request;
+    }
+
+    public boolean isTooLong()
+    {
+        return tooLong != null;
+    }
+
+    /** The failed future of a request that {@link #isTooLong}. */
+    public CompletableFuture<T> rejection()
+    {
+        return CompletableFuture.failedFuture(tooLong);
     }
 
     /** Makes this a producer's request. */

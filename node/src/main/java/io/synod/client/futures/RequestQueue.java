@@ -95,9 +95,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
      */
     public <T> CompletableFuture<T> add(final Request<T> request) throws InterruptedException
     {
-        if (request.tooLong != null)
+        if (request.isTooLong())
         {
-            return CompletableFuture.failedFuture(request.tooLong);
+            return request.rejection();
         }
         // Allocated first, so that an OutOfMemoryError cannot lose a permit.
         request.future = new AppendFuture<>(permits, waitCause);
@@ -112,9 +112,9 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     /** As {@link #add}, but fails with a {@link RejectedExecutionException} if the queue is full. */
     public <T> CompletableFuture<T> tryAdd(final Request<T> request)
     {
-        if (request.tooLong != null)
+        if (request.isTooLong())
         {
-            return CompletableFuture.failedFuture(request.tooLong);
+            return request.rejection();
         }
         request.future = new AppendFuture<>(permits, waitCause);
         return permits.tryAcquire() ? enqueue(request) : CompletableFuture.failedFuture(new BackPressureException(
