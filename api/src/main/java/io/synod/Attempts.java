@@ -89,7 +89,7 @@ public final class Attempts
     /** Returns whether a failure is unrelated to the record, and so stops the whole listener under every policy. */
     public static boolean isFatal(final Throwable thrown)
     {
-        return thrown instanceof Error || ErrorPolicy.causesOf(thrown)
+        return thrown instanceof Error || Causes.chainOf(thrown)
             .anyMatch(cause -> cause instanceof InterruptedException || Causes.hasReason(cause, Reason.CLOSED));
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.synod.annotation.Internal;
+import io.synod.support.Causes;
 
 /**
  * What a listener does if its handler throws, or a record cannot be decoded. It applies to logs and topics alike. The
@@ -31,8 +32,6 @@ public final class ErrorPolicy
 
     private static final Duration MIN_BACKOFF = Duration.ofMillis(1);
     private static final Duration MAX_BACKOFF = Duration.ofDays(1);
-    /** Limits the search through an exception's causes, which may form a cycle. */
-    private static final int MAX_CAUSES = 32;
 
     private final boolean skips;
     /** Null unless the policy sends dead letters. */
@@ -164,7 +163,7 @@ public final class ErrorPolicy
     boolean retries(final int attempts, final Throwable thrown)
     {
         return (retries == UNLIMITED || attempts <= retries) &&
-            causesOf(thrown).noneMatch(cause -> notRetried.stream().anyMatch(type -> type.isInstance(cause)));
+            Causes.chainOf(thrown).noneMatch(cause -> notRetried.stream().anyMatch(type -> type.isInstance(cause)));
     }
 
     /** Returns the delay before the next retry. {@code attempts} counts the failed attempts, and is at least 1. */
@@ -173,11 +172,6 @@ public final class ErrorPolicy
         final long firstNs = firstBackoff.toNanos();
         final boolean overflows = attempts > Long.numberOfLeadingZeros(firstNs);
         return overflows ? maxBackoff.toNanos() : Math.min(firstNs << (attempts - 1), maxBackoff.toNanos());
-    }
-
-    static Stream<Throwable> causesOf(final Throwable thrown)
-    {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     private ErrorPolicy with(final Consumer<ErrorPolicy> change)

@@ -37,12 +37,11 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
     @Override
     public void subscribe(final Flow.Subscriber<? super Message<T>> subscriber)
     {
-        new Delivery<>(this, Objects.requireNonNull(subscriber, "subscriber")).thread.start();
+        new Delivery(Objects.requireNonNull(subscriber, "subscriber")).thread.start();
     }
 
-    private static final class Delivery<T> implements Flow.Subscription
+    private final class Delivery implements Flow.Subscription
     {
-        private final LogPublisher<T> source;
         private final Thread thread = new Daemon("synod-publisher").newThread(this::run);
         private final AtomicLong demand = new AtomicLong();
         /** Null after cancellation and after the last signal (rules 1.6 and 3.13). */
@@ -50,9 +49,8 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
         private volatile IllegalArgumentException badRequest;
         private Subscription commands;
 
-        private Delivery(final LogPublisher<T> source, final Flow.Subscriber<? super Message<T>> subscriber)
+        private Delivery(final Flow.Subscriber<? super Message<T>> subscriber)
         {
-            this.source = source;
             this.subscriber = subscriber;
         }
 
@@ -85,7 +83,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             {
                 // Subscribe before calling onSubscribe, so that Start.now() includes any commands that onSubscribe
                 // appends.
-                commands = source.log.subscribe(source.start, this::onCommand);
+                commands = log.subscribe(start, this::onCommand);
             }
             catch (final Throwable ex)
             {
@@ -147,8 +145,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             final int offset,
             final int length)
         {
-            final Message<T> message =
-                Message.decode(source.codec, sequence, timeNs, sessionId, buffer, offset, length);
+            final Message<T> message = Message.decode(codec, sequence, timeNs, sessionId, buffer, offset, length);
             demand.decrementAndGet();
             signal(target -> target.onNext(message));
             if (!isWanted())

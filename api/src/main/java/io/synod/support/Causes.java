@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.support;
 
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
@@ -10,8 +12,17 @@ import io.synod.failure.SynodFailure;
 /** Looks through the wrappers that futures put around an exception. All methods accept null. */
 public final class Causes
 {
+    /** Limits the walk through the causes, which may form a cycle. */
+    private static final int MAX_CAUSES = 32;
+
     private Causes()
     {
+    }
+
+    /** Returns the exception, followed by its causes. */
+    public static Stream<Throwable> chainOf(final Throwable thrown)
+    {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     /** Unwraps the {@link CompletionException} that a dependent stage gets, and any that are nested in it. */

@@ -183,17 +183,7 @@ public final class ProducerCore
             fail(Reason.PRODUCER_EXPIRED, "is no longer known to the log: it was unused for " + options.expiry() +
                 ", or a restore has lost it. Open the name again with ProducerOptions.withStartAfter");
         }
-        else
-        {
-            onObstacle(code);
-        }
-        return false;
-    }
-
-    /** Fails the producer if the code is permanent. Other codes, such as the one for a full disk, are temporary. */
-    private void onObstacle(final long code)
-    {
-        if (code == Proposal.NOT_OWNER)
+        else if (code == Proposal.NOT_OWNER)
         {
             fail(Reason.NOT_PERMITTED, "belongs to another client: choose another name, or use its credentials");
         }
@@ -207,6 +197,8 @@ public final class ProducerCore
             fail(Reason.UNSUPPORTED, "cannot be opened, because a member runs a release before 0.2.0, or has been " +
                 "unreachable since the leader started: upgrade or start it ('synod status' shows the releases)");
         }
+        // Other codes, such as the one for a full disk, are temporary.
+        return false;
     }
 
     private void fail(final Reason reason, final String message)

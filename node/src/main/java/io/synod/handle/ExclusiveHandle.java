@@ -33,7 +33,7 @@ public abstract class ExclusiveHandle implements Handle
      * Calls {@link #releaseResources} with the interrupt flag cleared, so that the handle can still end its session or
      * save its position.
      */
-    protected final void release()
+    private void release()
     {
         final boolean wasInterrupted = Thread.interrupted();
         try

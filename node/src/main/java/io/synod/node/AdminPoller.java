@@ -48,8 +48,7 @@ sealed interface AdminPoller extends AutoCloseable
             }
             catch (final ExecutionException ex)
             {
-                final Reason reason = Causes.reasonOf(ex);
-                throw SynodException.unsafeToRetry(reason, ex.getCause().getMessage(), ex.getCause());
+                throw SynodException.unsafeToRetry(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
             }
             finally
             {

@@ -82,17 +82,10 @@ public final class AtExit
     private static void await(final Thread closer)
     {
         final long startNs = System.nanoTime();
-        try
+        while (closer.isAlive() && !Thread.currentThread().isInterrupted() &&
+            System.nanoTime() - startNs < (isExitCalledInside() ? EXIT_TIMEOUT_NS : TIMEOUT_NS))
         {
-            while (closer.isAlive() &&
-                System.nanoTime() - startNs < (isExitCalledInside() ? EXIT_TIMEOUT_NS : TIMEOUT_NS))
-            {
-                closer.join(INTERVAL_MS);
-            }
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
+            Daemon.join(closer, INTERVAL_MS);
         }
     }
 

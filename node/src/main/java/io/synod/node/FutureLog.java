@@ -98,7 +98,7 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public Runnable closeFirst(final Dependent dependent)
     {
-        return access().connector().handles().closeFirst(dependent);
+        return access().connector().closeFirst(dependent);
     }
 
     @Override

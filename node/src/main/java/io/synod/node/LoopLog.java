@@ -80,7 +80,7 @@ public final class LoopLog extends FutureLog
     {
         node.connector.refuseIfEnded();
         final LoopLog log = new LoopLog(node, loop);
-        node.connector.handles().register(log.handle);
+        node.connector.register(log.handle);
         return log;
     }
 
@@ -136,6 +136,6 @@ public final class LoopLog extends FutureLog
             futures.awaitCallbacks();
             node.threads.removeListener(wake);
         }
-        access().connector().handles().remove(handle);
+        access().connector().remove(handle);
     }
 }

@@ -29,7 +29,12 @@ final class OptionViews
             values.get(NodeOptions.MEMBERS),
             values.get(NodeOptions.DATA_DIRECTORY),
             values.get(NodeOptions.CLUSTER_NAME),
-            timing(values),
+            new Timing(
+                values.get(NodeOptions.HEARTBEAT_INTERVAL),
+                values.get(NodeOptions.LEADER_TIMEOUT),
+                values.get(NodeOptions.RETRANSMIT_INTERVAL),
+                values.get(NodeOptions.DISK_STALL_LIMIT),
+                values.get(NodeOptions.HAND_OVER_TIMEOUT)),
             limits(values),
             values.get(NodeOptions.PRIORITY),
             values.get(NodeOptions.DURABILITY),
@@ -66,16 +71,6 @@ final class OptionViews
                 values.get(NodeOptions.RETRY_INTERVAL)),
             values.get(NodeOptions.CLIENT_COMMAND_LENGTH),
             transport(values));
-    }
-
-    private static Timing timing(final OptionValues values)
-    {
-        return new Timing(
-            values.get(NodeOptions.HEARTBEAT_INTERVAL),
-            values.get(NodeOptions.LEADER_TIMEOUT),
-            values.get(NodeOptions.RETRANSMIT_INTERVAL),
-            values.get(NodeOptions.DISK_STALL_LIMIT),
-            values.get(NodeOptions.HAND_OVER_TIMEOUT));
     }
 
     private static Limits limits(final OptionValues values)

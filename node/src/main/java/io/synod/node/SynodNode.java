@@ -224,7 +224,7 @@ public final class SynodNode extends MainLog
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         SubscriptionNames.check(fromSequence);
-        connector.handles().refuseIfClosed();
+        connector.refuseIfClosed();
         return process.member().subscribe(fromSequence, handler);
     }
 
@@ -366,7 +366,7 @@ public final class SynodNode extends MainLog
         {
             throw new IllegalArgumentException("sequence=" + sequence + " must be >= 1");
         }
-        connector.handles().refuseIfClosed();
+        connector.refuseIfClosed();
         process.member().releaseThrough(Math.min(sequence, FieldRules.MAX_SLOT));
     }
 
@@ -398,7 +398,7 @@ public final class SynodNode extends MainLog
      */
     public String metrics()
     {
-        connector.handles().refuseIfClosed();
+        connector.refuseIfClosed();
         return MemberPages.metrics(this::visitAll);
     }
 
@@ -410,7 +410,7 @@ public final class SynodNode extends MainLog
     @Internal
     public void visitMetrics(final MetricVisitor visitor)
     {
-        connector.handles().refuseIfClosed();
+        connector.refuseIfClosed();
         visitAll(visitor);
     }
 
@@ -466,7 +466,7 @@ public final class SynodNode extends MainLog
      */
     public synchronized List<String> reload(final NodeSetup changed)
     {
-        connector.handles().refuseIfClosed();
+        connector.refuseIfClosed();
         final List<Change> changes = setup.values().changesTo(changed.values(), NodeOptions.ofMember());
         setup = setup.reloadedFrom(changed);
         process.use(setup.live());

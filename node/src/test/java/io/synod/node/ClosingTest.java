@@ -245,7 +245,7 @@ final class ClosingTest
         TestCluster.append(appender, 1, 1, (requestId, sequence, durability) ->
         {
             closer.start();
-            TestCluster.await("it waits for this handler", client.connector.handles()::isClosed);
+            TestCluster.await("it waits for this handler", client.connector::isClosed);
             client.close();
             acked[0]++;
         });

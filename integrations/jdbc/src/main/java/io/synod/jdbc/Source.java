@@ -104,8 +104,7 @@ abstract class Source<R>
         }
         catch (final ExecutionException ex)
         {
-            throw new SynodException(Causes.reasonOf(ex),
-                ex.getCause().getMessage(), ex.getCause());
+            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
         }
         finally
         {

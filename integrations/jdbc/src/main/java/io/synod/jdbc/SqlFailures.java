@@ -7,15 +7,13 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+
+import io.synod.support.Causes;
 
 /** Classifies exceptions by the SQL states in their chain of causes. */
 final class SqlFailures
 {
-    /** Limits the walk through the causes, which may form a cycle. */
-    private static final int MAX_CAUSES = 32;
     /**
      * Timeout states: a cancelled statement and a lock timeout in PostgreSQL, and an interrupted statement in MariaDB.
      */
@@ -128,7 +126,6 @@ final class SqlFailures
 
     private static boolean any(final Throwable thrown, final Predicate<SQLException> test)
     {
-        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES)
-            .anyMatch(cause -> cause instanceof SQLException ex && test.test(ex));
+        return Causes.chainOf(thrown).anyMatch(cause -> cause instanceof SQLException ex && test.test(ex));
     }
 }

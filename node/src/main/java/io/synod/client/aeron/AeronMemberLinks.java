@@ -158,7 +158,7 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int creditWindow()
     {
-        return route == null ? 0 : shared.connections().sharedCommands().window();
+        return route == null ? 0 : shared.connections().window();
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.synod.client.aeron;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 
+import io.synod.handle.UseLock;
 import io.synod.support.Daemon;
 
 /**
@@ -30,22 +32,28 @@ final class BackgroundPoller
     /** Null while there are no handles. Written under this object's monitor. */
     private volatile Thread thread;
 
-    private static final class Registration
+    private record Registration(ClientConnection connection, UseLock use, IntSupplier poll, AtomicLong dueNs)
     {
-        private final ClientConnection connection;
-        private final IntSupplier poll;
-        private volatile long dueNs = System.nanoTime();
-
-        private Registration(final ClientConnection connection, final IntSupplier poll)
+        int visit()
         {
-            this.connection = connection;
-            this.poll = poll;
+            if (!use.tryVisit())
+            {
+                return 0;
+            }
+            try
+            {
+                return poll.getAsInt();
+            }
+            finally
+            {
+                use.endVisit();
+            }
         }
     }
 
-    synchronized void add(final ClientConnection connection, final IntSupplier poll)
+    synchronized void add(final ClientConnection connection, final UseLock use, final IntSupplier poll)
     {
-        registrations.add(new Registration(connection, poll));
+        registrations.add(new Registration(connection, use, poll, new AtomicLong(System.nanoTime())));
         if (thread == null)
         {
             thread = Daemon.start("synod-caretaker", this::run);
@@ -107,7 +115,7 @@ final class BackgroundPoller
             if (nowNs - registration.connection.polledUntilNs() >= NEGLECT_NS)
             {
                 neglected = registration.connection;
-                final boolean isDue = nowNs - registration.dueNs >= 0 || neglected.hasNewAnswers();
+                final boolean isDue = nowNs - registration.dueNs.get() >= 0 || neglected.hasNewAnswers();
                 workCount += isDue ? poll(registration, nowNs) : 0;
             }
         }
@@ -122,9 +130,9 @@ final class BackgroundPoller
     private int poll(final Registration registration, final long nowNs)
     {
         // Postpone this handle first. If its poll throws, the other handles are then polled before it is retried.
-        registration.dueNs = nowNs + ALERT_NS;
-        final int workCount = registration.poll.getAsInt();
-        registration.dueNs = workCount > 0 ? nowNs : nowNs + registrations.size() * SHARE_NS;
+        registration.dueNs.set(nowNs + ALERT_NS);
+        final int workCount = registration.visit();
+        registration.dueNs.set(workCount > 0 ? nowNs : nowNs + registrations.size() * SHARE_NS);
         return workCount;
     }
 }

@@ -14,6 +14,7 @@ import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
+import io.synod.handle.UseLock;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.ControlledFrameHandler;
@@ -50,7 +51,7 @@ public final class ClientConnection implements AutoCloseable
      * The inbox size for the shared command stream. Flow control keeps the inbox far smaller. Further frames are
      * dropped, and the subscription asks again.
      */
-    private static final int MAX_SHARED_COMMANDS_LENGTH = 4 * SharedCommands.MAX_WINDOW;
+    private static final int MAX_SHARED_COMMANDS_LENGTH = 4 * Demultiplexer.MAX_WINDOW;
 
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -148,13 +149,19 @@ public final class ClientConnection implements AutoCloseable
     /** Does the shared work if it is overdue, so that a subscription does not wait for another thread to wake up. */
     int workIfOverdue(final long nowNs)
     {
-        return shared.turns().claimForSubscriber(nowNs) ? shared.work(this) : 0;
+        return shared.turns().claimForSubscriber(nowNs) ? workShared() : 0;
+    }
+
+    /** Does the shared work only, which is safe while another thread uses this connection. */
+    int workShared()
+    {
+        return shared.work(this, false);
     }
 
     /** Transmits what a {@link #withoutSharedWork} connection has queued, or wakes a thread that will. */
     void flush()
     {
-        if (shared.isDrivenByPolls() && (shared.isWorking() || shared.work(this) == 0))
+        if (shared.isDrivenByPolls() && (shared.isWorking() || workShared() == 0))
         {
             shared.pollers().wakeAll();
         }
@@ -283,7 +290,7 @@ public final class ClientConnection implements AutoCloseable
     public int work()
     {
         links.settle();
-        final int workCount = !skipsSharedWork && (route == null || shared.turns().claim(this)) ? shared.work(this) : 0;
+        final int workCount = !skipsSharedWork && (route == null || shared.turns().claim(this)) ? workShared() : 0;
         if (openings != shared.openings())
         {
             renew();
@@ -299,7 +306,7 @@ public final class ClientConnection implements AutoCloseable
     public int workWhileClosing()
     {
         links.settle();
-        return shared.workWhileClosing(this);
+        return shared.work(this, true);
     }
 
     /** Passes the members' responses to the inbox. */
@@ -328,11 +335,11 @@ public final class ClientConnection implements AutoCloseable
 
     /**
      * Registers an action that the background poller calls while the application does not poll. The action does the
-     * work of a poll without calling a handler, and returns the work count.
+     * work of a poll without calling a handler, and returns the work count. It runs as a visit of {@code use}.
      */
-    void pollInBackgroundWith(final IntSupplier poll)
+    void pollInBackgroundWith(final UseLock use, final IntSupplier poll)
     {
-        shared.backgroundPoller().add(this, poll);
+        shared.backgroundPoller().add(this, use, poll);
     }
 
     /** Keeps the background poller off this connection until {@code timeNs}, because the application is polling it. */
@@ -393,19 +400,17 @@ public final class ClientConnection implements AutoCloseable
     @Override
     public void close()
     {
-        endSleeps();
-        shared.remove(this);
-    }
-
-    private synchronized void endSleeps()
-    {
-        isClosed = true;
-        LockSupport.unpark(waiter);
-        if (sleeper != null)
+        synchronized (this)
         {
-            shared.pollers().remove(sleeper);
-            sleeper.wake();
+            isClosed = true;
+            LockSupport.unpark(waiter);
+            if (sleeper != null)
+            {
+                shared.pollers().remove(sleeper);
+                sleeper.wake();
+            }
         }
+        shared.remove(this);
     }
 
     // Called by the background poller.
@@ -413,12 +418,6 @@ public final class ClientConnection implements AutoCloseable
     long polledUntilNs()
     {
         return polledUntilNs.getOpaque();
-    }
-
-    /** Does the shared work only, which is safe while another thread uses this connection. */
-    int workShared()
-    {
-        return shared.work(this);
     }
 
     boolean hasNewAnswers()
@@ -472,7 +471,7 @@ public final class ClientConnection implements AutoCloseable
         }
         if (channels.isOpen() && sharesCommands)
         {
-            commandsStreamId = shared.connections().sharedCommands().open(channels);
+            commandsStreamId = shared.connections().openShared();
         }
         else if (channels.isOpen())
         {

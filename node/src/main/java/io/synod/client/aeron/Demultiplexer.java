@@ -5,27 +5,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import io.synod.transport.aeron.CommandsStream;
+import io.synod.transport.aeron.ControlledFrameHandler;
 import io.synod.transport.aeron.FrameHandler;
 import io.synod.transport.client.ReplyAdapter;
+import io.synod.transport.client.SubscriptionCredit;
 
 /**
  * Tracks the connections that share a process's channels, and moves each received frame into its connection's inbox.
  * Except where noted, only the thread that is running the {@link SharedChannels} may call these methods.
+ * <p>
+ * Members send commands to all subscriptions to named logs on a single <i>shared stream</i>. Each frame moves to its
+ * inbox immediately, so that a slow subscriber delays no other. Flow control credit limits the size of each inbox.
  */
 final class Demultiplexer
 {
+    static final int MAX_WINDOW = 1 << 20;
+
+    /**
+     * The bytes that are divided among the flow control windows of all subscriptions. The total is exceeded with more
+     * than 512 subscriptions, because each still gets the minimum window.
+     */
+    private static final int ALL_WINDOWS = 16 << 20;
+    /** The maximum number of polls per {@link #receiveShared}. Each poll reads from only one member. */
+    private static final int MAX_POLLS = 16;
     private static final int FRAGMENT_LIMIT = 64;
 
     private final OpenChannels channels;
     private final Long2ObjectHashMap<ClientConnection> connections = new Long2ObjectHashMap<>();
-    private final SharedCommands sharedCommands = new SharedCommands(connections::get);
     /** The connections that receive commands on a dedicated stream. */
     private final List<ClientConnection> subscribers = new ArrayList<>();
     private final AtomicInteger waiting = new AtomicInteger();
     private final FrameHandler answers = this::onAnswer;
+    private final ControlledFrameHandler sharedCommands = this::onSharedCommands;
+    /** Null until the first subscription to a named log, and while the channels are closed. */
+    private CommandsStream sharedStream;
+    private int sharedSubscriptions;
+    private volatile int window = MAX_WINDOW;
     private int next;
     private volatile int count;
 
@@ -40,9 +60,20 @@ final class Demultiplexer
         return count;
     }
 
-    SharedCommands sharedCommands()
+    /** The credit that each subscription on the shared stream grants its member. Any thread may call this. */
+    int window()
     {
-        return sharedCommands;
+        return window;
+    }
+
+    /** Opens the shared stream unless it is open, and returns its id. */
+    int openShared()
+    {
+        if (sharedStream == null)
+        {
+            sharedStream = channels.openCommands();
+        }
+        return sharedStream.streamId();
     }
 
     void add(final ClientConnection connection)
@@ -55,7 +86,7 @@ final class Demultiplexer
     {
         if (connection.sharesCommands())
         {
-            sharedCommands.count(1);
+            countShared(1);
         }
         else
         {
@@ -67,10 +98,17 @@ final class Demultiplexer
     {
         if (connections.remove(connection.connectionId()) != null && connection.sharesCommands())
         {
-            sharedCommands.count(-1);
+            countShared(-1);
         }
         subscribers.remove(connection);
         count = connections.size();
+    }
+
+    private void countShared(final int change)
+    {
+        sharedSubscriptions += change;
+        final int share = ALL_WINDOWS / Math.max(1, sharedSubscriptions);
+        window = Math.max(SubscriptionCredit.INITIAL, Math.min(MAX_WINDOW, share));
     }
 
     /** Gives each connection a new id, and reopens its command stream. Call this after the channels were reopened. */
@@ -89,7 +127,9 @@ final class Demultiplexer
     void closeCommands()
     {
         connections.values().forEach(ClientConnection::closeCommands);
-        sharedCommands.close();
+        final CommandsStream open = sharedStream;
+        sharedStream = null;
+        CloseHelper.close(open);
     }
 
     /** Counts the threads that wait for commands: pass 1 when a wait begins, -1 when it ends. Thread-safe. */
@@ -107,7 +147,7 @@ final class Demultiplexer
     int receive(final ClientConnection caller, final boolean hasTransferred)
     {
         return channels.pollReplies(answers, FRAGMENT_LIMIT) +
-            channels.wakeDriverIfMany(sharedCommands.receive(FRAGMENT_LIMIT)) +
+            channels.wakeDriverIfMany(receiveShared()) +
             receiveDedicated(caller) + (hasTransferred ? receiveForWaiting() : 0);
     }
 
@@ -118,6 +158,31 @@ final class Demultiplexer
         {
             connection.onAnswer(buffer, offset, length);
         }
+    }
+
+    private int receiveShared()
+    {
+        int received = 0;
+        for (int i = 0; sharedStream != null && i < MAX_POLLS; i++)
+        {
+            final int fragments = sharedStream.poll(sharedCommands, FRAGMENT_LIMIT);
+            if (fragments == 0)
+            {
+                break;
+            }
+            received += fragments;
+        }
+        return received;
+    }
+
+    private boolean onSharedCommands(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final ClientConnection connection = connections.get(ReplyAdapter.connectionId(buffer, offset, length));
+        if (connection != null)
+        {
+            connection.onSharedCommands(buffer, offset, length);
+        }
+        return true;
     }
 
     /**

@@ -84,7 +84,7 @@ public final class NamedSubscription extends WaitingSubscription
         position = new PositionSaver(core);
         connection.receiveWith(core, null);
         position.save(name, fromSequence);
-        connection.pollInBackgroundWith(this::pollInBackground);
+        connection.pollInBackgroundWith(use, this::pollInBackground);
     }
 
     /**
@@ -139,32 +139,21 @@ public final class NamedSubscription extends WaitingSubscription
     /** Looks up and saves the position between polls. A refusal is left for the next poll to report. */
     private int pollInBackground()
     {
-        if (!use.tryVisit())
+        if (connection.hasFailed())
         {
             return 0;
         }
-        try
+        final long nowNs = System.nanoTime();
+        final int workCount = work(nowNs);
+        if (position.refusal() == 0 && commands == null)
         {
-            if (connection.hasFailed())
-            {
-                return 0;
-            }
-            final long nowNs = System.nanoTime();
-            final int workCount = work(nowNs);
-            if (position.refusal() == 0 && commands == null)
-            {
-                open();
-            }
-            else if (position.refusal() == 0 && !position.isWaiting() && isSaveDue(nowNs))
-            {
-                save(nowNs);
-            }
-            return workCount;
+            open();
         }
-        finally
+        else if (position.refusal() == 0 && !position.isWaiting() && isSaveDue(nowNs))
         {
-            use.endVisit();
+            save(nowNs);
         }
+        return workCount;
     }
 
     @Override
@@ -345,11 +334,8 @@ public final class NamedSubscription extends WaitingSubscription
     @Override
     public void close()
     {
-        if (use.close())
-        {
-            release();
-        }
-        else if (use.isMine() && commands != null)
+        super.close();
+        if (use.isMine() && commands != null)
         {
             // Closed by the handler: stop delivering the commands of this poll.
             commands.close();

@@ -179,7 +179,9 @@ final class OpenChannels
             final int more = driver.workForClient();
             if (areNamedWanted && !areNamedOpen)
             {
-                openNamedLinks(members);
+                members.forEach(member -> namedLinks[member.memberId()].use(
+                    channels.namedLink(member.memberId()), channels.promptLink(member.memberId())));
+                areNamedOpen = true;
             }
             channels.advance();
             publishStates(members.members());
@@ -195,13 +197,6 @@ final class OpenChannels
     void wantNamedLinks()
     {
         areNamedWanted = true;
-    }
-
-    private void openNamedLinks(final MemberAddresses members)
-    {
-        members.forEach(member -> namedLinks[member.memberId()].use(
-            channels.namedLink(member.memberId()), channels.promptLink(member.memberId())));
-        areNamedOpen = true;
     }
 
     private void publishStates(final long members)
@@ -226,7 +221,8 @@ final class OpenChannels
         final int count = channels.pollReplies(handler, fragmentLimit);
         if (count > 0)
         {
-            threads.onReplies();
+            // The responses may be for a connection other than the polled one.
+            threads.pollers().wakeAll();
         }
         return wakeDriverIfMany(count);
     }

@@ -11,23 +11,16 @@ import io.synod.transport.aeron.Sleepers;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
-/** Coordinates wake-ups between the threads that poll connections continuously and the media driver's thread. */
-public final class PollingThreads
+/**
+ * Coordinates wake-ups between the threads that poll connections continuously and the media driver's thread.
+ *
+ * @param pollers      the polling threads, which take turns watching the sockets of the media driver.
+ * @param driverThread null if the polling threads take turns running the driver, or if it has dedicated threads.
+ */
+public record PollingThreads(Sleepers pollers, Sleeper driverThread, boolean mayPollersSleep)
 {
     /** The longest sleep. It is short, because nothing wakes a thread when a retry is due. */
     private static final long MAX_NAP_NS = 4_000_000L;
-
-    private final Sleepers pollers;
-    /** Null if the polling threads take turns running the driver, or if the driver has dedicated threads. */
-    private final Sleeper driverThread;
-    private final boolean mayPollersSleep;
-
-    private PollingThreads(final Sleepers pollers, final Sleeper driverThread, final boolean mayPollersSleep)
-    {
-        this.pollers = pollers;
-        this.driverThread = driverThread;
-        this.mayPollersSleep = mayPollersSleep;
-    }
 
     /** Creates an idle strategy for a blocking call that polls its own connection. It parks for up to a millisecond. */
     public static IdleStrategy newBlockingIdleStrategy()
@@ -81,12 +74,6 @@ public final class PollingThreads
         pollers.removeListener(listener);
     }
 
-    /** The polling threads, which take turns watching the sockets of the media driver. */
-    Sleepers pollers()
-    {
-        return pollers;
-    }
-
     /** Sets the driver that the polling threads run; null for none. */
     void onDriver(final TransportDriver driver)
     {
@@ -100,11 +87,5 @@ public final class PollingThreads
         {
             driverThread.wake();
         }
-    }
-
-    /** Wakes all polling threads, because the responses may be for a connection other than the polled one. */
-    void onReplies()
-    {
-        pollers.wakeAll();
     }
 }

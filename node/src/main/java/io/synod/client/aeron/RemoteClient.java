@@ -139,26 +139,15 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     /** Keeps the connection and its session alive, however rarely the application polls. */
     public RemoteClient withBackgroundPolling()
     {
-        connection.pollInBackgroundWith(this::pollInBackground);
+        connection.pollInBackgroundWith(use, this::pollInBackground);
         return this;
     }
 
     private int pollInBackground()
     {
-        if (!use.tryVisit())
-        {
-            return 0;
-        }
-        try
-        {
-            TransportStoppedException.throwIfFaulted(fault.get());
-            // After prepareClose, further work would replace the closed session with a new one.
-            return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
-        }
-        finally
-        {
-            use.endVisit();
-        }
+        TransportStoppedException.throwIfFaulted(fault.get());
+        // After prepareClose, further work would replace the closed session with a new one.
+        return preparedNs != 0 || deferred.isOutOfSpace() ? 0 : step(deferred.acks, deferred.answers);
     }
 
     /** Reads state that the background poller may be changing. */

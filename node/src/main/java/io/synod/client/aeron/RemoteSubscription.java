@@ -69,7 +69,7 @@ public final class RemoteSubscription extends WaitingSubscription
             memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
         connection.subscribe(core);
-        connection.pollInBackgroundWith(this::pollInBackground);
+        connection.pollInBackgroundWith(use, this::pollInBackground);
     }
 
     @Override
@@ -185,19 +185,8 @@ public final class RemoteSubscription extends WaitingSubscription
 
     private int pollInBackground()
     {
-        if (!use.tryVisit())
-        {
-            return 0;
-        }
-        try
-        {
-            wasPolledInBackground = !connection.sharesCommands();
-            return step(System.nanoTime(), 0);
-        }
-        finally
-        {
-            use.endVisit();
-        }
+        wasPolledInBackground = !connection.sharesCommands();
+        return step(System.nanoTime(), 0);
     }
 
     @Override

@@ -170,9 +170,10 @@ public final class SharedChannels
      * this client, or if the membership has changed.
      *
      * @param connection the calling connection, whose commands are also received.
+     * @param isClosing  whether that connection is closing, in which case the channels are not opened again.
      * @throws AgentTerminationException if an external media driver is not running.
      */
-    int work(final ClientConnection connection)
+    int work(final ClientConnection connection, final boolean isClosing)
     {
         if (!working.tryLock())
         {
@@ -181,6 +182,10 @@ public final class SharedChannels
         final boolean wasInterrupted = Thread.interrupted();
         try
         {
+            if (isClosing)
+            {
+                return channels.isOpen() ? step(connection) : 0;
+            }
             if (connections.count() == 0)
             {
                 // The background poller may call this after the last connection was closed.
@@ -232,25 +237,6 @@ public final class SharedChannels
         catch (final RuntimeException ex)
         {
             // The channels had already failed. Only the next attempt to open them matters.
-        }
-    }
-
-    /** As {@link #work}, while the connection is closing: does not open the channels again. */
-    int workWhileClosing(final ClientConnection connection)
-    {
-        if (!working.tryLock())
-        {
-            return 0;
-        }
-        final boolean wasInterrupted = Thread.interrupted();
-        try
-        {
-            return channels.isOpen() ? step(connection) : 0;
-        }
-        finally
-        {
-            working.unlock();
-            Interrupts.restore(wasInterrupted);
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.synod.client.aeron.WaitCause;
 import io.synod.support.Causes;
+import io.synod.support.Uncaught;
 
 /**
  * The future of a command's sequence or answer. It completes in two stages. First the polling thread <i>settles</i> it,
@@ -53,15 +54,24 @@ final class AppendFuture<T> extends ExplainedFuture<T>
     /** Runs the callbacks. Call this once, after {@link #settle}. */
     void runCallbacks()
     {
-        permits.release();
-        final Throwable reason = failure();
-        if (reason == null)
+        try
         {
-            super.complete(outcome.join());
+            permits.release();
+            final Throwable reason = failure();
+            if (reason == null)
+            {
+                super.complete(outcome.join());
+            }
+            else
+            {
+                super.completeExceptionally(reason);
+            }
         }
-        else
+        catch (final Throwable ex)
         {
-            super.completeExceptionally(reason);
+            // An error that the future does not catch, such as a StackOverflowError in a long chain. The callbacks of
+            // other futures must still run.
+            Uncaught.report(ex);
         }
     }
 

@@ -195,16 +195,7 @@ final class CallbackThreads implements Callbacks
         private void runCallbacks(final AppendFuture<?> future)
         {
             taken++;
-            try
-            {
-                future.runCallbacks();
-            }
-            catch (final Throwable ex)
-            {
-                // An error that the future does not catch, such as a StackOverflowError in a long chain. The other
-                // callbacks must still run.
-                getUncaughtExceptionHandler().uncaughtException(this, ex);
-            }
+            future.runCallbacks();
             // Clear the interrupt flag, so that a callback that left it set does not affect the next callback.
             interrupted();
         }

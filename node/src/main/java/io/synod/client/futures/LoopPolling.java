@@ -153,16 +153,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         AppendFuture<?> future = settled.poll();
         while (future != null)
         {
-            try
-            {
-                future.runCallbacks();
-            }
-            catch (final Throwable ex)
-            {
-                // An error that the future does not catch. The other callbacks must still run.
-                Thread.currentThread().getUncaughtExceptionHandler()
-                    .uncaughtException(Thread.currentThread(), ex);
-            }
+            future.runCallbacks();
             count++;
             future = count < MAX_CALLBACKS ? settled.poll() : null;
         }

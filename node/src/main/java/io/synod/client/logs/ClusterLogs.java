@@ -107,8 +107,7 @@ public final class ClusterLogs implements NamedLogs
         }
         catch (final ExecutionException ex)
         {
-            final Reason reason = Causes.reasonOf(ex);
-            throw new SynodException(reason, ex.getCause().getMessage(), ex.getCause());
+            throw new SynodException(Causes.reasonOf(ex), ex.getCause().getMessage(), ex.getCause());
         }
         finally
         {
@@ -131,7 +130,7 @@ public final class ClusterLogs implements NamedLogs
         {
             LogNames.check(name);
         }
-        return log == null || log.route.hasFailed() || connector.handles.isClosed() ? null : log.log;
+        return log == null || log.route.hasFailed() || connector.isClosed() ? null : log.log;
     }
 
     private OrderedLog open(final CatalogEntry entry)

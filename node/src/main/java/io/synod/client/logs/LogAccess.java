@@ -115,7 +115,7 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
         final CommandHandler reader = readerOf(log, handler);
-        return connector.handles.register(stream(fromSequence, reader, connector.handles::remove));
+        return connector.register(stream(fromSequence, reader, connector::remove));
     }
 
     /** Returns the handler that receives the stored commands, and passes them on to the application's handler. */
@@ -131,10 +131,10 @@ public sealed class LogAccess permits NamedLogAccess
         SubscriptionNames.check(name);
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
-        return connector.handles.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
+        return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, from -> log.subscribe(from, handler),
             localMember() == AdminRequests.ALL ? null : from -> stream(from, handler, closed -> {}),
-            connector.handles::remove, connector.owner.fault()));
+            connector::remove, connector.owner.fault()));
     }
 
     private RemoteSubscription stream(final long from, final CommandHandler handler, final Consumer<Handle> onClose)

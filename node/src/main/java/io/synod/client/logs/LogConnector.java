@@ -2,17 +2,21 @@
 package io.synod.client.logs;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.concurrent.IdleStrategy;
 
+import io.synod.Dependent;
 import io.synod.LogOptions;
 import io.synod.SynodException;
 import io.synod.client.AdminRequests;
@@ -24,6 +28,9 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.SharedChannels;
 import io.synod.client.futures.LogFutures;
 import io.synod.failure.Reason;
+import io.synod.handle.Closing;
+import io.synod.handle.Handle;
+import io.synod.handle.OpenHandles;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestOutbox;
@@ -35,6 +42,13 @@ public final class LogConnector
     /** How long an idle connection stays open. Closing and reopening its session would cost two log entries. */
     static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    /**
+     * How long {@link Dependent}s have to finish their work before the connections close. It is shorter than the
+     * timeout of {@code AtExit}. A limit is needed because a handler may be waiting for a request that ends only when
+     * the connections close.
+     */
+    private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
+    private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
 
     /**
      * The settings of the client or node that owns the connector.
@@ -50,18 +64,20 @@ public final class LogConnector
 
     final Owner owner;
     final SharedChannels channels;
-    final LogHandles handles;
     /** The futures of the main log. */
     final LogFutures futures;
     private final LogAccess main = new LogAccess(this);
     private final AtomicBoolean isSearching = new AtomicBoolean();
+    private final List<Dependent> dependents = new CopyOnWriteArrayList<>();
+    private final OpenHandles handles = new OpenHandles();
+    private final ReentrantLock closing = new ReentrantLock();
+    private volatile boolean isClosed;
 
     /** {@code idleStrategies} is for the thread that polls the futures' connections. */
     public LogConnector(final Owner owner, final SharedChannels channels, final Supplier<IdleStrategy> idleStrategies)
     {
         this.owner = owner;
         this.channels = channels;
-        handles = new LogHandles(owner.name());
         futures = new LogFutures(main::newClient, idleStrategies, this::refuseIfEnded);
         // Search by requesting statuses. Each one lists the nodes, and the channels then connect to the new nodes.
         channels.searchNodesWith(() -> askNodes(isSearching, statuses -> {}));
@@ -70,11 +86,6 @@ public final class LogConnector
     public LogAccess main()
     {
         return main;
-    }
-
-    public LogHandles handles()
-    {
-        return handles;
     }
 
     /**
@@ -89,8 +100,8 @@ public final class LogConnector
 
     RemoteClient newClient(final ClientConnection connection)
     {
-        return handles.register(RemoteClient.over(
-            connection, owner.times(), owner.nearest(), owner.maxCommandLength(), handles::remove, owner.fault()));
+        return register(RemoteClient.over(
+            connection, owner.times(), owner.nearest(), owner.maxCommandLength(), this::remove, owner.fault()));
     }
 
     /** Waits until {@code leaderBallot} is not {@link Ballot#NONE}. Returns false if the timeout expires first. */
@@ -114,7 +125,7 @@ public final class LogConnector
     /** Throws if the client or node is closed, or has stopped. */
     public void refuseIfEnded()
     {
-        handles.refuseIfClosed();
+        refuseIfClosed();
         final Throwable fault = owner.fault().get();
         if (fault != null)
         {
@@ -159,9 +170,87 @@ public final class LogConnector
         }
     }
 
-    /** Closes all handles and futures, once, and then {@code rest}, which may be null. */
+    /** Registers a handle for {@link #close}. It is closed even if another thread is closing the log concurrently. */
+    public <T extends Handle> T register(final T handle)
+    {
+        handles.add(handle);
+        if (isClosed)
+        {
+            handle.close();
+            refuseIfClosed();
+        }
+        return handle;
+    }
+
+    /** Called when a handle has released its resources. */
+    public void remove(final Handle handle)
+    {
+        handles.remove(handle);
+    }
+
+    /** Makes {@link #close} close the dependent first. Returns an action that cancels the registration. */
+    public Runnable closeFirst(final Dependent dependent)
+    {
+        dependents.add(dependent);
+        return () -> dependents.remove(dependent);
+    }
+
+    private void closeDependents(final long timeoutNs)
+    {
+        final long deadlineNs = System.nanoTime() + timeoutNs;
+        dependents.forEach(Dependent::beginClose);
+        dependents.forEach(dependent -> dependent.finishClose(deadlineNs));
+    }
+
+    public void refuseIfClosed()
+    {
+        if (isClosed)
+        {
+            throw new SynodException(Reason.CLOSED, owner.name() + " was closed");
+        }
+    }
+
+    /** True once {@link #close} has begun. */
+    public boolean isClosed()
+    {
+        return isClosed;
+    }
+
+    /** Closes the futures, all handles and then {@code rest}, which may be null. Later calls only wait. */
     public void close(final AutoCloseable rest)
     {
-        handles.close(futures, rest);
+        final boolean isHandling = handles.isHandling() || futures.isInCallback();
+        if (!isClosed)
+        {
+            closeDependents(HANDOVER_NS);
+        }
+        if (!isHandling)
+        {
+            closing.lock();
+        }
+        else if (!closing.tryLock())
+        {
+            // Do not wait for the lock, because the thread that is closing the log may be waiting for this handler.
+            return;
+        }
+        try
+        {
+            if (!isClosed)
+            {
+                isClosed = true;
+                Closing.closeAll(futures, handles::closeAll, rest);
+            }
+        }
+        finally
+        {
+            closing.unlock();
+        }
+        if (!isHandling)
+        {
+            // A handler skips these waits, as it would wait for itself. Its connection closes when it returns.
+            handles.awaitReleased();
+            closeDependents(HANDLERS_NS);
+            futures.awaitCallbacks();
+        }
     }
 }
