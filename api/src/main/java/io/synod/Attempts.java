@@ -99,7 +99,6 @@ public final class Attempts
         return phase != Phase.CLEAR;
     }
 
-    /** Returns whether the reader has stopped at its next record. */
     public boolean isStopped()
     {
         return phase == Phase.STOPPED;

@@ -17,7 +17,6 @@ public abstract class DelegatingSubscription implements Subscription
     protected volatile Subscription commands;
     private volatile boolean isClosed;
 
-    /** Continues with a new underlying subscription, and closes the previous one. */
     final void switchTo(final Subscription next)
     {
         final Subscription previous = commands;

@@ -64,7 +64,6 @@ public final class FromPosition extends DelegatingSubscription
         commands.endWait();
     }
 
-    /** Returns whether the position has passed all checks. */
     public boolean isChecked()
     {
         return isEndChecked && !needsAnchor && failure == null;

@@ -45,7 +45,6 @@ public final class Causes
         return unwrapAll(thrown) instanceof SynodFailure failure ? failure.reason() : Reason.FAULTED;
     }
 
-    /** Whether the exception is a Synod failure with this reason. */
     public static boolean hasReason(final Throwable thrown, final Reason reason)
     {
         return unwrapAll(thrown) instanceof SynodFailure failure && failure.reason() == reason;

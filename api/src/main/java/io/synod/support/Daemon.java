@@ -14,7 +14,6 @@ public record Daemon(String name) implements ThreadFactory
         return thread;
     }
 
-    /** Starts a daemon thread and returns it. */
     public static Thread start(final String name, final Runnable task)
     {
         final Thread thread = new Daemon(name).newThread(task);

@@ -141,7 +141,6 @@ public final class FieldWriter
         return Arrays.copyOf(buffer.byteArray(), length);
     }
 
-    /** Writes the number of items, and then each item. */
     public <T> FieldWriter writeAll(final Collection<T> items, final BiConsumer<T, FieldWriter> writer)
     {
         writeInt(items.size());

@@ -165,7 +165,6 @@ public final class ListenerLoop
         return failure.get();
     }
 
-    /** The future that tells the application that the loop has stopped. */
     public CompletableFuture<Void> completion()
     {
         return completion;

@@ -130,7 +130,6 @@ public final class AdminRequests implements AdminReplyInbox
         handler = null;
     }
 
-    /** Sends the request to each member for which it is due. */
     int work(final long nowNs)
     {
         if (!isWaiting())

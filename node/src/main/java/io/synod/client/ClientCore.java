@@ -23,12 +23,10 @@ import io.synod.transport.client.SessionEnd;
 @Internal
 public final class ClientCore extends MemberCore
 {
-    /** The handler for a client that offers no commands. */
     public static final AckHandler NO_COMMANDS = (requestId, sequence, durability) ->
     {
     };
 
-    /** The handler for a client that sends no queries. */
     public static final AnswerHandler NO_QUERIES = (queryId, sequence, buffer, offset, length) ->
     {
     };
@@ -171,13 +169,11 @@ public final class ClientCore extends MemberCore
         members.onTime(now);
     }
 
-    /** Sets the time of a client that has neither commands nor queries. */
     public void onTime(final long now)
     {
         onTime(now, NO_COMMANDS, NO_QUERIES);
     }
 
-    /** Sends all messages that are due. */
     public int work()
     {
         return members.work(sessionId(), sender.ackedThrough()) + queries.work() + admin.work(nowNs) + workForSession();

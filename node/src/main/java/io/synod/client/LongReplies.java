@@ -13,7 +13,6 @@ import io.synod.transport.client.ReplyInbox;
  */
 final class LongReplies
 {
-    /** A partly received answer. */
     private static final class Answer
     {
         private final long source;

@@ -62,7 +62,6 @@ public final class Members
         return isAdministrator;
     }
 
-    /** Rebuilds the member table from the links. */
     private void rebuildTable()
     {
         memberIds = links.memberIds();
@@ -214,7 +213,6 @@ public final class Members
             intervals.connectIntervalNs();
     }
 
-    /** Handles a member's state, which names the leader. */
     void onMemberState(final int memberId, final MemberState state)
     {
         final KnownMember member = find(memberId);
@@ -364,7 +362,6 @@ public final class Members
         }
     }
 
-    /** Whether a member has recently sent a part of a long answer. */
     boolean hasSentPart(final int memberId, final long withinNs)
     {
         return nowNs - memberOf[memberId].partNs < withinNs;
@@ -451,7 +448,6 @@ public final class Members
         return maxInFlight;
     }
 
-    /** Whether the leader last reported a full journal. */
     public boolean isJournalFull()
     {
         return isJournalFull;

@@ -167,7 +167,6 @@ final class PendingCommands
         return answers.ask(links.outbox(members.leader()), members.changes(), window.firstRequestId() - 1, nowNs);
     }
 
-    /** Whether the oldest request belongs to an atomic append. */
     boolean startsWithGroup()
     {
         return !window.isEmpty() && window.groupSize(window.firstRequestId()) > 1;

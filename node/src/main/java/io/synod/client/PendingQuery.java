@@ -61,7 +61,6 @@ final class PendingQuery
         return leastSequence == MachineReplies.LATEST;
     }
 
-    /** Frees the buffer of a long query. */
     void trim()
     {
         if (array.length > SPARE_LENGTH)

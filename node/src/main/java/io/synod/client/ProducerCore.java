@@ -130,7 +130,6 @@ public final class ProducerCore
         lastNumber.setRelease(recent.lastNumber());
     }
 
-    /** Applies the state in which a session starts. */
     void onOpened(final ProducerState state)
     {
         if (state.lastNumber() < lastNumber())

@@ -151,7 +151,6 @@ public final class QueryCore
         handler = answerHandler;
     }
 
-    /** Sends what is due. */
     int work()
     {
         if (members.changes() != knownChanges || reconnected != MemberSet.EMPTY || nowNs - sweptNs >= retryIntervalNs)
@@ -327,7 +326,6 @@ public final class QueryCore
         }
     }
 
-    /** Called when a member has reconnected, and may have lost this client's queries. */
     void onReconnected(final int memberId)
     {
         reconnected = MemberSet.with(reconnected, memberId);

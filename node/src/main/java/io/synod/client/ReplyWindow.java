@@ -49,7 +49,6 @@ final class ReplyWindow
         }
     }
 
-    /** Marks a new request as awaiting its answer. */
     void expect(final long requestId)
     {
         expected = requestId;
@@ -101,7 +100,6 @@ final class ReplyWindow
         return true;
     }
 
-    /** As {@link #markDone}, with the answer's length. */
     boolean markDone(final long requestId, final int length, final long nowNs)
     {
         lengths.add(length);

@@ -119,7 +119,6 @@ final class RequestSender
         sentThrough = sessionBase;
     }
 
-    /** Resumes sending at this request. */
     void rewind(final long requestId, final long nowNs)
     {
         allowance.onResend();

@@ -49,7 +49,6 @@ final class RetryAllowance
         return !hasSample && !hasTimedOut && timedId != 0 && deliveryNsPerByte == 0;
     }
 
-    /** Called when the transport has delivered the timed request. */
     void onDelivered(final long nowNs)
     {
         deliveryNsPerByte = sample(nowNs);

@@ -22,7 +22,6 @@ final class SessionRequest
         this.retryIntervalNs = retryIntervalNs;
     }
 
-    /** Lets the next request be sent at once, without waiting for the retry interval. */
     void clearRetryTimer()
     {
         sentNs = LONG_AGO;

@@ -79,7 +79,6 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         deliveriesLeft = 0;
     }
 
-    /** Sends all messages that are due. */
     public int work()
     {
         int workCount = members.work(0, 0);
@@ -135,7 +134,6 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return firstSequence;
     }
 
-    /** Whether the serving member is gone, silent, or behind the others. */
     private boolean isStale()
     {
         final boolean isBehind = members.decidedSequence() >= nextSequence &&

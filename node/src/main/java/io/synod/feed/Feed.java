@@ -93,7 +93,6 @@ final class Feed
             nowNs - reportedNs >= heartbeatNs;
     }
 
-    /** Whether the next command is truncated, so that no more can be sent. */
     boolean isTruncated()
     {
         return cursor.isTruncated();

@@ -143,13 +143,11 @@ public final class FeedTable
         return feedCount;
     }
 
-    /** Number of subscriptions refused since the start. */
     public long refused()
     {
         return refused;
     }
 
-    /** Sends the next parts of each subscription, up to a limit. */
     public int work(final long decidedThrough, final long nowNs)
     {
         int sent = 0;

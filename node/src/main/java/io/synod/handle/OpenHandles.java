@@ -37,7 +37,6 @@ public final class OpenHandles
         all.remove(handle);
     }
 
-    /** Whether the caller is a handler of any open handle. */
     public boolean isHandling()
     {
         return all.stream().anyMatch(Handle::isHandling);

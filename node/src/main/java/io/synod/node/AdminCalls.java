@@ -54,7 +54,6 @@ final class AdminCalls implements AutoCloseable
         this.poller = poller;
     }
 
-    /** Opens a dedicated connection. */
     AdminCalls(final ClientConfig config)
     {
         this(config, new AdminPoller.Caller(config));

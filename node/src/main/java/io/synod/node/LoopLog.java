@@ -49,7 +49,6 @@ public final class LoopLog extends FutureLog
     private final LogFutures futures;
     private volatile boolean isClosed;
 
-    /** Starts listening for responses. */
     private LoopLog(final SynodNode node, final ScheduledExecutorService loop)
     {
         this.node = node;

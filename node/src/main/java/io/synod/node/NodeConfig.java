@@ -101,7 +101,6 @@ public record NodeConfig(
         toDeskConfig(durability, sessionTimeoutNs, maxConnections, limits);
     }
 
-    /** Rejects a length that does not fit into the longest possible frame. */
     static void checkAnyFrame(final String what, final int length)
     {
         final int greatest = TransportConfig.maxFrameLength(MAX_TERM_LENGTH) - FRAME_OVERHEAD;

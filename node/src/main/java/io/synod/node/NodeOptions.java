@@ -326,7 +326,6 @@ final class NodeOptions
         return List.copyOf(OF_CLIENT);
     }
 
-    /** The options that a {@link NodeConfig} has components for. */
     static List<Option<?>> ofConfig()
     {
         return List.copyOf(OF_CONFIG.keySet());

@@ -104,7 +104,6 @@ public final class NodeSetup
         return values;
     }
 
-    /** Returns a copy that takes its reloadable options from {@code newer}. */
     NodeSetup reloadedFrom(final NodeSetup newer)
     {
         return new NodeSetup(config, values.reloadedFrom(newer.values), listeningNs);

@@ -45,7 +45,6 @@ public final class StatusClient implements AutoCloseable
     {
     }
 
-    /** A blocking administrative request. */
     interface Request<T>
     {
         T send() throws InterruptedException;

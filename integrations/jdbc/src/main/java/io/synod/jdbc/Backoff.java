@@ -12,7 +12,6 @@ final class Backoff
     private Duration next = FIRST;
     private long endNs = System.nanoTime();
 
-    /** Begins the next pause, and returns its length. */
     Duration begin()
     {
         final Duration pause = next;

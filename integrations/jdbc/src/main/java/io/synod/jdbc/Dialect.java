@@ -89,7 +89,6 @@ enum Dialect
     /** One row of the table of offsets. */
     record Row(String table, String sink, int partition)
     {
-        /** Prepares a statement with a WHERE clause that selects this row, followed by {@code conditions}. */
         PreparedStatement prepare(final Connection connection, final String statement, final String conditions)
             throws SQLException
         {

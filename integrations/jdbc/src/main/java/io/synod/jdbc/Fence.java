@@ -29,7 +29,6 @@ final class Fence
         lockTimeoutNs = settings.stallTimeoutNs();
     }
 
-    /** Returns whether another session has locked the offset's row, and calls {@link #onLocked} if so. */
     boolean probe() throws SQLException
     {
         final Offset offset = offsets.read(partition);

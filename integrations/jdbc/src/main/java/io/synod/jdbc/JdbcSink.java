@@ -61,7 +61,6 @@ public final class JdbcSink implements AutoCloseable
     private final Confirmations confirmations;
     private final ListenerLoop loop;
 
-    /** Stores the first offsets if the sink is new, opens the source, and starts the sink's thread. */
     <R> JdbcSink(final SinkSettings<R> settings, final Source<R> source, final OffsetTable offsets)
         throws SQLException, InterruptedException
     {

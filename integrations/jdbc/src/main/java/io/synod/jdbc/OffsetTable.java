@@ -171,7 +171,6 @@ final class OffsetTable
         return offset;
     }
 
-    /** Reads the committed offsets of all partitions that have a row. */
     Map<Integer, Offset> readAll() throws SQLException
     {
         return select(" where sink = '" + settings.name() + "'");

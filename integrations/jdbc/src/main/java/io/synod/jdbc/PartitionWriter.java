@@ -99,7 +99,6 @@ final class PartitionWriter<R>
         }
     }
 
-    /** Returns the number of pending records. */
     int add(final Item<R> item)
     {
         pending.add(item);

@@ -111,7 +111,6 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
         return maxPending;
     }
 
-    /** Throws unless the sink can continue. */
     private void onLogFailure(final SynodException cause)
     {
         if (cause.reason() == Reason.NO_SUCH_LOG)
@@ -236,7 +235,6 @@ final class SinkTask<R> implements Source.Receiver<R>, ListenerLoop.Task
         return isAnyLocked;
     }
 
-    /** Schedules another attempt if the cause is transient, and otherwise throws the cause. */
     private void retryLater(final SQLException cause) throws SQLException
     {
         if (!offsets.isTransient(cause))

@@ -122,7 +122,6 @@ abstract class Source<R>
         return bytesRead;
     }
 
-    /** Wraps a codec so that it adds the size of each value that it decodes to {@link #bytesRead}. */
     final <T> Codec<T> counting(final Codec<T> codec)
     {
         return Codec.of(codec::encode, bytes ->

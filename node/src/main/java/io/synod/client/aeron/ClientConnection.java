@@ -222,13 +222,11 @@ public final class ClientConnection implements AutoCloseable
         return this;
     }
 
-    /** Whether this is a connection to a named log that can no longer be used. */
     boolean hasFailed()
     {
         return route != null && route.hasFailed();
     }
 
-    /** See {@link LogRoute#refuseIfFailed}. */
     public void refuseIfFailed()
     {
         if (route != null)
@@ -309,7 +307,6 @@ public final class ClientConnection implements AutoCloseable
         return shared.work(this, true);
     }
 
-    /** Passes the members' responses to the inbox. */
     public int pollReplies()
     {
         return answers.poll(repliesHandler);
@@ -438,7 +435,6 @@ public final class ClientConnection implements AutoCloseable
         answers.add(buffer, offset, length);
     }
 
-    /** Handles a frame from the shared command stream. */
     void onSharedCommands(final DirectBuffer buffer, final int offset, final int length)
     {
         if (sharesCommands && commands != null && commands.add(buffer, offset, length))

@@ -193,7 +193,6 @@ public final class LogRoute
         return location;
     }
 
-    /** Called when a replica has reported the log's membership. */
     synchronized void onMembers(final ClusterMembers members)
     {
         if (members.epoch() > epoch)

@@ -105,7 +105,6 @@ final class MemberDirectory
         latest = null;
     }
 
-    /** Whether {@link #changedAddresses} should be called. */
     boolean isCheckDue()
     {
         return isFollowing && latest != null && System.nanoTime() - notBeforeNs >= 0;

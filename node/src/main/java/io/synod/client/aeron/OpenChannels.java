@@ -193,7 +193,6 @@ final class OpenChannels
         }
     }
 
-    /** Makes the next call of {@link #work} begin to open the links for named logs. */
     void wantNamedLinks()
     {
         areNamedWanted = true;

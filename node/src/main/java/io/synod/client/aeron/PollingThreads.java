@@ -28,7 +28,6 @@ public record PollingThreads(Sleepers pollers, Sleeper driverThread, boolean may
         return new BackoffIdleStrategy(0, 1, 1_000, 1_000_000);
     }
 
-    /** Creates the instance for a process that has only clients. */
     public static PollingThreads ofClient(final TransportConfig config)
     {
         return new PollingThreads(new Sleepers(), null, config.driverMode() == DriverMode.INVOKER);

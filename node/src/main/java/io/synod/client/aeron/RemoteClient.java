@@ -32,7 +32,6 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private static final int MAX_REQUESTS = 1 << 13;
     private static final int MAX_BYTES = 16 << 20;
 
-    /** Passes one kind of request to the core. */
     @FunctionalInterface
     private interface Request
     {

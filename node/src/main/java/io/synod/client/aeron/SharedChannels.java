@@ -292,7 +292,6 @@ public final class SharedChannels
         }
     }
 
-    /** Removes a connection, and closes the channels if it was the last one. */
     void remove(final ClientConnection connection)
     {
         backgroundPoller.remove(connection);
@@ -358,7 +357,6 @@ public final class SharedChannels
         return pollers;
     }
 
-    /** Whether a thread is doing the shared work right now. */
     boolean isWorking()
     {
         return working.isLocked();

@@ -118,7 +118,6 @@ final class SharedLink implements LinkSink
         responseChannel = null;
     }
 
-    /** Sets the state of the streams, for {@link #isConnected} and {@link #maxWholeLength}. */
     void publish(final int wholeLength)
     {
         if (wholeLength != maxWholeLength)

@@ -32,7 +32,6 @@ final class WaitWatch
         this.channels = channels;
     }
 
-    /** Whether {@link #update} should be called now. */
     boolean isDue(final long nowNs)
     {
         return nowNs - checkedNs >= CHECK_INTERVAL_NS;

@@ -131,7 +131,6 @@ public final class FutureClient implements Agent, AutoCloseable
         return future;
     }
 
-    /** Asks the leader for the sequence of the next command. */
     public CompletableFuture<Long> endSequence()
     {
         final AtomicLong end = new AtomicLong();

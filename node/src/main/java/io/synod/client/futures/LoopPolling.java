@@ -33,7 +33,6 @@ public final class LoopPolling implements Callbacks, AutoCloseable
      */
     private static final int EXTRA_STEPS = 4;
     private static final int MAX_CALLBACKS = 256;
-    /** The pause between two checks for free capacity. */
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     /** How long closing waits for the loop, which may be running a slow callback. */
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(10);
@@ -59,7 +58,6 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         timer = loop.scheduleWithFixedDelay(step, 0, INTERVAL_NS, TimeUnit.NANOSECONDS);
     }
 
-    /** Schedules a step on the loop, unless one is pending. */
     @Override
     public void wake()
     {
@@ -233,7 +231,6 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         timer.cancel(false);
     }
 
-    /** An agent that the loop calls. */
     private final class Run implements Polled
     {
         private final Agent agent;

@@ -109,7 +109,6 @@ public final class Request<T>
         return CompletableFuture.failedFuture(tooLong);
     }
 
-    /** Makes this a producer's request. */
     Request<T> numbered(final long firstNumber)
     {
         number = firstNumber;

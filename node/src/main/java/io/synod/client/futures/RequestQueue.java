@@ -41,7 +41,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     private static final int MAX_TRIES = 500;
     private static final long BETWEEN_TRIES_NS = 10_000_000L;
 
-    /** A permit for each request that may wait. */
     private static final class Permits extends Semaphore
     {
         private static final long serialVersionUID = 1;
@@ -271,7 +270,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
 
     // Called by the polling thread.
 
-    /** Sends requests over this connection from now on. */
     void sendOver(final RemoteClient newClient)
     {
         client = newClient;
@@ -496,7 +494,6 @@ public final class RequestQueue implements AckHandler, AnswerHandler
             rejection != null ? rejection : SynodException.of(reason));
     }
 
-    /** Does nothing if the request has already completed. */
     private void failSent(final long requestId, final RuntimeException reason)
     {
         final Request<?> request = sent.remove(requestId);

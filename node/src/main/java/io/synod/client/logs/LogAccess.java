@@ -53,7 +53,6 @@ public sealed class LogAccess permits NamedLogAccess
         return connector.owner.party();
     }
 
-    /** Throws if this process's credentials lack a right. */
     public void require(final Right right)
     {
         party().require(right);

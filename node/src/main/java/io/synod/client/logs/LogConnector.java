@@ -122,7 +122,6 @@ public final class LogConnector
         return true;
     }
 
-    /** Throws if the client or node is closed, or has stopped. */
     public void refuseIfEnded()
     {
         refuseIfClosed();

@@ -42,14 +42,12 @@ final class StartLookup implements AutoCloseable
         finder = new StartFinder(client.core());
     }
 
-    /** See {@link StartFinder#findEnd}. */
     StartFound findEnd(final String name)
     {
         finder.findEnd(AdminRequests.LEADER, name);
         return awaitResult();
     }
 
-    /** See {@link StartFinder#findTime}. */
     long findTime(final int memberId, final long timeNs)
     {
         finder.findTime(memberId, timeNs);
