@@ -15,9 +15,6 @@ import java.util.stream.Stream;
  */
 public final class Installation
 {
-    /** The Git commit of the last release, 0.1.0. */
-    public static final String RELEASE = "4fdabd7a";
-
     private static final String SMALL_JVM = "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
     private final Path home;
@@ -73,18 +70,9 @@ public final class Installation
     /** Builds the last release from the Git history of a checkout, unless an earlier run has done so. */
     public static Path buildRelease(final Path checkout, final Shell shell) throws IOException
     {
-        final Path sources = checkout.resolve("tools/soak/target/release-" + RELEASE);
-        if (!Files.exists(sources.resolve("built")))
-        {
-            shell.print("building the release " + RELEASE);
-            final String archive = Files.createDirectories(sources).resolve("sources.tar").toString();
-            shell.require("git", "-C", checkout.toString(), "archive", "--output", archive, RELEASE);
-            shell.require("tar", "-xf", archive, "-C", sources.toString());
-            shell.run(new ProcessBuilder("./mvnw", "-B", "-q", "-Dmaven.test.skip", "-Dsynod.failOnWarning=false",
-                "package", "-am", "-pl", "gateways/etcd,gateways/zookeeper,integrations/jdbc,integrations/xa")
-                .directory(sources.toFile()), "mvnw package").orThrow();
-            Files.createFile(sources.resolve("built"));
-        }
+        final Path sources = checkout.resolve("tools/soak/target/release");
+        shell.print("building the last release, unless it is built");
+        shell.require(checkout.resolve("tools/soak/build-release").toString(), sources.toString());
         return sources;
     }
 
