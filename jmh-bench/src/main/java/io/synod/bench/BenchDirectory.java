@@ -46,10 +46,7 @@ record BenchDirectory(Path path)
             new Incarnation(1, 2));
     }
 
-    /**
-     * Creates a fully allocated file of zeros. If {@code pieceLength} is {@link #PIECE_LENGTH}, the file is written
-     * like a journal segment.
-     */
+    /** Creates a fully allocated file of zeros. With {@link #PIECE_LENGTH}, it is written like a journal segment. */
     FileChannel makeFilled(final String name, final int length, final int pieceLength) throws IOException
     {
         final FileChannel channel = open(name);

@@ -127,7 +127,7 @@ public class GroupCommitBenchmark
         directory.delete();
     }
 
-    /** Runs a round of fsyncs on the journal, then the same bytes on the plain file. */
+    /** Runs a round of appends and fsyncs on the journal, then writes and syncs as much to the plain file. */
     @Benchmark
     public long commit(final Done done) throws IOException
     {

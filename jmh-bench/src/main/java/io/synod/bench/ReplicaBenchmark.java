@@ -17,8 +17,8 @@ import org.openjdk.jmh.annotations.State;
 import io.synod.memory.RingCluster;
 
 /**
- * Measures the total cost of a slot for three members, from the offer of its one 100-byte command until all know that
- * it is decided. One thread does all the work in memory, so elapsed time is CPU time. Several slots are in flight, as
+ * Measures the total cost of a slot with one 100-byte command, from the offer until all three members know that the
+ * slot is decided. One thread does all the work in memory, so elapsed time is CPU time. Several slots are in flight, as
  * under load. {@code cpuNsPerSlot} is the thread's own CPU time, which other processes do not affect.
  */
 @Fork(value = 1, jvmArgsAppend = AverageTimeBenchmark.NO_BOUNDS_CHECKS)

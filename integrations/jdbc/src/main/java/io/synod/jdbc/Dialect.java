@@ -21,9 +21,9 @@ enum Dialect
         }
 
         /**
-         * Publishes the id of the transaction or subtransaction that changed the row, as the key of an advisory lock
-         * that lasts until the transaction ends. With the driver's option {@code autosave}, a subtransaction changes
-         * the row, and no system view would otherwise map that subtransaction to its session.
+         * Takes an advisory lock until the transaction ends. The lock's key is the id of the (sub)transaction that
+         * changed the row. With the driver's option {@code autosave}, that is a subtransaction, and no other system
+         * view maps a subtransaction to its session.
          */
         @Override
         void onRowLocked(final Connection connection, final Row row) throws SQLException
@@ -32,9 +32,7 @@ enum Dialect
                 ", xmin::text::bigint::bit(32)::integer) from " + row.table() + row.where());
         }
 
-        /**
-         * Finds the session by the row's {@code xmax}: the id of the (sub)transaction that is changing or locking it.
-         */
+        /** Finds the session by the row's {@code xmax}: the id of the (sub)transaction that has locked the row. */
         @Override
         boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
         {
@@ -51,10 +49,7 @@ enum Dialect
 
     MARIADB("connection_id()", " character set ascii collate ascii_bin", " engine = InnoDB")
     {
-        /**
-         * Finds the lock holder's session id with a dirty read, because InnoDB's list of locks needs the PROCESS
-         * privilege.
-         */
+        /** Finds the lock holder with a dirty read, because InnoDB's list of locks needs the PROCESS privilege. */
         @Override
         boolean endLockHolder(final Connection connection, final Row row, final long nextSequence) throws SQLException
         {

@@ -4,8 +4,8 @@ package io.synod.jdbc;
 import io.synod.LogPosition;
 
 /**
- * How far the sink has written a partition into the database. This is either a {@link LogPosition} or the beginning of
- * the log, which is valid in every log.
+ * How far the sink has written a partition into the database. An offset is either a {@link LogPosition} or "the
+ * beginning". The latter is valid in every log.
  *
  * @param logId        the partition's log, or {@link LogPosition#UNKNOWN_LOG}.
  * @param nextSequence the next record to write, or {@link #OLDEST}.

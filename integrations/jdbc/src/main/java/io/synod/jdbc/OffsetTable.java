@@ -108,10 +108,7 @@ final class OffsetTable
         return covered;
     }
 
-    /**
-     * Creates the row of an added partition, unless another instance has done so. The caller must add partitions in
-     * ascending order.
-     */
+    /** Creates the row of an added partition, if it is missing. Partitions must be added in ascending order. */
     void add(final int partition, final Offset first) throws SQLException
     {
         if (select(row(partition).where()).isEmpty())
@@ -322,10 +319,7 @@ final class OffsetTable
         }
     }
 
-    /**
-     * Whether the failure of one of this class's statements is transient. A failure to connect always counts as
-     * transient.
-     */
+    /** Whether a failure of this class's own SQL is transient. A failure to connect always is. */
     boolean isTransient(final SQLException failure)
     {
         try

@@ -42,7 +42,7 @@ final class PartitionWriter<R>
     private boolean isSourcePositioned;
     /** The log has nothing before this sequence. */
     private long firstSequence;
-    /** Why the offset does not fit the log, or null. */
+    /** Why the offset is not a valid position in the log, or null. */
     private PositionException invalid;
     /** The maximum batch size. It is halved after a failure, to isolate a bad record, and doubled after a success. */
     private int batchLimit;
@@ -117,8 +117,8 @@ final class PartitionWriter<R>
     }
 
     /**
-     * Called when the offset does not fit the log. That stops the sink only if the offset in the database is unchanged,
-     * so the offset is read again.
+     * Called when the offset is not a valid position in the log. The offset in the database may have moved meanwhile,
+     * so it is read again. The sink stops only if it has not moved.
      */
     void onInvalid(final PositionException cause)
     {
@@ -147,7 +147,7 @@ final class PartitionWriter<R>
     /**
      * Writes the pending records, or as many as it can now.
      *
-     * @return whether the database has proved usable.
+     * @return whether the database works: a batch was committed, or the offset was read and nothing is pending.
      * @throws SQLException if the database fails for a reason other than the records.
      */
     boolean write() throws SQLException

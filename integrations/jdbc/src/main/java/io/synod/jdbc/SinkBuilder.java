@@ -130,8 +130,8 @@ public final class SinkBuilder<R>
 
     /**
      * Sets how many records {@link #skipFailedRecords} may skip without a written record between them, in all
-     * partitions together. The sink stops at the next failure, because the cause is then probably in the handler, the
-     * codec or the schema. The default is 100. The count starts at 0 when the sink starts.
+     * partitions together. If one more record would be skipped, the sink stops, because the cause is then probably in
+     * the handler, the codec or the schema. The default is 100. The count starts at 0 when the sink starts.
      *
      * @param records at least 1.
      */

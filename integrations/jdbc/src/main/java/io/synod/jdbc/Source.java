@@ -76,10 +76,7 @@ abstract class Source<R>
     /** Resumes a partition at a sequence, or at {@link Offset#OLDEST}. */
     abstract void seek(int partition, long sequence);
 
-    /**
-     * Resumes a partition at a position. If the position does not fit the log, a poll calls {@link Receiver#onInvalid}
-     * and delivers nothing.
-     */
+    /** Resumes a partition at a position. If that is invalid, a poll only calls {@link Receiver#onInvalid}. */
     abstract void seek(int partition, LogPosition position);
 
     abstract void pause(int partition);

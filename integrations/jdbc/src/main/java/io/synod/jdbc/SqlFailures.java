@@ -14,9 +14,7 @@ import io.synod.support.Causes;
 /** Classifies exceptions by the SQL states in their chain of causes. */
 final class SqlFailures
 {
-    /**
-     * Timeout states: a cancelled statement and a lock timeout in PostgreSQL, and an interrupted statement in MariaDB.
-     */
+    /** A cancelled statement and a lock timeout in PostgreSQL, and an interrupted statement in MariaDB. */
     private static final List<String> TIMEOUTS = List.of("57014", "55P03", "70100");
     /**
      * Transient states: connection errors, a read-only server, an idle timeout, serialization failures and deadlocks,
@@ -26,10 +24,7 @@ final class SqlFailures
         List.of("08", "25006", "25P03", "25P04", "40000", "40001", "40003", "40P01", "53", "57", "58");
     /** MariaDB's lock wait timeout, which has the general state HY000. */
     private static final int LOCK_WAIT_TIMEOUT = 1205;
-    /**
-     * Further transient errors of MariaDB: a conflict under snapshot isolation, a full disk or table, lack of memory, a
-     * read-only server.
-     */
+    /** Transient in MariaDB: a snapshot isolation conflict, a full disk or table, no memory, a read-only server. */
     private static final List<Integer> TRANSIENT_CODES = List.of(1020, 1021, 1037, 1041, 1114, 1206, 1290, 1836);
     /** MariaDB's state for a statement that would commit an XA {@link Transaction}. */
     private static final String WOULD_COMMIT = "XAE07";
@@ -39,14 +34,9 @@ final class SqlFailures
      */
     private static final List<String> OF_ALL_RECORDS =
         List.of("07", "0A", "21S01", "28", "3D", "3F", "42", WOULD_COMMIT);
-    /**
-     * Further MariaDB errors that would affect every record: an invalid view, a column without a default, a missing
-     * definer.
-     */
+    /** MariaDB errors that affect every record: an invalid view, a column without a default, a missing definer. */
     private static final List<Integer> CODES_OF_ALL_RECORDS = List.of(1356, 1364, 1449);
-    /**
-     * The syntax error state, which PostgreSQL reports for malformed SQL, but also for a malformed value of some types.
-     */
+    /** PostgreSQL reports this state for malformed SQL, but also for a malformed value of some types. */
     private static final String SYNTAX_ERROR = "42601";
     /**
      * The PostgreSQL source files that report {@link #SYNTAX_ERROR} for a malformed value. An error names its source
@@ -83,9 +73,7 @@ final class SqlFailures
         return any(thrown, ex -> WOULD_COMMIT.equals(ex.getSQLState()));
     }
 
-    /**
-     * Whether PostgreSQL rejected a value, not the SQL. Uses reflection, because the application supplies the driver.
-     */
+    /** Whether PostgreSQL rejected a value, not the SQL. Uses reflection, as the application supplies the driver. */
     private static boolean isMalformedValue(final SQLException ex)
     {
         if (!SYNTAX_ERROR.equals(ex.getSQLState()))

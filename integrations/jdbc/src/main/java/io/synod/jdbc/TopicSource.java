@@ -55,7 +55,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         return topic.partitions();
     }
 
-    /** Asks the topic, which also finds a partition that has just been added. */
+    /** Calls {@code partitionLog}, which throws for an unknown partition but finds one that was just added. */
     @Override
     void requirePartition(final int partition)
     {

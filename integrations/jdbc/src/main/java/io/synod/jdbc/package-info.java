@@ -2,7 +2,7 @@
 /**
  * Writes a log or a topic into a database exactly once. Start with {@link io.synod.jdbc.JdbcSink}.
  * <pre>
- *   Source (a log, or a topic) --&gt; SinkTask --&gt; a PartitionWriter each --&gt; OffsetTable --&gt; Dialect
+ *   Source (log or topic) --&gt; SinkTask --&gt; PartitionWriter (per partition) --&gt; OffsetTable --&gt; Dialect
  * </pre>
  * May import: the API of Synod, topics and node.
  */

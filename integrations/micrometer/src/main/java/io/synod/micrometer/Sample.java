@@ -21,10 +21,7 @@ import io.synod.transport.client.Histogram;
  */
 record Sample(Kind kind, String name, String help, Tags labels, double value, Histogram times)
 {
-    /**
-     * Suffixes to strip from names. Each Micrometer registry adds them again, in the form that its monitoring system
-     * expects.
-     */
+    /** Suffixes to strip from names. Each Micrometer registry adds them again, in its own format. */
     private static final String TOTAL = "_total";
     private static final List<String> UNITS = List.of("bytes", "seconds");
 

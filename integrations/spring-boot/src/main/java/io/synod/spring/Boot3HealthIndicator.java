@@ -9,8 +9,8 @@ import java.util.Map;
 import org.springframework.beans.factory.FactoryBean;
 
 /**
- * Reports the {@link HealthCheck} to Spring Boot 3, by reflection. Boot 3's health types are in an artifact that Boot 4
- * has in another version, so one module cannot be compiled against both.
+ * Reports the {@link HealthCheck} to Spring Boot 3. It uses reflection, because this module is compiled against Boot 4.
+ * Boot 3's health types would need a second version of the same artifact.
  */
 final class Boot3HealthIndicator implements FactoryBean<Object>, InvocationHandler
 {

@@ -6,10 +6,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 
 import io.synod.protocol.ConfigException;
 
-/**
- * Prints a configuration error as Boot's short startup report. The report has no separate action, because the error's
- * message already explains what to do.
- */
+/** Prints a configuration error as Boot's short report. The action is null, as the message says what to do. */
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException>
 {
     @Override

@@ -45,9 +45,7 @@ final class ListenerMethod
     private final boolean takesRecord;
     private final Codec<?> codec;
     private final LongAdder handled = new LongAdder();
-    /**
-     * One listener for each start of the Spring context. Stopped ones are kept, so that the metrics still count them.
-     */
+    /** One listener per start of the Spring context. Stopped ones are kept, so that the metrics still count them. */
     private final List<Run> runs = new CopyOnWriteArrayList<>();
     private volatile long lastSequence;
 

@@ -19,7 +19,7 @@ import io.synod.support.Causes;
 
 /**
  * Watches the {@link JdbcSink} beans, and closes them before the data source and the client. A sink cannot be
- * restarted, so it keeps running in a context that is only stopped or paused.
+ * restarted, so it is closed only when the context is closed, not when the context is stopped or paused.
  */
 final class Sinks extends BackgroundLifecycle implements ApplicationListener<ContextClosedEvent>, MeterBinder
 {

@@ -127,10 +127,7 @@ public final class SynodAutoConfiguration
         return Topics.on(cluster.logs());
     }
 
-    /**
-     * The condition checks the bean's name instead of its type, because an application may have an unrelated bean
-     * called {@code synodTemplate}.
-     */
+    /** Conditional on the name instead of the type, because the application may use this name for another bean. */
     @Bean
     @ConditionalOnMissingBean(name = "synodTemplate")
     SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)

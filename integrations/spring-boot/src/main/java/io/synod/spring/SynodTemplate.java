@@ -52,9 +52,9 @@ public final class SynodTemplate
     }
 
     /**
-     * Sends a record, with the {@linkplain #codec codec} of its value's class, or the {@link Codec} bean of a
-     * supertype. Order and failures are as for {@link io.synod.topics.Producer}. If the topic was dropped or the
-     * cluster restored, the records in flight fail, and the next call opens the topic again.
+     * Sends a record. Its value is encoded with the {@linkplain #codec codec} of its class; a {@link Codec} bean for a
+     * supertype takes precedence over JSON. Order and failures are as for {@link io.synod.topics.Producer}. If the
+     * topic was dropped or the cluster restored, the records in flight fail, and the next call opens the topic again.
      *
      * @param topic the topic's name.
      * @param <T>   the type of the value.

@@ -15,7 +15,7 @@ import io.synod.branches.BranchRecord.Verdict;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * Identifies an XA transaction branch that any process using synod-xa has started, whatever its application. The fields
+ * Identifies an XA transaction branch that synod-xa has started, possibly in another process or application. The fields
  * are parsed from the Xid that Narayana, the transaction manager, has generated. The Xid's global id is the
  * transaction's Uid (Narayana's unique id) followed by the name of the process. The branch qualifier starts with
  * another Uid. The last 8 bytes of a Uid are unique within a process.

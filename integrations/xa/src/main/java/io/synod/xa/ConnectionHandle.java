@@ -14,10 +14,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/**
- * Implements the {@link Connection} proxy that the pool lends to the application. Closing the proxy closes its
- * statements, but not the physical connection.
- */
+/** The {@link Connection} proxy that the pool lends. Closing it closes its statements, not the physical connection. */
 final class ConnectionHandle implements InvocationHandler
 {
     private static final int PRUNE_AT = 64;

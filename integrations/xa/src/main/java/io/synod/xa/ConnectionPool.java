@@ -27,7 +27,7 @@ import jakarta.transaction.Transaction;
 
 /**
  * A bounded connection pool for one XA database. A connection that is taken inside a transaction joins the calling
- * thread's transaction. All connections of one transaction share one physical connection.
+ * thread's transaction. Within a transaction, all connections from this pool share one physical connection.
  */
 final class ConnectionPool implements DataSource
 {

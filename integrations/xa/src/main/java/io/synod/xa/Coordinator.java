@@ -125,9 +125,7 @@ final class Coordinator
         return attempt == null ? null : attempt.result;
     }
 
-    /**
-     * Checks that the decision to commit the branch is known to be in the log. If not, abandons the branch and throws.
-     */
+    /** Abandons the branch and throws, unless the decision to commit it is known to be in the log. */
     void checkDecided(final Branch branch) throws XAException
     {
         final DecisionLog.Result result = attempts.get(branch.transaction()).result;

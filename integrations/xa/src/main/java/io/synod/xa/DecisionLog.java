@@ -100,10 +100,7 @@ final class DecisionLog
         }
     }
 
-    /**
-     * Returns the result for a process that has lost its lease. Its message advises a retry unless registering again
-     * has failed permanently.
-     */
+    /** The result after a lost lease. Its message advises a retry, unless registering has failed permanently. */
     Result fenced()
     {
         final String cause = lastFailure;
@@ -210,16 +207,14 @@ final class DecisionLog
         }
     }
 
-    /** Reads the store's {@link History}. Call this after a read has found no decision, not before it. */
+    /** Reads the store's {@link History}. Look for the decision first, and call this only afterwards. */
     CompletableFuture<History> history()
     {
         return store.get(keys.id()).thenCombine(store.capacity(), (id, capacity) ->
             new History(id.map(KeyValue::text).orElse(""), capacity.restoredAt(), capacity.status().revision()));
     }
 
-    /**
-     * Deletes the records of branches that their owner has committed. If this request is lost, recovery retires them.
-     */
+    /** Deletes the records of branches that their owner has committed. If that fails, recovery cleans them up. */
     void forget(final List<String> ids)
     {
         if (!ids.isEmpty() && !isClosed)

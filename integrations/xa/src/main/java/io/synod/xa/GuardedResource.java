@@ -12,9 +12,10 @@ import io.synod.branches.BranchRecord.Verdict;
 
 /**
  * Wraps a driver's {@link XAResource} for one transaction branch. Narayana, the transaction manager, calls the wrapper.
- * The wrapper ensures that an error after the prepare never changes the outcome. It leaves such a branch to {@link
- * Recovery}, which trusts only the database's list of prepared branches. Without the wrapper, Narayana would interpret
- * XAER_RMERR as a rollback, although PostgreSQL's driver also reports it for a branch that is still prepared.
+ * The wrapper ensures that an error after the prepare never changes the outcome. After such an error, it leaves the
+ * branch to {@link Recovery}, which trusts only the database's list of prepared branches. Without the wrapper, Narayana
+ * would interpret XAER_RMERR as a rollback, although PostgreSQL's driver also reports it for a branch that is still
+ * prepared.
  */
 final class GuardedResource implements XAResource
 {

@@ -31,9 +31,9 @@ final class Housekeeper implements Worker.Task
     /** How long finished records are kept, so that a stalled process can still learn its transactions' outcomes. */
     private static final long KEEP_FINISHED_MS = TimeUnit.HOURS.toMillis(1);
     /**
-     * How long a record is kept if recovery could not finish its branch at once. If a commit races with the disconnect
-     * of the connection that prepared the branch, MariaDB may report success and hide the branch. The branch then
-     * reappears as prepared when MariaDB restarts.
+     * How long a finished record is kept if recovery's first attempt to finish the branch failed. If a commit races
+     * with the disconnect of the connection that prepared the branch, MariaDB may report success and hide the branch.
+     * The branch then reappears as prepared when MariaDB restarts.
      */
     private static final long KEEP_AFTER_ERROR_MS = TimeUnit.DAYS.toMillis(30);
     private static final int MAX_PURGED_AT_ONCE = 50;
@@ -99,8 +99,8 @@ final class Housekeeper implements Worker.Task
     /**
      * Deletes old finished records. Also raises the revision in {@link BranchKeys#purged}, so that a stalled process
      * that later looks for a deleted record concludes "unknown" and never a wrong outcome. For each deleted decision to
-     * commit, it leaves a {@link BranchKeys#committed} key. The branch may still be prepared, if the database scan that
-     * found it finished was wrong.
+     * commit, it leaves a {@link BranchKeys#committed} key, in case a database scan was wrong and the branch is still
+     * prepared.
      */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {

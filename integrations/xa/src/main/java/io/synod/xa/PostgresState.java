@@ -14,10 +14,7 @@ import java.sql.Statement;
 final class PostgresState implements GuardedResource.Link
 {
     private final Connection connection;
-    /**
-     * The PostgreSQL driver's unwrapped connection, on which {@code transactionState} is invoked. Null with another
-     * driver.
-     */
+    /** The unwrapped connection, on which {@code transactionState} is invoked; null with a non-standard driver. */
     private Object inner;
     private Method transactionState;
 

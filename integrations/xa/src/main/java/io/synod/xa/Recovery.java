@@ -24,11 +24,11 @@ import io.synod.branches.BranchTable;
  * process does this, without a lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
  * <p>
  * Each round scans the resource, reads the store's {@link BranchTable}, finishes branches, and scans again. The order
- * matters. Because the table is read after the first scan, an owner that is missing from the table cannot be merely
- * new. It has been fenced: it has lost its lease, and can log no more decisions. A branch's record is dropped only if
- * the second scan does not list the branch. XAER_NOTA is no proof that the branch has ended, because MariaDB also
- * returns it for a branch that is still attached to another connection. A scan proves nothing about a branch that was
- * prepared in another database.
+ * matters. The table is read after the first scan, so the owner of each listed branch has already registered. An owner
+ * that is missing from the table has therefore been fenced: it has lost its lease, and can log no more decisions. A
+ * branch's record is dropped only if the second scan does not list the branch. XAER_NOTA is no proof that the branch
+ * has ended, because MariaDB also returns it for a branch that is still attached to another connection. A scan proves
+ * nothing about a branch that was prepared in another database.
  */
 final class Recovery implements Worker.Task
 {
@@ -186,10 +186,7 @@ final class Recovery implements Worker.Task
         return history.isComplete(branch.owner()) ? Verdict.ROLLBACK : Verdict.UNKNOWN;
     }
 
-    /**
-     * Commits or rolls back a branch as its record requires. Returns what to report if the branch is still listed
-     * afterwards.
-     */
+    /** Commits or rolls back a branch as its record requires. Returns what to report if the branch stays listed. */
     private BranchRecord finish(final BranchRecord record, final Xid xid)
     {
         if (record.state() == State.HEURISTIC)

@@ -19,9 +19,9 @@ import io.synod.store.Watch;
 
 /**
  * Delivers the commands of {@link StoreBranch#append}. A committed transaction leaves its commands in the store. The
- * relay appends them to their log in commit order, and then deletes them from the store. For each log, only the process
- * that holds the relay key does this. A log cannot reject an appender that has lost that key, so a command is repeated
- * if the process fails between the append and the deletion.
+ * relay appends them to their log in commit order, and then deletes them from the store. Each log has a relay key in
+ * the store, which acts as a lock: only the process that holds it delivers. A log cannot reject an appender that has
+ * lost that key, so a command is repeated if the process fails between the append and the deletion.
  */
 final class Relay implements Worker.Task
 {
@@ -32,7 +32,7 @@ final class Relay implements Worker.Task
     private final String name;
     private final OrderedLog target;
     private final Runnable wake;
-    /** The name under which this process holds the relay key; null if it does not. */
+    /** The registration under which this process holds the relay key; null if it does not hold the key. */
     private Owner holder;
     private Watch watch;
 
@@ -80,10 +80,7 @@ final class Relay implements Worker.Task
         return isOurs;
     }
 
-    /**
-     * Appends the commands, and deletes them from the store. Finishes even if the thread is interrupted, so that a
-     * shutdown causes no duplicates.
-     */
+    /** Appends the commands, and deletes them from the store. Ignores interrupts, so a shutdown repeats nothing. */
     private void deliver(final List<KeyValue> commands) throws InterruptedException, ExecutionException
     {
         final List<CompletableFuture<Long>> appends = new ArrayList<>();

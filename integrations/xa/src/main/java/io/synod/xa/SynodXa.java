@@ -250,10 +250,7 @@ public final class SynodXa implements AutoCloseable
         return coordinator.log.keys.application();
     }
 
-    /**
-     * Returns this process's current status, without blocking. The list of branches in doubt may be one scan interval
-     * old.
-     */
+    /** Returns this process's status, without blocking. Its list of branches in doubt may be a scan interval old. */
     public XaStatus status()
     {
         final Owner owner = coordinator.owner();

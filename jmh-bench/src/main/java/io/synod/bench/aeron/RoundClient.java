@@ -15,9 +15,7 @@ import org.agrona.LangUtil;
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 
-/**
- * The client of {@link AeronRound}. It sends commands to the leader, which reports how many a majority has received.
- */
+/** The client of {@link AeronRound}. It sends commands to the leader, which reports how many reached a majority. */
 final class RoundClient implements Client
 {
     private static final long CONNECT_TIMEOUT_NS = TimeUnit.MINUTES.toNanos(1);

@@ -9,9 +9,7 @@ import io.aeron.logbuffer.BufferClaim;
 
 import io.synod.bench.system.ClusterSetup;
 
-/**
- * A follower of {@link AeronRound}. It receives commands from the leader, and sends one cumulative receipt per poll.
- */
+/** A follower of {@link AeronRound}. It receives the leader's commands, and sends one cumulative receipt per poll. */
 final class RoundFollower
 {
     /** The most fragments per poll. One receipt should cover many commands, but must not be delayed for long. */

@@ -29,9 +29,7 @@ final class RoundLeader
     private final Subscription commands;
     private final Subscription receipts;
     private final ExclusivePublication[] copies;
-    /**
-     * The number of the last command sent to each follower. The values differ while a follower applies back pressure.
-     */
+    /** The number of the last command sent to each follower. Back pressure can make the values differ. */
     private final long[] sentThrough;
     private final long[] receivedThrough;
     private final long[] ranked;
@@ -74,10 +72,7 @@ final class RoundLeader
             commands.controlledPoll(commandHandler, FRAGMENT_LIMIT);
     }
 
-    /**
-     * Connects to the client only once all followers are connected, because a follower would miss any command sent
-     * before it connects.
-     */
+    /** Connects to the client only after all followers are connected. Otherwise, they would miss commands. */
     private int connectClient()
     {
         for (final ExclusivePublication copy : copies)

@@ -20,7 +20,7 @@ final class Allocated
         return THREADS.getCurrentThreadAllocatedBytes();
     }
 
-    /** Returns the total for all threads except the calling one, which this call itself makes allocate. */
+    /** Returns the total of all other threads. The calling thread is left out, because this call allocates. */
     static long byAllOthers()
     {
         final long own = Thread.currentThread().getId();

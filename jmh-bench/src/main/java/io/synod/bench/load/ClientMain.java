@@ -23,12 +23,9 @@ public final class ClientMain
 {
     /** The request to run a load, followed by the text from {@link Load#toLine}. */
     public static final String LOAD = "LOAD ";
-    /** The request for the number of commands acknowledged so far, during a warm-up. Also the response's prefix. */
+    /** Asks, during a warm-up, how many commands have been acknowledged. Also the prefix of the response. */
     public static final String PROGRESS = "PROGRESS ";
-    /**
-     * A request, sent during a warm-up, to reduce the commands in flight from {@link Load#WARM_WINDOW} to the load's
-     * window.
-     */
+    /** The request to reduce a warm-up's window from {@link Load#WARM_WINDOW} to the load's own window. */
     public static final String NARROW = "NARROW";
     /** The request that ends a warm-up of {@link Load#UNTIL_WARM}. */
     public static final String MEASURE = "MEASURE";

@@ -3,10 +3,7 @@ package io.synod.bench.load;
 
 import io.synod.bench.system.Member;
 
-/**
- * The main class of a member process. It responds to {@link #ALLOCATED} with a number, and to {@link #LEADS} with true
- * or false.
- */
+/** The main class of a member process. It answers {@link #ALLOCATED} with a number, {@link #LEADS} with a boolean. */
 public final class MemberMain
 {
     /** Asks for the bytes that the member's threads have allocated so far. */

@@ -11,10 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.bench.system.Client;
 
-/**
- * Offers commands at a load's pace, and measures the latency of each. It runs on one thread, and allocates nothing
- * while it runs.
- */
+/** Offers commands at a load's pace, and measures their latencies. It runs on one thread, without allocating. */
 final class Pump implements Client.Acks
 {
     /** Commands offered in a row before acknowledgements are polled again. */
@@ -60,8 +57,8 @@ final class Pump implements Client.Acks
     private long recoveredNs;
 
     /**
-     * Creates a pump for a load that starts now. {@code firstNumber} is the number of commands of earlier loads, all of
-     * which were acknowledged.
+     * Creates a pump for a load that starts now. {@code firstNumber} is the number of this load's first command. All
+     * earlier commands were acknowledged.
      */
     Pump(final Client client, final Load load, final long startNs, final long firstNumber)
     {

@@ -19,10 +19,10 @@ import io.synod.bench.load.RunFailure;
 
 /**
  * An emulated wide-area network for {@code synod bench network}. It has six hosts, each a network namespace. Hosts 0 to
- * 2 run the members, each in a separate region. Two hosts are for clients: {@link #NEAR} has a direct link to host 0,
- * and {@link #PRIVATE} reaches the others only through a NAT router (host 4) in a fourth region. All other traffic
- * passes through the relay, a process that adds delay, loss and bandwidth limits. Nothing changes in the machine's own
- * namespace, and the hosts vanish when their processes exit.
+ * 2 run the members, each in a separate region. Two hosts are for clients. {@link #NEAR} has a direct link to host 0.
+ * {@link #PRIVATE} is behind a NAT router (host 4) in a fourth region. Traffic between regions passes through the
+ * relay, a process that adds delay, loss and bandwidth limits. Nothing changes in the machine's own namespace, and the
+ * hosts vanish when their processes exit.
  */
 public final class Rig implements AutoCloseable
 {

@@ -4,10 +4,7 @@ package io.synod.bench.network;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/**
- * The counters of the relay, the process that carries a {@link Rig}'s packets. They count either from its start, or
- * between two readings.
- */
+/** The counters of the relay that carries a {@link Rig}'s packets, since its start or since an earlier reading. */
 @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 public record Traffic(long[] counters)
 {

@@ -66,9 +66,7 @@ public record CpuTime(long userNs, long systemNs)
         }
     }
 
-    /**
-     * Parses a {@code stat} file. The process name in it, in parentheses, may itself contain spaces and parentheses.
-     */
+    /** Parses a {@code stat} file. The parenthesized process name may itself contain spaces and parentheses. */
     static CpuTime parse(final String stat)
     {
         if (stat.isEmpty())

@@ -40,7 +40,7 @@ final class AeronClusterMember implements Member
         options = new ClusterOptions(setup, memberId);
         thread = Daemon.start("aeron-cluster-" + memberId, () -> run(setup.isForced()));
         driverStarted.join();
-        // Starting the service needs a running driver. The consensus module runs it while waiting for the service.
+        // The service needs a running driver to start. The consensus module's idle strategy runs the driver.
         container = ClusteredServiceContainer.launch(options.service(service));
     }
 

@@ -33,10 +33,7 @@ final class ClusterClient implements Client, EgressListener
     private final ClusterSetup setup;
     private final OneThreadDriver driver;
     private final BufferClaim claim = new BufferClaim();
-    /**
-     * The parts of a command that is longer than a datagram: the cluster header, the command's number, and the rest of
-     * the command.
-     */
+    /** The parts of a command that is longer than a datagram: the cluster header, the number, and the rest. */
     private final DirectBufferVector[] parts = {
         new DirectBufferVector(), new DirectBufferVector(), new DirectBufferVector()};
     private final UnsafeBuffer numberBuffer = new UnsafeBuffer(new byte[Long.BYTES]);

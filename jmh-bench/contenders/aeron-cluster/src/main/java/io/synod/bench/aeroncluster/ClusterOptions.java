@@ -45,7 +45,7 @@ record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driv
 
     ClusterOptions(final ClusterSetup setup, final int memberId)
     {
-        // The leader's archive reads the log as a spy, and must count as a subscriber.
+        // The leader's archive reads the log through an Aeron spy subscription, which must count as a subscriber.
         this(setup, memberId, OneThreadDriver.context(setup, memberId).spiesSimulateConnection(true));
     }
 

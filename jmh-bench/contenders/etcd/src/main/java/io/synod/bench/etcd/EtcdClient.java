@@ -17,8 +17,8 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 
 /**
- * The benchmark's etcd client. It puts one key repeatedly, without waiting for responses. Options make it read that key
- * instead, or put a set of {@link WatchedKeys} one after the other.
+ * The benchmark's etcd client. It writes one key repeatedly, without waiting for responses. Options make it read that
+ * key instead, or write the {@link WatchedKeys} in turn.
  */
 final class EtcdClient extends AsyncClient
 {

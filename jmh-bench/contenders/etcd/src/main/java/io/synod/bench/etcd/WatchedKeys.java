@@ -15,8 +15,8 @@ import io.etcd.jetcd.options.WatchOption;
 import io.etcd.jetcd.watch.WatchResponse;
 
 /**
- * A set of etcd keys that are put in round-robin order. Each key has a watcher, and a put counts as complete when that
- * watcher has received its event.
+ * A set of etcd keys that are written in turn. Each key has a watcher, and a put counts as complete when that watcher
+ * has received its event.
  */
 final class WatchedKeys
 {

@@ -43,7 +43,7 @@ public final class JRaftContender implements Contender
     @Override
     public List<String> jvmOptions()
     {
-        // The first flag keeps requests in order. JRaft sets it too, but only after Bolt has read it.
+        // The first flag keeps requests in order. JRaft sets it too, but too late: Bolt has already read it.
         return List.of(
             "-Dbolt.rpc.dispatch-msg-list-in-default-executor=false", "-Djava.net.preferIPv4Stack=true");
     }

@@ -76,7 +76,7 @@ public final class KafkaContender implements Contender
         }
         final KafkaRaftServer server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
         server.startup();
-        // Every broker leads some partitions, so member 0 is reported as the leader.
+        // No single broker is the leader, as each leads some partitions. Report member 0 arbitrarily.
         return Member.of(() -> memberId == 0, server::shutdown);
     }
 

@@ -21,9 +21,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.TopicLoad;
 import io.synod.support.Daemon;
 
-/**
- * Generates the topic benchmark's load with Kafka's Java producer and consumer. The consumer has a dedicated thread.
- */
+/** Generates the topic benchmark's load with Kafka's Java producer and consumer. The consumer has its own thread. */
 final class KafkaLoad extends TopicLoad
 {
     private static final String SERVERS = "bootstrap.servers";
@@ -31,10 +29,7 @@ final class KafkaLoad extends TopicLoad
 
     private final KafkaProducer<byte[], byte[]> batching;
 
-    /**
-     * The producer for loads with one record in flight. It sets {@code linger.ms} to 0, because the default of 5 would
-     * be most of the latency.
-     */
+    /** For loads with one record in flight. It does not linger, as the default 5 ms would dominate the latency. */
     private final KafkaProducer<byte[], byte[]> immediate;
     private final String servers;
     private KafkaProducer<byte[], byte[]> producer;

@@ -52,7 +52,7 @@ public final class NatsContender implements Contender
         }
         final Path directory = Files.createDirectories(setup.directoryOf(memberId));
         final Path config = Files.writeString(directory.resolve("nats.conf"), config(setup, memberId));
-        // Every server leads some streams, so member 0 is reported as the leader.
+        // No single server is the leader, as each leads some streams. Report member 0 arbitrarily.
         return Member.ofProgram(
             List.of(program, "-c", config.toString()), directory.resolve("nats.log"), () -> memberId == 0);
     }
