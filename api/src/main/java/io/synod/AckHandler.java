@@ -45,9 +45,9 @@ public interface AckHandler
      * {@link OrderedLog#newSubmitter}.
      * <p>
      * A result is lost if the session closed first, if the leader runs no state machine, or if the members no longer
-     * retain the result. Members retain the last 16 MiB of results per session. That limit matters only if more results
-     * are in flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight when
-     * results are long, so it exceeds the limit only if its results suddenly become much longer.
+     * retain the result. Members retain the last 16 MiB of results per session. This limit matters only if more than 16
+     * MiB are in flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight
+     * when results are long, so it exceeds the limit only if its results suddenly become much longer.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      */
@@ -61,7 +61,7 @@ public interface AckHandler
      * <p>
      * An appender from {@link OrderedLog#newSubmitter} gets one result per command, which is empty if the state machine
      * did not reply. After a leader change, results may arrive out of order. Other appenders may miss results after a
-     * leader change, or if they were not polled for so long that the member dropped the connection.
+     * leader change, or after so long a pause in polling that the member dropped the connection.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      * @param sequence  the command's sequence.

@@ -24,7 +24,7 @@ import io.synod.support.Causes;
 @Internal
 public final class FromPosition extends DelegatingSubscription
 {
-    /** How often a blocking poll checks whether the lookup of the log's end has finished. The lookup cannot wake it. */
+    /** How often a blocking poll checks if the lookup of the log's end is done. The lookup cannot wake the poll. */
     private static final Duration END_CHECK_INTERVAL = Duration.ofMillis(20);
 
     private final OrderedLog log;
@@ -170,8 +170,7 @@ public final class FromPosition extends DelegatingSubscription
     {
         if (needsAnchor && commands.nextSequence() >= position.nextSequence())
         {
-            // A filtered view of the log has skipped the anchor, so the position cannot come from a reader of this
-            // view.
+            // This filtered view of the log has skipped the anchor, so the position cannot come from its readers.
             failure = PositionException.afterOtherCommand(position, position.timeNs());
             throw failure;
         }

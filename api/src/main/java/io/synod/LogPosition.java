@@ -51,7 +51,7 @@ public record LogPosition(int logId, long nextSequence, long timeNs)
     }
 
     /**
-     * Returns a position that knows only a sequence. It can be checked only against the end of the log.
+     * Returns a position without a log id or a time. It can be checked only against the end of the log.
      *
      * @param nextSequence the sequence of the next command to read, at least 1.
      */

@@ -52,8 +52,8 @@ public interface LogProducer extends AutoCloseable
     long lastNumberBeforeEpoch();
 
     /**
-     * Returns the last number that is known to be in the log; 0 if there is none. Right after opening it is exact: no
-     * later command of an earlier producer is in the log, or ever will be.
+     * Returns the last number that is known to be in the log; 0 if there is none. Right after the producer is opened,
+     * the value is exact: no later command of an earlier producer is in the log, or ever will be.
      */
     long lastNumber();
 

@@ -81,8 +81,7 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
             Throwable failure = null;
             try
             {
-                // Subscribe before calling onSubscribe, so that Start.now() includes any commands that onSubscribe
-                // appends.
+                // Subscribe first, so that Start.now() includes any commands that onSubscribe appends.
                 commands = log.subscribe(start, this::onCommand);
             }
             catch (final Throwable ex)

@@ -35,10 +35,7 @@ public final class LogTruncatedException extends SynodException
         return wantedSequence;
     }
 
-    /**
-     * Returns the sequence of the first command that can still be read. The log may be truncated further before you
-     * subscribe again.
-     */
+    /** Returns the first sequence that is still readable. More may be truncated before you subscribe again. */
     public long firstSequence()
     {
         return firstSequence;

@@ -6,7 +6,7 @@ import java.util.concurrent.ScheduledExecutorService;
 /**
  * Gives a state machine access to the named log and the member that it runs on. Each replica has its own context. All
  * methods are thread-safe. The replicated state may depend only on what is the same on every member: the log's name,
- * its id, and the state machine kind and properties in its options.
+ * id, state machine kind and properties.
  */
 public interface MachineContext
 {
@@ -17,8 +17,8 @@ public interface MachineContext
     int logId();
 
     /**
-     * Returns the log's options. The state machine and the properties never change. {@link NamedLogs#alter} can change
-     * the other options, and each member sees such a change at a different point of the log.
+     * Returns the log's options. The state machine kind and the properties never change. {@link NamedLogs#alter} can
+     * change the other options, and each member sees such a change at a different point of the log.
      */
     LogOptions options();
 

@@ -12,8 +12,8 @@ public interface MachineKind
     String name();
 
     /**
-     * Creates an empty state machine, each time this member opens a replica of a log. It must not wait for any log. If
-     * it throws, that replica stays closed and the member's other logs keep running.
+     * Creates an empty state machine each time this member opens a replica of a log. This method must not wait for any
+     * log. If it throws, that replica stays closed and the member's other logs keep running.
      *
      * @param context describes the log and this member.
      * @return a new instance.

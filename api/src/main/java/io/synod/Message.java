@@ -6,8 +6,7 @@ import java.time.Instant;
 import org.agrona.DirectBuffer;
 
 /**
- * A decoded command. Unlike the buffer that a {@link CommandHandler} receives, it may be kept and passed to other
- * threads.
+ * A decoded command. Unlike a {@link CommandHandler}'s buffer, it may be kept and passed to other threads.
  *
  * @param sequence  the command's position in the log.
  * @param timeNs    replicated time in nanoseconds since the Unix epoch; it never decreases along the log.

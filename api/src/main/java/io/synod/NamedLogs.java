@@ -77,8 +77,8 @@ public interface NamedLogs
     CompletableFuture<LogInfo> createIfAbsent(String name, LogOptions options);
 
     /**
-     * Changes the options of a log. Its replicas apply a new retention within a second, and move in the background if
-     * their number or the leader has changed.
+     * Changes the options of a log. New retention settings take effect within a second. If the number of replicas or
+     * the chosen leader changes, the cluster moves replicas in the background.
      * <pre>{@code
      * logs.alter("orders", options -> options.withRetentionAge(Duration.ofDays(7))).join();
      * }</pre>
@@ -149,7 +149,7 @@ public interface NamedLogs
      * Lists logs in the order of their names. A long list is read in several pages, so it may or may not include logs
      * that are created or dropped meanwhile.
      *
-     * @param prefix the start of the names to list; empty for all logs that the caller's credentials can reach.
+     * @param prefix the start of the names to list; empty for all logs that the caller's credentials grant access to.
      * @return a future with an unmodifiable list.
      */
     CompletableFuture<List<LogInfo>> list(String prefix);
@@ -181,7 +181,7 @@ public interface NamedLogs
             new SynodException(Reason.UNSUPPORTED, "only the logs of a real cluster can be described"));
     }
 
-    /** Finds out whether all members are known to run release 0.2.0 or later, whichever logs they have replicas of. */
+    /** Checks whether all members are known to run release 0.2.0 or later, including members without replicas. */
     @Internal
     default CompletableFuture<Boolean> isUpgraded()
     {

@@ -67,8 +67,8 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Reads the log from where the named subscription last stopped, on any member or client. The cluster stores the
-     * position, and members retain up to {@code retention.subscriptionBytes} of log for it. A new name starts at the
-     * oldest retained command.
+     * position, and members retain up to {@code retention.subscriptionBytes} of log after that position. A new name
+     * starts at the oldest retained command.
      * <p>
      * The position is saved about once a second, on close, and by {@link Subscription#savePosition}. After a crash,
      * commands after the saved position are delivered again. Use each name for one subscription at a time. If two share
@@ -164,9 +164,9 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Like {@link #subscribe(String, CommandHandler)}, but a new name starts at {@code start}. If the name has a saved
-     * position, the subscription resumes there. A saved position of 1 is a special case if command 1 has been
-     * truncated: with {@link Start#now} or {@link Start#sequence}, the subscription reports the gap, and with any other
-     * start it reads from the oldest retained command.
+     * position, the subscription resumes there. If the saved position is 1 and command 1 has been truncated, the
+     * outcome depends on {@code start}: {@link Start#now} and {@link Start#sequence} report the gap, and the others
+     * read from the oldest retained command.
      * <p>
      * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
      * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A position beyond the end of
@@ -277,9 +277,7 @@ public interface OrderedLog extends AutoCloseable
         return new ListenerThread(this, null, start, ErrorPolicy.stop(), handler);
     }
 
-    /**
-     * Like {@link #listen(String, Start, Codec, Consumer)}, but passes raw buffers and allocates nothing per command.
-     */
+    /** Like {@link #listen(String, Start, Codec, Consumer)}, but with raw buffers and no allocation per command. */
     default Listener listen(final String name, final Start start, final CommandHandler handler)
     {
         return new ListenerThread(this, Objects.requireNonNull(name, "name"), start, ErrorPolicy.stop(), handler);
@@ -293,7 +291,7 @@ public interface OrderedLog extends AutoCloseable
      * The stream completes when the log is closed. It fails, for example, with {@link DecodingException} or {@link
      * LogTruncatedException}, and never skips a command. The cluster saves no position for the stream, because Synod
      * cannot know when an asynchronous subscriber has finished with a command. To resume, store {@link
-     * Message#sequence}.
+     * Message#sequence} yourself.
      *
      * @param start where each subscriber starts.
      * @param codec decodes the commands; {@link Codec#bytes} passes them unchanged.
@@ -440,9 +438,9 @@ public interface OrderedLog extends AutoCloseable
     }
 
     /**
-     * Appends a command in order with commands from {@link #submit}, but discards its result, which is faster. Later
-     * commands and linearizable queries see its effect. Its callbacks may run before the callbacks of earlier submitted
-     * commands.
+     * Appends a command in order with commands from {@link #submit}, but is faster because it discards the result.
+     * Later commands and linearizable queries see its effect. Its callbacks may run before the callbacks of earlier
+     * submitted commands.
      *
      * @param command the command. Do not change it before the future is done.
      * @return a future that completes once the command is in the log, so that all members will apply it. It fails as

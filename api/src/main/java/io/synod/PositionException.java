@@ -78,9 +78,8 @@ public final class PositionException extends SynodException
      * with a later time than the last one that the reader consumed. If the position is from another log or has no time,
      * it is the oldest retained command.
      * <p>
-     * This assumes that the restored backup belongs to the history that the reader has followed. That is not so if an
-     * older backup was restored first, and the reader continued in that restored log. In that case, start at the
-     * beginning instead.
+     * This assumes that the backup is from the history that the reader followed. If the reader had continued in a log
+     * that was restored from an older backup, the histories differ: start at the beginning instead.
      */
     public Start resumeAt()
     {

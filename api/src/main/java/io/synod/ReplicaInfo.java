@@ -4,8 +4,7 @@ package io.synod;
 import java.util.Objects;
 
 /**
- * One replica of a named log. The size and both sequences are -1 if the replica has not {@linkplain #hasResponded
- * responded}.
+ * One replica of a named log. The size and both sequences are -1 unless it {@linkplain #hasResponded responded}.
  *
  * @param member the id of the member that has it.
  * @param zone          the member's zone; empty if it has none.
@@ -25,7 +24,7 @@ public record ReplicaInfo(int member, String zone, Role role, long bytes, long f
         FOLLOWER,
         /** The replica copies the log, and does not vote yet. */
         LEARNER,
-        /** The member should have a replica, but has lost it or has not been admitted yet. */
+        /** The member should have a replica, but has lost it or has not joined the log yet. */
         MISSING,
         /** The member is down or unreachable, or its replica has stopped or is still opening. */
         NOT_RESPONDING

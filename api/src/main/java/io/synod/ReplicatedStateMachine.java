@@ -16,11 +16,11 @@ import org.agrona.DirectBuffer;
  * numbers, threads or the host.
  * <p>
  * <b>Errors.</b> Do not throw for a malformed or forbidden command; reply with an application-level error instead. An
- * exception stops the member with a {@link StateMachineFault}. All members apply the same command, so it stops them
- * all, and does so again at every restart.
+ * exception stops the member with a {@link StateMachineFault}. All members apply the same command, so they all stop,
+ * and stop again at every restart.
  * <p>
  * <b>Threads.</b> One thread makes all calls, except that a second one may apply {@linkplain #isShort short commands}.
- * The two never run concurrently. Only the methods of a {@link Snapshot} run in parallel with them.
+ * The two threads never run concurrently. Only the methods of a {@link Snapshot} run in parallel with them.
  * <p>
  * <b>Snapshots.</b> Implement {@link #snapshot} and {@link #restore}, or every restart replays the entire log.
  */
@@ -163,8 +163,8 @@ public interface ReplicatedStateMachine
     }
 
     /**
-     * Replaces the entire state with one that a {@link Snapshot} wrote on any member. It is called after
-     * {@link #onStart} and before the first command after the snapshot. Do not assume that the state is empty: it is
+     * Replaces the entire state with one that a {@link Snapshot} wrote on any member. It is called after {@link
+     * #onStart} and before the first command after the snapshot. Do not assume that the state is empty: this method is
      * called again if this member lags so far that it needs a peer's snapshot, or if an earlier call threw.
      * <p>
      * Afterward, the state machine must behave exactly like the one that wrote the snapshot, with the same

@@ -28,7 +28,7 @@ public interface StateLimit
     void onStart(int memberId, long heapBytes);
 
     /**
-     * Returns the approximate heap usage of the state, including what it no longer needs but has not yet freed.
+     * Returns the approximate heap usage of the state, including memory that is no longer needed but not yet freed.
      *
      * @return a size in bytes; -1, the default, if it is unknown.
      */
@@ -50,8 +50,7 @@ public interface StateLimit
 
     /**
      * Reports the heap usage of the other state machines that are combined with this one on the same log. Their usage
-     * reduces the heap available to this one. It is called frequently, provided that all of them know their {@link
-     * #heapBytes}.
+     * reduces the heap available to this one. It is called frequently, if all of them know their {@link #heapBytes}.
      *
      * @param bytes their current total.
      */

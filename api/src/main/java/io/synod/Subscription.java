@@ -48,7 +48,7 @@ public interface Subscription extends AutoCloseable
         }
         final long timeoutNs = TimeUnit.NANOSECONDS.convert(timeout);
         final long startNs = System.nanoTime();
-        // Nodes and clients override this with a wait that needs no timer.
+        // Nodes and clients override this method, so that an arriving command wakes the thread.
         while (!Thread.interrupted())
         {
             final int delivered = poll(limit);

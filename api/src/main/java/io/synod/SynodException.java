@@ -53,7 +53,7 @@ public class SynodException extends IllegalStateException implements SynodFailur
     }
 
     /**
-     * Returns an exception for an operation that may have taken effect: {@link #isRetrySafe} is false for any reason.
+     * Returns an exception for an operation that may have taken effect. Its {@link #isRetrySafe} is always false.
      *
      * @param reason  why the operation failed.
      * @param message names the cause and the next step.

@@ -25,8 +25,8 @@ public class UnknownOutcomeException extends RuntimeException implements SynodFa
     /**
      * Creates an exception with a more specific reason.
      *
-     * @param reason {@link Reason#RESULT_LOST} for a command that is known to be in the log. For a query, this is why
-     *     the query was abandoned; a query is safe to retry.
+     * @param reason {@link Reason#RESULT_LOST} for a command that is known to be in the log. For a query, the reason
+     *     why it was abandoned. Queries are safe to retry.
      * @param message names the cause.
      */
     public UnknownOutcomeException(final Reason reason, final String message)

@@ -75,10 +75,7 @@ public enum Reason
     /** Another producer has opened the same name, or the name has a higher epoch. */
     PRODUCER_FENCED,
 
-    /**
-     * The log does not know which command numbers the producer has already used: the producer's name has expired, or
-     * was never used.
-     */
+    /** The log does not know the producer's last command number, because its name has expired or was never used. */
     PRODUCER_EXPIRED,
 
     /** A producer has skipped a command number, or an atomic append mixes duplicates with new commands. */

@@ -42,9 +42,7 @@ public record Daemon(String name) implements ThreadFactory
         }
     }
 
-    /**
-     * Like {@link Thread#join(long)}, but if interrupted, returns with the interrupt status set instead of throwing.
-     */
+    /** Like {@link Thread#join(long)}, but if interrupted, returns with the interrupt status set. */
     public static void join(final Thread thread, final long timeoutMs)
     {
         try

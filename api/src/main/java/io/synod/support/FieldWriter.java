@@ -156,7 +156,7 @@ public final class FieldWriter
         return buffer;
     }
 
-    /** Writes the contents to a snapshot, after their length. */
+    /** Writes the length of the contents to a snapshot, followed by the contents. */
     public void writeTo(final OutputStream out) throws IOException
     {
         new DataOutputStream(out).writeInt(length);

@@ -42,7 +42,7 @@ public final class ListenerLoop
         /** Closes the task's resources, after its last poll. */
         void release();
 
-        /** Called on the last task when the loop has stopped, before {@link #completion} completes. */
+        /** Called only on the last task to end: after the loop has stopped, before {@link #completion} completes. */
         void onStopped();
     }
 

@@ -64,10 +64,7 @@ public final class ConnectionThreads implements AutoCloseable
         return loop;
     }
 
-    /**
-     * Stops the threads once they are idle, without waiting for them: they are daemon threads. Call this after the
-     * server has stopped.
-     */
+    /** Stops the daemon threads once they are idle, and does not wait. Call this after the server has stopped. */
     @Override
     public void close()
     {

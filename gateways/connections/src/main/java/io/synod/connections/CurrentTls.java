@@ -21,10 +21,7 @@ import io.synod.protocol.ConfigException;
 @Internal
 public final class CurrentTls implements Supplier<SslContext>
 {
-    /**
-     * Files are reloaded only once they have been unchanged for this long, because a certificate and its key are not
-     * replaced atomically.
-     */
+    /** How long files must stay unchanged before a reload. A certificate and its key are not replaced atomically. */
     private static final long SETTLE_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);

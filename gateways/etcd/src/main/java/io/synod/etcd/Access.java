@@ -275,10 +275,7 @@ final class Access implements ServerInterceptor
             refused.refusal() == Refusal.MALFORMED && refused.revision() > 0;
     }
 
-    /**
-     * Applies a change to the users if the caller is an administrator. Retries with the newer users if a concurrent
-     * change came first.
-     */
+    /** Changes the users if the caller is an administrator. Retries if a concurrent change came first. */
     CompletableFuture<Users> change(final Caller caller, final UnaryOperator<Users> change)
     {
         return query().thenCompose(now ->
@@ -340,7 +337,7 @@ final class Access implements ServerInterceptor
         return rights.isRoot ? CompletableFuture.completedFuture(null) : checkKeys(leases, rights::checkWrite);
     }
 
-    /** Requires read permission on all keys of these leases, which a client needs to list them. */
+    /** Requires read permission on all keys of these leases. A client needs it to list the leases. */
     CompletableFuture<Void> checkListed(final Rights rights, final List<Long> leases)
     {
         CompletableFuture<Void> checked = CompletableFuture.completedFuture(null);

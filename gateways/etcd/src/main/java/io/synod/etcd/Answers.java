@@ -12,9 +12,7 @@ import io.grpc.stub.StreamObserver;
 /** Sends the responses of unary gRPC calls. */
 final class Answers
 {
-    /**
-     * The timeout of unary calls, as in etcd. A client without a deadline must not wait forever at an isolated member.
-     */
+    /** The timeout of unary calls, as in etcd. Without it, a client could wait forever at an isolated member. */
     static final long TIMEOUT_SECONDS = 7;
     private static final CallTimeouts TIMEOUTS = new CallTimeouts(TIMEOUT_SECONDS, TimeUnit.SECONDS);
 

@@ -87,10 +87,7 @@ final class AuthService extends AuthGrpc.AuthImplBase
             () -> access.change(caller, change).thenApply(users -> answer.apply(headers.now())));
     }
 
-    /**
-     * Hashes the password in the gateway, so that it is never replicated. Permissions are checked first, because
-     * hashing is slow.
-     */
+    /** Hashes the password here, so that it is never replicated. Checks permissions first, as hashing is slow. */
     private <T> void changeWithPassword(
         final StreamObserver<T> observer,
         final Supplier<CompletableFuture<ByteString>> hash,

@@ -55,8 +55,7 @@ final class CallCounts extends ServerStreamTracer.Factory
     {
         methods = services.stream().flatMap(service -> service.getMethods().stream())
             .map(method -> method.getMethodDescriptor())
-            // Count only methods that etcd has: it has no Progress, and no AuthStatus in the version that the gateway
-            // reports.
+            // The gateway reports an etcd version that lacks these two methods, so do not count them.
             .filter(method -> !"Progress".equals(method.getBareMethodName()) &&
                 !"AuthStatus".equals(method.getBareMethodName()))
             .collect(Collectors.toUnmodifiableMap(MethodDescriptor::getFullMethodName, Counts::new));

@@ -38,10 +38,7 @@ final class CallTimeouts
         timeoutNs = unit.toNanos(timeout);
     }
 
-    /**
-     * Starts timing a call. If it takes too long, {@code answer} fails with a {@link TimeoutException}. Pass the result
-     * to {@link #end}.
-     */
+    /** Starts timing a call. Unless {@link #end} follows in time, {@code answer} gets a {@link TimeoutException}. */
     synchronized Call begin(final CompletableFuture<?> answer)
     {
         final Call call = new Call(answer, System.nanoTime());

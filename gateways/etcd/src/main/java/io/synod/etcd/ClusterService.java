@@ -64,8 +64,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
             .addPeerURLs("http://" + address.endpoint())));
         if (ownUrl != null && answer.getMembersList().stream().allMatch(member -> member.getClientURLsCount() == 0))
         {
-            // List at least this gateway's URL, or a client that replaces its endpoints with this list would have none
-            // left.
+            // List at least this gateway's URL, because some clients replace their endpoints with this list.
             answer.getMembersBuilder(0).addClientURLs(ownUrl);
         }
         return answer.build();

@@ -18,10 +18,7 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberStatus;
 
-/**
- * The cluster as it is reported to etcd clients. Member ids are shifted by one, because etcd uses 0 for "none". This
- * class is thread-safe.
- */
+/** The cluster as etcd clients see it. Its member ids are Synod's plus 1, as 0 means "none" in etcd. Thread-safe. */
 public final class ClusterView
 {
     /** How long the leader's status is cached. Some clients request it with every call. */
@@ -178,7 +175,7 @@ public final class ClusterView
         return statusQuery;
     }
 
-    /** Whether all members run a release that supports long values and users. Older members report no release name. */
+    /** Whether all members run a release that supports users and large values. Older members report no release name. */
     CompletableFuture<Boolean> isUpToDate()
     {
         return config == null ? CompletableFuture.completedFuture(false) : withAdmin(admin ->

@@ -10,8 +10,7 @@ import javax.security.auth.x500.X500Principal;
 
 /**
  * Extracts the common name from a certificate's subject. As in etcd, the last one is used if there are several. This
- * class parses the DER encoding, because the JDK's text form reverses the RDNs and reorders the attributes within each
- * RDN.
+ * class parses the DER encoding, because the JDK's text form changes the order of the subject's attributes.
  */
 final class CommonName
 {

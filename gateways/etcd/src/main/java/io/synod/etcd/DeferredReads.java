@@ -88,7 +88,7 @@ final class DeferredReads
     /**
      * Runs the deferred reads with {@code read}, and inserts their results into the response.
      *
-     * @param answer the response to the request {@link #without} those reads.
+     * @param answer the response to the transaction that ran {@linkplain #without without} those reads.
      * @param before the store's revision before the transaction.
      */
     static CompletableFuture<TxnResponse> add(

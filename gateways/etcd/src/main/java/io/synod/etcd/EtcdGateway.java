@@ -170,10 +170,7 @@ public final class EtcdGateway implements AutoCloseable
         }
     }
 
-    /**
-     * Starts the servers. Calls run directly on the I/O threads, because no handler blocks, and the log does its work
-     * on other threads.
-     */
+    /** Starts the servers. Calls run directly on the I/O threads, because no handler blocks. */
     private void listen(final GatewayConfig config) throws IOException
     {
         final String name = InProcessServerBuilder.generateName();

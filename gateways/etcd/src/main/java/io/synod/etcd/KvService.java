@@ -73,7 +73,7 @@ final class KvService extends KVGrpc.KVImplBase
 
     private CompletableFuture<ReadResult> count(final Read all, final Consistency consistency)
     {
-        // The count may go to a different member than the first read. If that member lags, ask the leader.
+        // The count may go to a different member than the first read. If that other member lags, ask the leader.
         return store.read(all, consistency).exceptionallyCompose(ex ->
             EtcdError.refusalOf(ex) == Refusal.FUTURE_REVISION ? store.read(all, Consistency.LINEARIZABLE) :
                 CompletableFuture.failedFuture(ex));

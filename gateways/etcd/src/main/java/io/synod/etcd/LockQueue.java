@@ -120,8 +120,8 @@ final class LockQueue
     }
 
     /**
-     * Checks that the caller may write keys of a queue. That also needs read permission, because joining a queue reads
-     * all its keys, and the outcome of a conditional write reveals the key's state.
+     * Checks that the caller may write keys of a queue. The caller also needs read permission, because joining a queue
+     * reads all its keys, and the outcome of a conditional write reveals the key's state.
      */
     private CompletableFuture<Void> checkRights(final ByteString key, final ByteString end, final long lease)
     {
@@ -134,9 +134,8 @@ final class LockQueue
     }
 
     /**
-     * Appends a waiter to a queue, or finds the lease's existing waiter. The client may have created that waiter
-     * through another gateway, which never responded. The waiter's key is therefore rewritten, so that a late
-     * cancellation at that gateway cannot delete it.
+     * Appends a waiter to a queue, or finds the lease's existing waiter. Another gateway may have added that waiter
+     * without responding. So the key is rewritten, which stops a late cancellation at that gateway from deleting it.
      */
     private CompletableFuture<Waiter> enter(
         final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> cancelled)
@@ -314,10 +313,7 @@ final class LockQueue
             Txn.when(isCreatedAt(key, created)).then(Op.delete(KeyRange.of(key.toByteArray())))));
     }
 
-    /**
-     * Revokes the leases that were granted for unanswered calls. No client knows these leases, so their keys would only
-     * block other waiters.
-     */
+    /** Revokes the leases granted for unanswered calls. No client knows them, so their keys would block waiters. */
     CompletableFuture<Void> close()
     {
         isClosed = true;

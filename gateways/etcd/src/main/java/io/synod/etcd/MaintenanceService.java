@@ -48,10 +48,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     private final Access access;
     private final Headers headers;
 
-    /**
-     * {@code log} is the store's log. Each snapshot opens a separate {@code Store} on that log, to avoid delaying
-     * watches.
-     */
+    /** Each snapshot opens a separate {@code Store} on {@code log}, to avoid delaying watches. */
     MaintenanceService(
         final OrderedLog log,
         final Store store,

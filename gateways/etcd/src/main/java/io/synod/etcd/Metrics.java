@@ -35,16 +35,13 @@ final class Metrics
         this.calls = calls;
         if (node != null)
         {
-            // The node never drops a listener, so this one must not keep a closed gateway reachable.
+            // The node never drops a listener, so capture only the counter: a closed gateway must not stay reachable.
             final LongAdder changes = leaderChanges;
             node.onLeaderChange((memberId, ballot) -> changes.add(memberId < 0 ? 0 : 1));
         }
     }
 
-    /**
-     * Renders the page. The store's metrics are omitted if the store does not respond in time, for example because
-     * there is no leader.
-     */
+    /** Renders the page. Omits the store's metrics if they do not arrive in time, as when there is no leader. */
     CompletableFuture<String> text()
     {
         return leader.capacity().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)

@@ -18,10 +18,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 
-/**
- * Defines the calls {@code LeaseLeases}, {@code AuthStatus} and {@code Downgrade}, which jetcd's generated gRPC classes
- * lack.
- */
+/** Defines the calls that jetcd's classes lack: {@code LeaseLeases}, {@code AuthStatus} and {@code Downgrade}. */
 final class MissingCalls
 {
     static final String LEASES = "LeaseLeases";

@@ -84,9 +84,7 @@ final class RequestRules
         }
     }
 
-    /**
-     * Rejects a key that is put twice, or put and deleted. The two branches of a nested transaction do not conflict.
-     */
+    /** Rejects a key that is put twice, or put and deleted. A nested transaction's two branches do not conflict. */
     private static Changes changesOf(final List<RequestOp> ops)
     {
         final Changes changes = new Changes(new HashSet<>(), new ArrayList<>());

@@ -102,7 +102,7 @@ record SnapshotCall(
         public void write(final byte[] bytes, final int offset, final int length) throws IOException
         {
             awaitReady();
-            // Stop at 0, because the hash at the end of the snapshot is not included in its length.
+            // Do not go below 0: the snapshot ends with a hash, which the initial length does not include.
             left = Math.max(0, left - length);
             observer.onNext(SnapshotResponse.newBuilder().setRemainingBytes(left)
                 .setBlob(ByteString.copyFrom(bytes, offset, length)).build());

@@ -49,10 +49,7 @@ record StoreCopy(Store store, Access access)
     private static final int MAX_TRIES = 8;
     private static final int LEASES_AT_ONCE = 32;
 
-    /**
-     * Builds the snapshot, and blocks until it is complete. {@code index} is the log index to record in it. The caller
-     * closes the result.
-     */
+    /** Blocks while it builds a snapshot that records the log index {@code index}. The caller closes the result. */
     SnapshotFile make(final long index) throws IOException, InterruptedException
     {
         for (int tries = 1;; tries++)

@@ -40,10 +40,7 @@ final class Users
     final boolean isEnabled;
     /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
-    /**
-     * A random value that changes each time authentication is enabled. It is not a secret, though Synod 0.0.3 used it
-     * as one.
-     */
+    /** A random value, replaced whenever authentication is enabled. Not a secret, though 0.0.3 used it as one. */
     final ByteString epoch;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;

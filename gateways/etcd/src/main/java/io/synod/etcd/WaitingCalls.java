@@ -28,9 +28,7 @@ final class WaitingCalls implements ServerInterceptor, AutoCloseable
     private static final Set<String> QUEUED_METHODS = Set.of(
         LockGrpc.getLockMethod().getFullMethodName(), ElectionGrpc.getCampaignMethod().getFullMethodName());
 
-    /**
-     * How long a call with etcd's require-leader header may wait while there is no leader. A failover takes less time.
-     */
+    /** How long a call with etcd's require-leader header may wait without a leader. A failover takes less time. */
     private static final long REQUIRE_LEADER_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(3);
     private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(Answers.TIMEOUT_SECONDS);
 

@@ -31,10 +31,7 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     private static final Set<String> WRITES = Set.of(
         "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
 
-    /**
-     * Returns the connection of the current watch call. A JSON call gets a new instance, because its connection carries
-     * no concurrent calls.
-     */
+    /** Returns the current watch call's connection, or a new one for JSON, which has no concurrent calls. */
     static Connection connection()
     {
         final Connection connection = OF_CALL.get();

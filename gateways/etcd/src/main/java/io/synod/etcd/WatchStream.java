@@ -76,7 +76,7 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     }
 
     /**
-     * Requests a start revision. Watches that arrive during a query share the next one, so a write that {@link
+     * Requests a start revision. Watches that arrive during a query share the next query, so a write that {@link
      * WatchOrder} delays waits for at most two queries.
      */
     private void queryRevision()

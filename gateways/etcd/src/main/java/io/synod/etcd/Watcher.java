@@ -20,14 +20,10 @@ import io.synod.store.WatchListener;
 /** One watch of a {@link WatchStream}. Guarded by the stream's lock. */
 final class Watcher implements WatchListener
 {
-    /**
-     * The protobuf field numbers of {@code fragment} in requests and responses. jetcd's generated messages lack them.
-     */
+    /** The protobuf field numbers of {@code fragment} in requests and responses. jetcd's classes lack them. */
     private static final int FRAGMENT_REQUEST_FIELD = 8;
     private static final int FRAGMENT_FIELD = 7;
-    /**
-     * The size at which a response is split: between revisions, or within a revision if the client accepts fragments.
-     */
+    /** The size at which a response is split. A revision is split only if the client accepts fragments. */
     private static final int MAX_BYTES = 2 << 20;
     private static final UnknownFieldSet IS_FRAGMENT = UnknownFieldSet.newBuilder()
         .addField(FRAGMENT_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build();
@@ -98,7 +94,7 @@ final class Watcher implements WatchListener
             watch.end().exceptionally(ex -> null));
     }
 
-    /** Starts a new idle period. Returns whether the last one had no events and needs a progress notification. */
+    /** Starts a new progress interval. Returns whether the last one had no events and needs a notification. */
     boolean startIdling()
     {
         final boolean wasIdle = isIdle;

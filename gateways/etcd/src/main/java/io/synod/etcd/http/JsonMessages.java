@@ -108,8 +108,8 @@ final class JsonMessages
     }
 
     /**
-     * Removes unknown fields, which etcd ignores. The parser's option for this would also ignore unknown enum values,
-     * and so silently turn one comparison into another.
+     * Removes unknown fields, which etcd ignores. The parser's own option to ignore them would also ignore unknown enum
+     * values, and so silently change the operator or target of a comparison.
      */
     private static JsonElement known(final JsonElement json, final Descriptor type)
     {

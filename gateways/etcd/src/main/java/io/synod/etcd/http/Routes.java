@@ -21,7 +21,7 @@ import io.grpc.ServerServiceDefinition;
 /** Maps HTTP paths to gRPC methods. */
 final class Routes
 {
-    /** A service's base path. A method's path is this path plus the method's lower-case name, less {@code prefix}. */
+    /** A service's base path. A method's path appends its lower-case name, without the name's {@code prefix}. */
     private record BasePath(String path, String prefix)
     {
     }

@@ -48,8 +48,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
      * @param services the services that handle JSON calls.
      * @param version  the etcd version for {@code /version}.
      * @param metrics  supplies the body of {@code /metrics}.
-     * @param isFull   whether the {@code NOSPACE} alarm is active, which {@code /health} reports without
-     *                 authentication.
+     * @param isFull   whether the {@code NOSPACE} alarm is active. {@code /health} reports it to any caller.
      * @param origins  the allowed CORS origins; {@code *} allows all.
      */
     public SharedPort(

@@ -3,8 +3,8 @@
  * Serves the etcd API as JSON over HTTP, on the same port as gRPC.
  *
  * <pre>
- *   SharedPort --first bytes--&gt; gRPC
- *              --&gt; HttpCalls --Routes, JsonMessages--&gt; a channel to the same services
+ *   SharedPort --HTTP/2--&gt;   the gRPC services
+ *              --HTTP/1.1--&gt; HttpCalls, which calls the same services with Routes and JsonMessages
  * </pre>
  *
  * May import: gRPC, Netty and etcd's messages, nothing of Synod.

@@ -17,7 +17,7 @@ import java.util.Arrays;
  *   page        id (8 bytes), flags (2), count (2), overflow (4), elements, keys and values
  *   leaf        flags (4), key offset from this element (4), key length (4), length of the value after the key (4)
  *   branch      key offset (4), key length (4), child page (8)
- *   bucket      a value: root page (8), sequence (8); if the root is 0, its only page follows
+ *   bucket      stored as a value: root page (8), sequence (8); if the root is 0, the bucket's only page follows
  *   meta        on pages 0 and 1: magic (4), version (4), page size (4), flags (4), root page (8) ... transaction (8)
  * </pre>
  * All numbers are little-endian.
@@ -66,10 +66,7 @@ final class BoltFile implements AutoCloseable
         }
     }
 
-    /**
-     * Finds the page size and the root page. Of bbolt's two meta pages, the one with the higher transaction id is
-     * current.
-     */
+    /** Reads the page size and the root page from the meta page with the higher transaction id. */
     private void readMetas() throws IOException
     {
         long newest = -1;
