@@ -48,9 +48,7 @@ record RequestHead(String method, URI uri, String protocol, Headers headers)
         }
     }
 
-    /**
-     * Whether the connection may carry another request. Bodies are never read, so a request with a body is the last.
-     */
+    /** Whether another request may follow on the connection. None may follow a body, as bodies are never read. */
     boolean keepsConnection()
     {
         return "HTTP/1.1".equals(protocol) && !headers.containsKey("Transfer-Encoding") &&

@@ -13,8 +13,8 @@ import org.agrona.concurrent.Agent;
 class AgentTask extends Task
 {
     /**
-     * How long the scheduler keeps running the task periodically after it last had work. This exceeds the intervals at
-     * which the agents send state digests and subscriber heartbeats.
+     * How long the task still runs periodically after it last had work. This is longer than the intervals of the
+     * agents' state digests and subscriber heartbeats.
      */
     private static final long LINGER_NS = 500_000_000L;
 

@@ -43,7 +43,7 @@ public final class ApplierThreads implements AutoCloseable
     private final Sleeper sleeper;
     private final String threadName;
     private final Consumer<Throwable> faults;
-    /** The threads that run a detached task. Guarded by this, as are the following fields up to the volatile one. */
+    /** The threads that run a detached task. This field and the next five are guarded by {@code this}. */
     private final List<Worker> detachedWorkers = new ArrayList<>();
     private Function<Sleeper, IdleStrategy> idleStrategies;
     private BooleanSupplier isFaulted;
@@ -177,9 +177,7 @@ public final class ApplierThreads implements AutoCloseable
         }
     }
 
-    /**
-     * Thrown to make a detached thread leave the scheduler's loop, because another thread has taken over the scheduler.
-     */
+    /** Thrown to make a detached thread leave the scheduler's loop, which another thread has taken over. */
     private static final class Detached extends RuntimeException
     {
         private static final long serialVersionUID = 1;

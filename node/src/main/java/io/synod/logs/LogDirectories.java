@@ -37,8 +37,8 @@ import io.synod.member.membership.ChecksummedText;
  *   crc 5e1f09aa
  * </pre>
  * {@code <id>.old} is a directory that was <i>set aside</i>: it is out of use, but not yet deleted. A recovery builds a
- * new directory in {@code <id>.scratch}. When complete, the result is renamed to {@code <id>.new}, and then replaces
- * the old directory.
+ * new directory in {@code <id>.scratch}. The finished directory is renamed to {@code <id>.new}, and then replaces
+ * {@code <id>}.
  */
 public final class LogDirectories
 {
@@ -55,10 +55,7 @@ public final class LogDirectories
 
     private final Path root;
 
-    /**
-     * Creates a replica's directory. {@code scratch} is an unused path, at which the builder may create a temporary
-     * file.
-     */
+    /** Creates a replica's directory. The builder may create a temporary file at {@code scratch}. */
     @FunctionalInterface
     interface Builder
     {
@@ -204,9 +201,7 @@ public final class LogDirectories
         }
     }
 
-    /**
-     * Builds a new directory for a closed log. Once it is complete, it replaces the old directory, which is set aside.
-     */
+    /** Builds a new directory for a closed log, then sets the old one aside and moves the new one in its place. */
     void rebuild(final LogPlan plan, final Builder builder) throws IOException
     {
         final Path scratch = root.resolve(plan.id() + SCRATCH);

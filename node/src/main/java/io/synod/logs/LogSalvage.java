@@ -21,8 +21,8 @@ import io.synod.retention.Survivor;
 
 /**
  * Repairs and recovers the replicas of a {@link ReplicaManager}. It can set a replica's directory aside (rename it to
- * {@code <id>.old}), or rebuild the directory so that the replica continues its log alone. The caller must not open or
- * delete a log while a future for that log is incomplete.
+ * {@code <id>.old}), or rebuild the directory so that the replica becomes its log's only member. The caller must not
+ * open or delete a log while a future for that log is incomplete.
  */
 public final class LogSalvage
 {

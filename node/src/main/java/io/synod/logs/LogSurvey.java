@@ -62,7 +62,7 @@ public final class LogSurvey implements Runnable
      * The result of comparing this node's replicas with its copy of the catalog.
      *
      * @param notes       the logs without a majority, and those whose replica this node lacks.
-     * @param unreadiness why this node is not ready, so that no other node should be stopped; empty if it is ready.
+     * @param unreadiness why this node is not ready; empty if it is. Until it is ready, stop no other node.
      */
     public record CatalogView(
         List<Listed> logs, List<LogNote> notes, String unreadiness, Map<Integer, String> zones, List<ZoneRisk> risks)
@@ -88,10 +88,7 @@ public final class LogSurvey implements Runnable
         events = new LogEvents(logger);
     }
 
-    /**
-     * Why this node is not ready, so that no other node should be stopped; empty if it is ready. Any thread may call
-     * this.
-     */
+    /** Why this node is not ready; empty if it is. Until it is, stop no other node. Any thread may call this. */
     public String unreadiness()
     {
         return unreadiness;
@@ -147,9 +144,7 @@ public final class LogSurvey implements Runnable
                 .sorted(Comparator.comparing(LogNote::kind).thenComparingLong(note -> -note.value())).toList()));
     }
 
-    /**
-     * Returns one note for each log with problems, which describes its worst problem. The notes are sorted by severity.
-     */
+    /** Returns a note on the worst problem of each log that has any. The notes are sorted by severity. */
     private List<LogNote> troubles(
         final CatalogView view, final List<NamedReplica> all, final List<NamedReplica> running, final long nowNs)
     {

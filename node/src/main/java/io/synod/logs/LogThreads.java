@@ -119,9 +119,7 @@ public final class LogThreads
         }
     }
 
-    /**
-     * The schedulers of the shared threads. The syncer's scheduler comes first, because commands wait for the fsync.
-     */
+    /** The schedulers of the shared threads. The syncer's comes first, because commands wait for the fsync. */
     Scheduler[] schedulers()
     {
         return new Scheduler[]{syncers, appliers.scheduler, feeders};

@@ -31,8 +31,8 @@ public final class NamedConfig
     private static final int INDEX_PAGE_SLOTS = 1 << 13;
 
     /**
-     * A retention size of at least this many bytes means "keep everything". It is the default for a log that an {@code
-     * AtomicAppender} writes to (its target). Such a size is ignored if the log has a retention age.
+     * A retention size of at least this many bytes means "keep everything", unless the log has a retention age. This is
+     * the default for a log that an {@code AtomicAppender} writes to.
      */
     private static final long EVERYTHING = 1L << 60;
     private static final String ATOMIC_TARGET = "atomic-target";

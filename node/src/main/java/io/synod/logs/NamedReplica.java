@@ -48,10 +48,7 @@ public final class NamedReplica
     /** The value in {@link #lags} of a reader whose lag cannot be measured. */
     public static final long UNKNOWN_LAG = -1;
 
-    /**
-     * The most errors that a replica logs per hour. The rest are only counted, because the node's error log has a fixed
-     * size.
-     */
+    /** A replica logs this many errors per hour and only counts the rest, as the node's error log has a fixed size. */
     private static final int MAX_LOGGED_ERRORS = 20;
     private static final long ERRORS_PERIOD_NS = TimeUnit.HOURS.toNanos(1);
 
@@ -97,10 +94,7 @@ public final class NamedReplica
         replica.wake();
     }
 
-    /**
-     * Opens the files and starts the tasks. Runs on a disk thread. {@code machine} is null if the log has no state
-     * machine.
-     */
+    /** Opens the files and starts the tasks. Runs on a disk thread. {@code machine} is null if the log has none. */
     void open(final MemberConfig config, final ReplicatedStateMachine machine)
     {
         isRestored = RestoreMark.read(config.directory()).origin() != 0;
@@ -129,8 +123,8 @@ public final class NamedReplica
     }
 
     /**
-     * Creates the {@link MemberDuty}, which runs the replica. A {@link ConfigException} cannot be a configuration error
-     * here, because the membership comes from the directory. It means that the journal was lost or swapped.
+     * Creates the {@link MemberDuty}, which runs the replica. Here, a {@link ConfigException} means that the journal
+     * was lost or swapped, because the membership comes from the directory, not from the configuration.
      */
     private MemberDuty newDuty(final MemberConfig config, final ApplierMailbox mailbox)
     {
@@ -271,9 +265,7 @@ public final class NamedReplica
         }
     }
 
-    /**
-     * Asynchronously stops the tasks and closes the files. If the files are still being opened, that finishes first.
-     */
+    /** Asynchronously stops the tasks and closes the files, after any ongoing {@link #open} has finished. */
     @SuppressWarnings("FutureReturnValueIgnored") // The last step reports its errors, and completes closed().
     void close()
     {
@@ -369,8 +361,8 @@ public final class NamedReplica
     }
 
     /**
-     * Whether the replica is opening its files or replaying its journal. A replica that waits for other members does
-     * not count, unless it was restored from a backup: a restored replica must not be mistaken for an empty one.
+     * Whether the replica is opening its files or replaying its journal. False for a new replica that waits for other
+     * members. True for a restored one that waits, so that it is not mistaken for an empty one.
      */
     public boolean isRecovering()
     {
@@ -435,10 +427,7 @@ public final class NamedReplica
         });
     }
 
-    /**
-     * Subscribes to this replica's journal, starting at {@code fromSequence}. The subscription is closed with the
-     * replica.
-     */
+    /** Subscribes to this replica's journal from {@code fromSequence}. The subscription closes with the replica. */
     public Subscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         if (duty == null || ended.isDone())

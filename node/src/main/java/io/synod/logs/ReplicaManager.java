@@ -171,17 +171,15 @@ public final class ReplicaManager
         return (known == null ? startReplica(plan, preparation) : known).opened().copy();
     }
 
-    /**
-     * Like {@link #open}, but first closes any existing replica. The new replica uses the same files and the new plan.
-     */
+    /** Like {@link #open}, but first closes any existing replica. Its files are reused with the new plan. */
     public CompletableFuture<Void> reopen(final LogPlan plan)
     {
         return reopen(plan, () -> directories.write(plan));
     }
 
     /**
-     * Reopens a replica, and runs {@code preparation} while it is closed. Afterward the directory must exist and
-     * contain the plan. If {@code preparation} throws, the new replica fails.
+     * Reopens a replica, and runs {@code preparation} while it is closed. When {@code preparation} returns, the
+     * directory must exist and contain the plan. If {@code preparation} throws, the new replica fails.
      */
     synchronized CompletableFuture<Void> reopen(final LogPlan plan, final FileWork preparation)
     {
@@ -339,7 +337,7 @@ public final class ReplicaManager
         return hasCaughtUp;
     }
 
-    /** The heap budget of the logs. It may refuse a new replica, but never a replica that already has a directory. */
+    /** The heap budget of the logs. It may refuse a new replica, but never one that already has a directory. */
     public HeapBudget heap()
     {
         return context.heap();

@@ -33,10 +33,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     private Member member;
     /** Null until the log is open. Written after {@link #member}. */
     private volatile MemberDuty duty;
-    /**
-     * Completes when the log's other tasks have stopped, so that its streams may be closed. Null until {@code stop} is
-     * requested.
-     */
+    /** Completes when the log's other tasks have stopped, so its streams may be closed. Null until {@code stop}. */
     private volatile CompletableFuture<Void> othersStopped;
     private volatile boolean hasFailed;
     private boolean isQueued;
@@ -82,10 +79,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
         return !hasFailed && othersStopped == null;
     }
 
-    /**
-     * Whether the replica is waiting for its files to be opened, or for its turn in the {@link StartQueue}. It is woken
-     * when the wait ends.
-     */
+    /** Whether the replica waits for its files to open or for its {@link StartQueue} turn. It is woken afterward. */
     private boolean isWaiting()
     {
         return duty == null || isQueued;
@@ -129,10 +123,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
         }
     }
 
-    /**
-     * Returns false if the frame must be delivered again later. The frame is dropped if the replica is still starting
-     * or has stopped.
-     */
+    /** Returns false if the frame must be delivered again later. A starting or stopped replica drops the frame. */
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         if (starting != null || !isRunning())

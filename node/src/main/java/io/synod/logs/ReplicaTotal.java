@@ -20,10 +20,7 @@ final class ReplicaTotal
         this.metric = metric;
     }
 
-    /**
-     * Updates the total, and returns the replicas whose counter has grown since the last call. Only one thread may call
-     * this.
-     */
+    /** Updates the total, and returns the replicas whose counter grew since the last call. Single-threaded. */
     List<NamedReplica> update(final List<NamedReplica> open)
     {
         final Map<NamedReplica, Long> counts = new HashMap<>();

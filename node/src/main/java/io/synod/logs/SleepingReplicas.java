@@ -68,10 +68,7 @@ public final class SleepingReplicas
         channel.onFrame(buffer, offset, length);
     }
 
-    /**
-     * Sends pulses to {@code nodes} (a {@code MemberSet}), and runs replicas. Returns 0 only if no replica has work
-     * left.
-     */
+    /** Sends pulses to a {@code MemberSet} of nodes, and runs replicas. Returns 0 only if no replica has work left. */
     public int work(final long nodes, final long now)
     {
         nowNs = now;

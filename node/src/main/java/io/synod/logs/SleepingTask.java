@@ -57,10 +57,7 @@ public abstract class SleepingTask extends Task
         }
     }
 
-    /**
-     * Call this when the replica has stopped. Peers then no longer count this node's pulses as heartbeats of this
-     * replica.
-     */
+    /** Call this when the replica has stopped, so that this node's pulses no longer count as heartbeats for it. */
     public final void onStopped()
     {
         if (!isStopped)

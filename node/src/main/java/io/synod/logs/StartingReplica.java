@@ -126,10 +126,7 @@ final class StartingReplica
         }
     }
 
-    /**
-     * Delivers the remaining buffered frames once the replica has started. They may include the first leader's
-     * messages.
-     */
+    /** Delivers the frames still buffered once the replica has started. They may come from the first leader. */
     void passRest(final MemberDuty duty)
     {
         for (DirectBuffer frame = incoming.poll(); frame != null; frame = incoming.poll())

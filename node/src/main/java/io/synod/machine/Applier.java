@@ -53,10 +53,7 @@ public final class Applier
     private boolean isAnswered;
     private long machineDigest;
 
-    /**
-     * A hash of all skipped commands and timers. It is mixed into each state digest, so that members with different
-     * skip lists are detected.
-     */
+    /** A hash of all skipped commands and timers. It is mixed into each state digest to expose unequal skip lists. */
     private long skippedDigest;
 
     public Applier(
@@ -176,8 +173,8 @@ public final class Applier
     }
 
     /**
-     * Caches and sends a reply. If the client has asked this member for every answer ({@link ReplyCache#onAsked}), it
-     * also gets answers to commands without a reply, and to commands from before this member became leader.
+     * Caches and sends a reply. A client may have asked this member for every answer ({@link ReplyCache#onAsked}). That
+     * client is answered even if a command has no reply, or dates from before this member became leader.
      */
     private void sendResult(final DirectBuffer buffer, final int offset, final int length)
     {
@@ -215,9 +212,8 @@ public final class Applier
     }
 
     /**
-     * Notifies the machine that the log was restored from a backup. This runs before the timers that have become due
-     * since the backup, because a timer may issue versions or fencing tokens, and the machine must first skip those
-     * that were issued after the backup.
+     * Notifies the machine that the log was restored from a backup. The machine must then skip the versions and fencing
+     * tokens that were issued after the backup. This runs before any due timer, because a timer may issue new ones.
      */
     private void applyRestored()
     {

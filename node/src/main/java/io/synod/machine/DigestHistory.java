@@ -31,9 +31,7 @@ public final class DigestHistory
         digests = new long[firstLength];
     }
 
-    /**
-     * Creates a history for a named log, of which a node may have many. It keeps fewer digests, and grows on demand.
-     */
+    /** Creates a history for a named log. It keeps fewer digests and grows on demand, as a node may have many logs. */
     public static DigestHistory small()
     {
         return new DigestHistory(0, SMALL_CAPACITY);

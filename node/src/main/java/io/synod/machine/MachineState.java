@@ -93,8 +93,7 @@ public final class MachineState implements Closeable
     }
 
     /**
-     * Writes everything that {@link Applier#restore} reads, buffered. Flushes the stream, and does not close it. Call
-     * this once.
+     * Writes everything that {@link Applier#restore} reads. Buffers, flushes, but does not close. Call this once.
      *
      * @throws IOException if {@code out} throws it, or if the machine throws anything; the message then blames the
      *     machine. Other exceptions from {@code out} propagate unchanged.
@@ -124,9 +123,7 @@ public final class MachineState implements Closeable
         buffered.finish();
     }
 
-    /**
-     * A counter that grows while the machine writes the snapshot; negative at other times. Any thread may call this.
-     */
+    /** A counter that grows while the machine writes the snapshot; otherwise negative. Any thread may call this. */
     public long progress()
     {
         final MachineOutput output = writing;

@@ -94,10 +94,7 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return timerId;
     }
 
-    /**
-     * Places a timer in the heap, by sifting it up or down from {@code free}: a vacant index, or the timer's current
-     * one.
-     */
+    /** Sifts a timer up or down into place, starting at {@code free}: a vacant index, or the timer's current one. */
     private void sift(final int free, final long timerId, final long deadlineNs)
     {
         int index = free;

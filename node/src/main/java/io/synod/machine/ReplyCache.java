@@ -15,15 +15,15 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Retains the state machine's latest answers to each session, on every member, so that the next leader can resend them.
- * The cache has space for as many answers per session as a client may have unanswered requests. An answer is dropped
- * when the client confirms that it has received it. A command without a reply has an empty answer. One thread at a time
- * may use this class.
+ * It keeps at most {@code window} answers per session, the number of requests that a client may have in flight. An
+ * answer is dropped when the client confirms that it has received it. A command without a reply has an empty answer.
+ * One thread at a time may use this class.
  * <p>
  * Long answers would use too much memory, so each session also has a byte limit. The oldest answers are dropped while
- * the total exceeds that limit. This depends only on the log, so all members drop the same answers, even if the client
- * has confirmed them to only some members. Answers up to {@link #SHORT_LENGTH} never reach the limit. Clients keep
- * fewer requests in flight when answers are long ({@code ReplyLengths}), but cannot predict an answer's length. A
- * client that asks for a dropped answer is notified that it is lost.
+ * the total exceeds that limit. Which answers these are depends only on the log, so all members drop the same answers,
+ * even if the client has confirmed them to only some members. Answers up to {@link #SHORT_LENGTH} never reach the
+ * limit. Clients keep fewer requests in flight when answers are long ({@code ReplyLengths}), but cannot predict an
+ * answer's length. A client that asks for a dropped answer is told that the answer is lost.
  */
 public final class ReplyCache
 {
@@ -106,8 +106,7 @@ public final class ReplyCache
         final int offset,
         final int length)
     {
-        // Create the session if it is unknown. That happens after restoring a snapshot of version 1, which lists no
-        // sessions for this cache.
+        // The session may be unknown after restoring a snapshot of version 1, which lists no sessions for this cache.
         final Session session = sessions.computeIfAbsent(sessionId, id -> new Session());
         session.bytes += length;
         drop(session, requestId - window);
@@ -210,8 +209,7 @@ public final class ReplyCache
         }
         if (requestId > repeated.resendFrom)
         {
-            // Report the answers in between as lost. A session's request ids have no gaps, so those answers were
-            // dropped.
+            // A session's request ids have no gaps, so the answers in between were dropped. Report them as lost.
             sink.onResultAgain(repeatedId, requestId - 1, ReplySink.LOST, EMPTY, 0, 0);
             repeated.resendFrom = requestId;
             return repeat(buffer, offset, length, headOffset);

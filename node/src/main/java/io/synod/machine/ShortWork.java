@@ -61,8 +61,7 @@ final class ShortWork
         }
         catch (final Throwable ex)
         {
-            // Ignore the error here. Unless the command is skipped, it goes to onCommand, whose failure is reported
-            // with the sequence.
+            // Ignore the error. If onCommand fails for this command too, that failure is reported with the sequence.
             return false;
         }
     }

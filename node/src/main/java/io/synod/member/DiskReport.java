@@ -84,10 +84,7 @@ final class DiskReport
         metrics.set(Metric.BACKUP_TIME, config.directory().resolve(BACKUP).toFile().lastModified());
     }
 
-    /**
-     * Records the current time as that of the last backup, if the number of completed backups has changed. The time is
-     * also stored on disk.
-     */
+    /** If the number of completed backups has changed, records the time of the last backup, also on disk. */
     void recordBackups(final long number)
     {
         if (number == backups)
@@ -102,8 +99,7 @@ final class DiskReport
         }
         catch (final IOException ex)
         {
-            // Ignore the failure: a full disk has a separate alarm. At worst, the time of this backup is forgotten on
-            // restart.
+            // Ignore it: a full disk has its own alarm. At worst, a restart forgets the time of this backup.
             return;
         }
     }

@@ -131,10 +131,7 @@ public final class Member implements AutoCloseable
             config.journal(), new Incarnation(random.nextLong(), random.nextLong()));
     }
 
-    /**
-     * Creates the {@link MemberDuty}, which the media driver's thread calls. {@code mailbox} is null if there is no
-     * state machine.
-     */
+    /** Creates the duty, which the media driver's thread calls. {@code mailbox} is null without a state machine. */
     public MemberDuty newDuty(final ApplierMailbox mailbox)
     {
         hasMachine = mailbox != null;
@@ -188,8 +185,8 @@ public final class Member implements AutoCloseable
     }
 
     /**
-     * The syncer thread, which sleeps while all records are durable. The replica thread wakes it, unless the replica
-     * thread syncs the new records itself.
+     * The syncer thread, which sleeps while all records are durable. After writing records, the replica thread either
+     * wakes it or syncs them itself.
      */
     public Sleeper syncer()
     {
@@ -296,9 +293,7 @@ public final class Member implements AutoCloseable
         changed.set(options);
     }
 
-    /**
-     * Returns the options if they have changed since the last call, and otherwise null. Called by the replica thread.
-     */
+    /** Returns the options if they have changed since the last call, or else null. Called by the replica thread. */
     LiveOptions takeChanged()
     {
         return changed.get() == null ? null : changed.getAndSet(null);

@@ -53,10 +53,7 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
-    /**
-     * This adapter and the next pass frames to the startup phase until the cluster is formed, and then to the
-     * membership manager.
-     */
+    /** This adapter and the next pass frames to {@link #startup}, and after formation to the membership manager. */
     private HelloAdapter hellos;
     private AdmissionAdapter admissions;
     /** Null for log 0. */
@@ -175,8 +172,8 @@ public final class MemberDuty
             return 1;
         }
         final long missing = startup.missing();
-        // Keep the previous set if no member is missing. Formation is then waiting because one member still knows
-        // another by the identity of an old data directory.
+        // If no member is missing, keep the previous set. In that case, formation waits because a member has a stale
+        // identity for a peer: that of the peer's old data directory.
         if (missing != MemberSet.EMPTY)
         {
             membersNotMet = missing;

@@ -27,10 +27,7 @@ import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
-/**
- * Sends the requests of a {@link ClusterAdmin} to the members, and blocks until they respond. One thread at a time may
- * use it.
- */
+/** Sends a {@link ClusterAdmin}'s requests to the members, and blocks until they respond. Not thread-safe. */
 final class AdminCalls implements AutoCloseable
 {
     private static final long REPEAT_NS = 100_000_000L;
@@ -123,10 +120,7 @@ final class AdminCalls implements AutoCloseable
         return new Answer(address, status == null ? unanswered : Reach.ANSWERED, status);
     }
 
-    /**
-     * Like {@link #askAll}, but if an answer reports a different membership, returns the answers of the current
-     * members.
-     */
+    /** Like {@link #askAll}, but follows a membership change that an answer reports, and asks the current members. */
     List<Answer> askPresent(final long timeoutNs) throws InterruptedException
     {
         final List<Answer> answers = askAll(timeoutNs);
@@ -156,7 +150,7 @@ final class AdminCalls implements AutoCloseable
         return newest.get();
     }
 
-    /** Asks a member for a snapshot. Returns its last reply once the snapshot is written, or the member is silent. */
+    /** Asks a member for a snapshot. Waits until it is written or the member is silent. Returns the last reply. */
     SnapshotAnswer askForSnapshot(final int memberId, final long silenceNs) throws InterruptedException
     {
         return ask(memberId, RequestOutbox::sendTakeSnapshot, SnapshotAnswer.class,
@@ -213,8 +207,8 @@ final class AdminCalls implements AutoCloseable
     }
 
     /**
-     * Adopts the newest membership that the answers report. Returns true if the caller must ask again, because it has
-     * not asked, or not waited for, some of those members.
+     * Adopts the newest membership that the answers report. Returns true if the caller must ask again, because the last
+     * round did not ask or wait for every member of that membership.
      */
     private boolean follow(final List<Answer> answers)
     {

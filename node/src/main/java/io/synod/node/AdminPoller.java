@@ -25,7 +25,7 @@ sealed interface AdminPoller extends AutoCloseable
     /** Returns when the call is over. */
     void run(AdminCall call) throws InterruptedException;
 
-    /** Connects to other members. Returns false if this connection follows the membership automatically. */
+    /** Connects to the given members. Does nothing and returns false if the connection follows membership changes. */
     boolean tryConnect(MemberAddresses members);
 
     @Override

@@ -60,7 +60,7 @@ public abstract class FutureLog implements OrderedLog
         return futures().client().commands();
     }
 
-    /** Checks the right, and then the query. A query that fails either check does not start the futures' client. */
+    /** Checks the right to read, then the query's length. If either check fails, no client is started. */
     private <T> CompletableFuture<T> ask(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
         throws InterruptedException
     {

@@ -144,10 +144,7 @@ public final class NodeBuilder
         return option(NodeOptions.KEYS.name(), Objects.requireNonNull(file, "file must not be null").toString());
     }
 
-    /**
-     * Serves the status page, metrics and probes at an address such as {@code 127.0.0.1:9190}; see {@link
-     * NodeSetup#withHttp}.
-     */
+    /** Serves the status page, metrics and probes, e.g. at {@code 127.0.0.1:9190}; see {@link NodeSetup#withHttp}. */
     public NodeBuilder http(final String address)
     {
         return option(NodeOptions.HTTP.name(), address);
@@ -216,7 +213,7 @@ public final class NodeBuilder
         return option(NodeOptions.ZONE.name(), zone);
     }
 
-    /** Lets the node run named logs. All members need this option. */
+    /** Lets the node run named logs. Set this on all members. */
     public NodeBuilder namedLogs()
     {
         return set(NodeOptions.NAMED_LOGS, true);

@@ -94,8 +94,7 @@ public record NodeConfig(
             "a part of a state machine's result", MachineReplies.MAX_PART_LENGTH);
         checkFrame("transport.commandsTermLength", transport.commandsTermLength(), "a part of a batch",
             MemberConfig.MAX_PART_LENGTH);
-        // Build the derived configurations only to validate the values, so that mistakes are found before anything is
-        // opened.
+        // Build the derived configurations only to validate the values before anything is opened.
         toReplicaConfig(memberId, members, timing, limits, priority);
         toJournalConfig(clusterName, memberId, segmentLength, durability).checkHolds(limits.maxBatchLength());
         toDeskConfig(durability, sessionTimeoutNs, maxConnections, limits);

@@ -46,10 +46,7 @@ final class NodeOptions
 {
     private static final List<Option<?>> OF_MEMBER = new ArrayList<>();
     private static final List<Option<?>> OF_CLIENT = new ArrayList<>();
-    /**
-     * Maps each option that is a component of {@link NodeConfig} to a function that copies its value from a
-     * configuration.
-     */
+    /** For each option that is a component of {@link NodeConfig}, a function that copies its value from there. */
     private static final Map<Option<?>, BiFunction<OptionValues, NodeConfig, OptionValues>> OF_CONFIG =
         new LinkedHashMap<>();
 

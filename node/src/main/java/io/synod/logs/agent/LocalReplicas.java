@@ -124,8 +124,8 @@ final class LocalReplicas implements Replicas, Salvage
             return imports.failed(id);
         }
         final Throwable fault = log.fault();
-        // A recovering replica is busy, unless its log was dropped: a restored founder would then wait forever for the
-        // other founders.
+        // A recovering replica counts as busy, unless its log was dropped. In a dropped log, a restored founder would
+        // stay busy forever, waiting for the other founders.
         if (fault == null && log.isRecovering() && !imports.isDropped(id))
         {
             return Local.BUSY;

@@ -33,10 +33,7 @@ final class NamedMachines
     private final Set<String> builtIn;
     private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Loads the kinds that are registered as service providers. A kind in {@code given} replaces one with the same
-     * name.
-     */
+    /** Loads the kinds registered as service providers. A kind in {@code given} replaces one of the same name. */
     NamedMachines(final int memberId, final NamedLogs logs, final Collection<MachineKind> given)
     {
         this.memberId = memberId;

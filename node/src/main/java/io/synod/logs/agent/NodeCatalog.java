@@ -128,10 +128,7 @@ public final class NodeCatalog implements AutoCloseable
         }
     }
 
-    /**
-     * Stops the thread after its current step. It need not wait, because the manager rejects requests once the node is
-     * closing.
-     */
+    /** Stops the thread after its current step. Does not wait for that, as a closing manager rejects requests. */
     @Override
     public void close()
     {

@@ -43,7 +43,7 @@ import io.synod.support.Daemon;
  */
 final class ReplicaImports implements AutoCloseable
 {
-    /** A restore requires free disk space for the backup, an eighth more, and this many bytes for the other logs. */
+    /** A restore requires free disk space of 9/8 of the backup's length, plus this many bytes for the other logs. */
     private static final long SPARE_BYTES = 16 << 20;
     private static final long CLOSE_TIMEOUT_S = 10;
 
@@ -75,10 +75,7 @@ final class ReplicaImports implements AutoCloseable
         IoUtil.delete(staging.toFile(), true);
     }
 
-    /**
-     * Imports the log's backup, and then completes with the plan to open. Completes at once if the log does not start
-     * from a backup.
-     */
+    /** Imports the log's backup, and then completes with the plan to open. Completes at once if there is no backup. */
     CompletableFuture<LogPlan> prepare(final LogPlan plan)
     {
         if (!ImportSource.isIn(plan.options()))
@@ -202,9 +199,7 @@ final class ReplicaImports implements AutoCloseable
         }
     }
 
-    /**
-     * Interrupts any restore in progress and waits for it to end, so that it cannot write to a closed node's directory.
-     */
+    /** Interrupts any restore and waits for it to end, so that it cannot write to a closed node's directory. */
     @Override
     public void close()
     {

@@ -143,7 +143,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
 
     /**
      * The sender of the current request, as an owner of named subscriptions. A client without credentials is anonymous
-     * and owns nothing, so that it can still use the same names once it has credentials.
+     * and owns none. It can therefore keep its subscription names when it later gets credentials.
      */
     public Claimant claimant()
     {
@@ -156,7 +156,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         return scope.mayReadLog(ingress.sender());
     }
 
-    /** Whether the credentials of the current request apply to a named log. */
+    /** Whether the credentials of the current request grant access to a named log. */
     public boolean reaches(final String logName)
     {
         return ingress.sender().reaches(logName);

@@ -18,10 +18,7 @@ public final class Audit
     /** Equal lines are suppressed for this long, because clients retry requests. */
     private static final long SAME_NS = TimeUnit.MINUTES.toNanos(1);
 
-    /**
-     * The lines for administrative requests. They have a separate queue, so that a flood of denials cannot displace
-     * them.
-     */
+    /** The lines for administrative requests, queued separately so that a flood of denials cannot displace them. */
     final Lines orders = new Lines();
     public final Lines refusals = new Lines();
     private final AtomicLong dropped = new AtomicLong();

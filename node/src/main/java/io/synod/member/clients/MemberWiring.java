@@ -17,7 +17,7 @@ import io.synod.transport.aeron.Sleeper;
  * @param feeder     woken when there is something to send to subscribers or peers.
  * @param writers    writes the snapshots.
  * @param reports    receives errors that do not stop the member.
- * @param scope      determines which credentials reach the log.
+ * @param scope      determines which credentials grant access to the log.
  * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
  */
 public record MemberWiring(

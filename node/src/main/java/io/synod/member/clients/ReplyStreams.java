@@ -8,7 +8,7 @@ import io.synod.transport.aeron.ResponseLink;
 
 /**
  * Manages a node's outgoing streams to clients. A node has one instance for responses, and one for subscription data.
- * Each instance opens one stream per client process, which that process's connections to all logs share.
+ * Each instance opens one stream per client process. All connections of that process share the stream.
  */
 final class ReplyStreams
 {
@@ -82,7 +82,7 @@ final class ReplyStreams
         return alone;
     }
 
-    /** Removes a connection from a stream, and closes the stream if it was the last. */
+    /** Removes a connection from a stream, and closes the stream if no connection is left. */
     void leave(final Shared shared)
     {
         shared.connections--;

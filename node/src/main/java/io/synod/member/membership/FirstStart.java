@@ -9,8 +9,8 @@ import io.synod.quorum.Group;
 
 /**
  * Starts a member that has an empty directory and no {@code --join}. Normally it forms the cluster with the others. If
- * they formed the cluster without it, it applies for admission. If the cluster knows it with another data directory,
- * that directory was lost. The member then stops, unless {@code autoReplace} lets it apply to take its old place.
+ * they formed the cluster without it, it applies for admission. If the cluster has recorded another data directory for
+ * it, that directory was lost. The member then stops, unless {@code autoReplace} lets it ask for its old place.
  */
 public final class FirstStart implements StartupPhase
 {
@@ -21,10 +21,7 @@ public final class FirstStart implements StartupPhase
     private final boolean autoReplace;
     /** Whether a peer has reported that this member belongs to its cluster. */
     private boolean isExpected;
-    /**
-     * Whether a cluster already exists that does not know this data directory. If so, this member must not form
-     * another.
-     */
+    /** Whether a cluster exists that does not know this data directory. If so, this member must not form another. */
     private boolean isLate;
 
     public FirstStart(
@@ -48,8 +45,8 @@ public final class FirstStart implements StartupPhase
         {
             return 0;
         }
-        // Apply for admission while still trying to form the cluster. If the cluster has formed meanwhile with this
-        // directory, its members answer the application too.
+        // Apply for admission while still trying to form the cluster. If the cluster has meanwhile formed and includes
+        // this data directory, its members answer the application too.
         final boolean isAsking = (autoReplace || isExpected) && !formation.isFormed();
         return (isLate ? 0 : formation.work(nowNs)) + (isAsking ? joining.work(nowNs) : 0);
     }

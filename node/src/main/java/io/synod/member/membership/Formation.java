@@ -14,9 +14,9 @@ import io.synod.transport.aeron.MemberAddresses;
 /**
  * Forms the cluster at first startup. Members exchange hellos that carry the identities (digests) of their data
  * directories. The member with the lowest id, the founder, decides the membership: it persists the identities once it
- * has heard from all members, or from a majority if that is allowed. The others adopt that list, and participate only
- * then. A member whose directory is wiped later has a new identity, and must not vote as its old self ({@code
- * docs/internals/protocol.md} 1, [OldIdentity]).
+ * has heard from all members, or from a majority if that is allowed. The others participate only after they have
+ * adopted that list. A member whose directory is wiped later has a new identity, and must not vote as its old self
+ * ({@code docs/internals/protocol.md} 1, [OldIdentity]).
  */
 public final class Formation implements StartupPhase
 {
@@ -45,7 +45,7 @@ public final class Formation implements StartupPhase
     private long repliesDue;
     private long helloNs = Long.MIN_VALUE / 2;
     private long nowNs;
-    /** When a majority became able to form the cluster without the rest, or a sole member began to listen. */
+    /** The time at which a majority began to wait for the rest, or a sole member began to listen for a cluster. */
     private long waitingNs;
     private boolean isWaiting;
 
@@ -201,9 +201,7 @@ public final class Formation implements StartupPhase
         }
     }
 
-    /**
-     * Throws if this directory was restored. A member that joins after the cluster has formed must have an empty log.
-     */
+    /** Throws if this directory was restored. A member that joins an existing cluster must have an empty log. */
     void refuseOldLog(final int from)
     {
         if (restored.origin() != 0)

@@ -26,9 +26,7 @@ public final class Joining implements StartupPhase
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /**
-     * Reads the file, if it exists. {@code requester} sends an application to a peer, and returns false if it cannot.
-     */
+    /** Reads the file, if any. {@code requester} sends an application to a peer, and returns false if it cannot. */
     public Joining(
         final int memberId,
         final long peers,

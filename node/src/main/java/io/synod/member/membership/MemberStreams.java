@@ -17,10 +17,7 @@ import io.synod.transport.client.ClusterMembers;
  */
 final class MemberStreams
 {
-    /**
-     * After this many calls of {@link #findPeers}, an unreachable member is tried at its other address; see {@link
-     * #openInTurn}.
-     */
+    /** An unreachable member is tried at its other address once per this many calls of {@link #findPeers}. */
     private static final int INTERVALS_PER_ADDRESS = 8;
 
     private final int memberId;
@@ -109,10 +106,7 @@ final class MemberStreams
         }
     }
 
-    /**
-     * Opens a stream alternately to a member's address in the log and to its configured address, because either may be
-     * obsolete.
-     */
+    /** Alternates between a member's address in the log and its configured address, as either may be obsolete. */
     private void openInTurn(final int id)
     {
         final boolean isByLog = searches % (2 * INTERVALS_PER_ADDRESS) == 0;
@@ -153,10 +147,7 @@ final class MemberStreams
         }
     }
 
-    /**
-     * Whether a member hears this one. Receiving its messages is not enough, as this member may still send to a wrong
-     * address.
-     */
+    /** Whether a member hears this one. Hearing from it is not enough, as this one may send to a wrong address. */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

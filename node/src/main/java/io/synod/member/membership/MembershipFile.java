@@ -68,9 +68,7 @@ public record MembershipFile(Path directory)
             table.describe(Integer.parseInt(numbers[1]), quorum), Long.parseLong(numbers[3]), formation);
     }
 
-    /**
-     * Writes the file, and throws on failure. Used at a member's first startup, which cannot continue without the file.
-     */
+    /** Writes the file, or throws. Used at a member's first startup, which cannot continue without the file. */
     void write(final KnownMembers members)
     {
         MembersFile.store(directory, NAME, textOf(members));

@@ -54,10 +54,7 @@ public final class MembershipManager implements Admissions, HelloInbox
     private static final long UNCONFIRMED_REMOVAL_NS = 60_000_000_000L;
     private static final long CONFIRMED_REMOVAL_NS = 5 * INTERVAL_NS;
 
-    /**
-     * The retry interval for writing the membership file. A disk may stay full for a long time, and each attempt
-     * blocks.
-     */
+    /** The retry interval for writing the membership file. A disk may stay full for long, and each attempt blocks. */
     private static final long REWRITE_NS = 1_000_000_000L;
 
     private final int memberId;
@@ -156,8 +153,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
         if (group.epoch() != streams.followedEpoch() && now - seenNs >= leaderTimeoutNs)
         {
-            // Adjust the streams only after a delay, so that a removed or replaced member can still learn of the
-            // change.
+            // Adjust the streams after a delay, so that a removed or replaced member can still learn of the change.
             streams.follow();
         }
         if (view.isRemoved() || isReportedGone())
@@ -276,8 +272,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            // A named log uses the node's addresses, and need not announce any. It contacts only silent peers, whose
-            // reply may reveal that this replica was removed.
+            // A named log uses the node's addresses, and need not announce any. It sends the message only to silent
+            // peers, because their reply may reveal that this replica was removed.
             if (!isNamed || !view.isHeard(id))
             {
                 sender.sendApplication(id, ownAddress, false);
@@ -383,7 +379,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
     }
 
-    /** Proposes the new address of a member that applies from an address other than the one in the log. */
+    /** Proposes a member's new address, if the address in its application differs from the one in the log. */
     private void proposeAddress(final int id)
     {
         final MemberTable table = table();
@@ -477,9 +473,9 @@ public final class MembershipManager implements Admissions, HelloInbox
             return Proposal.NO_CHANGE;
         }
         table.remove(id);
-        // If the member may not be removed yet, return MEMBERSHIP_OLD, which clients of all releases retry. Skip that
-        // check for the last voter: its replicas of named logs have nowhere to move, and propose() rejects the removal
-        // with the real reason.
+        // If the member may not be removed yet, return MEMBERSHIP_OLD, because clients of all releases retry on that
+        // code. Skip the check for the last voter, whose replicas of named logs have nowhere to move. Its removal is
+        // rejected by propose(), with the real reason.
         final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
@@ -488,12 +484,12 @@ public final class MembershipManager implements Admissions, HelloInbox
     {
         if (!applicants.isThere(id, nowNs))
         {
-            // An admitted learner stops applying once it has found the leader.
+            // An admitted learner stops sending applications once it has found the leader.
             return table.isLearner(id) && view.isHeard(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         if (MemberSet.contains(table.members(), id) && table.digest(id) == applicants.digest(id))
         {
-            // Already admitted: it applies only to find the leader.
+            // Already admitted: it sends applications only to find the leader.
             return table.isLearner(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         table.learn(id, isNextVoter);

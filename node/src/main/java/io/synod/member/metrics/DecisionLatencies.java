@@ -16,10 +16,7 @@ import io.synod.protocol.MemberSet;
  */
 public final class DecisionLatencies
 {
-    /**
-     * The ring keeps at least this many samples after they are decided, to measure peers that are slower than the
-     * quorum.
-     */
+    /** The ring keeps at least this many samples of decided slots, to measure peers slower than the quorum. */
     private static final int SLOW_PEER_SAMPLES = 15;
 
     private final MemberMetrics metrics;

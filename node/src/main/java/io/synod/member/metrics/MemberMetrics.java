@@ -159,10 +159,7 @@ public final class MemberMetrics
         return members;
     }
 
-    /**
-     * Publishes the node's summary of the named logs, with all notes, the most serious first. Used only on the metrics
-     * of log 0.
-     */
+    /** Publishes the summary of the node's named logs, with all notes, worst first. Only for the metrics of log 0. */
     public void namedLogs(final NamedLogsStatus status)
     {
         namedLogs = status;

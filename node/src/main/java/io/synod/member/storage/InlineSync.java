@@ -12,16 +12,13 @@ import org.agrona.concurrent.NanoClock;
  * <p>
  * The syncer thread takes over under load, and for a while after a slow fsync, so that a slow disk does not keep
  * delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes take
- * longer than its own fsync, and the replica thread must receive them.
+ * longer than the leader's fsync, and the replica thread must be free to receive them.
  */
 public final class InlineSync
 {
     /** An fsync that takes at least this long is slow. This is a third of the default heartbeat interval. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /**
-     * How long the syncer takes over after an fsync of {@link #SLOW_NS}. The time grows with the square of the fsync's
-     * duration.
-     */
+    /** The syncer takes over for this time, multiplied by the square of (fsync duration / {@link #SLOW_NS}). */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long MAX_SLOWNESS = 1000;

@@ -59,9 +59,7 @@ public final class MemberSnapshots implements AutoCloseable
         store.reserve(config.isNamed() ? 0 : Math.min(longestSessions(), diskBytes() / RESERVE_PART));
     }
 
-    /**
-     * Creates the object that sends and receives snapshots. It runs on the feeder thread, which may block on the disk.
-     */
+    /** Creates the sender and receiver of snapshots. It runs on the feeder thread, which may block on the disk. */
     public SnapshotTransfer newTransfer(final boolean hasMachine)
     {
         return new SnapshotTransfer(store, mailbox, hasMachine, reports);
@@ -75,8 +73,8 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /**
-     * The maximum size of a snapshot without a state machine. No space is reserved for a state machine's snapshot. It
-     * can use the space of an older snapshot, which is useless once the log is truncated up to the newest snapshot.
+     * The maximum size of a snapshot without a state machine. No space is reserved for a state machine's snapshot. Such
+     * a snapshot can reuse the space of an older one, which is obsolete once the log is truncated up to the newest.
      */
     private long longestSessions()
     {

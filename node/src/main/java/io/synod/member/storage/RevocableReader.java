@@ -86,9 +86,7 @@ public final class RevocableReader implements EntryReader, AutoCloseable
         return state.get();
     }
 
-    /**
-     * Makes all later reads fail. Does nothing and returns false if a read is in progress. Any thread may call this.
-     */
+    /** Makes all later reads fail. During a read, does nothing and returns false. Any thread may call this. */
     public boolean tryRevoke()
     {
         final long idle = state.get();

@@ -22,10 +22,7 @@ public final class SnapshotThreads
 {
     static final int MAX_WORKING = 4;
 
-    /**
-     * The limit of all threads. Threads that are stuck in a state machine count here, but not toward {@link
-     * #MAX_WORKING}.
-     */
+    /** The limit of all threads. Those stuck in a state machine count here, but not toward {@link #MAX_WORKING}. */
     static final int MAX_THREADS = 32;
 
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
@@ -49,8 +46,7 @@ public final class SnapshotThreads
     /** Detects stuck jobs, and starts waiting jobs in their place. Call this regularly. */
     public void check(final long nowNs)
     {
-        // Check the jobs outside the lock, which the replica thread needs to add a job. Stack traces and reports are
-        // slow.
+        // Stack traces and reports are slow, so check outside the lock, which the replica thread needs to add a job.
         for (final Job job : runningJobs())
         {
             job.watch.check(job.work instanceof SnapshotWork snapshot ? snapshot.progress() : -1, nowNs);

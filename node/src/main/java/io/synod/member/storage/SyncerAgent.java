@@ -46,10 +46,7 @@ public final class SyncerAgent implements Agent
         return workCount;
     }
 
-    /**
-     * Raises, updates or clears the alarm that the next journal segment cannot be created. Its cause may change over
-     * time.
-     */
+    /** Raises or clears the alarm that the next journal segment cannot be created, or updates its cause. */
     private void reportSpace()
     {
         final String refusal = syncer.refusal();
