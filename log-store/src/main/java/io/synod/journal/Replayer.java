@@ -38,8 +38,8 @@ final class Replayer
     }
 
     /**
-     * Replays the records before {@code tailPosition} in the order in which they were appended. Rejects a journal that
-     * lacks its first files and has no record of the acceptor's state to start from.
+     * Replays the records before {@code tailPosition} in the order in which they were appended. Throws if the journal's
+     * first files are missing and no remaining record carries the acceptor's state.
      */
     void run(final long tailPosition)
     {

@@ -66,7 +66,7 @@ final class Segment implements AutoCloseable
         }
     }
 
-    /** Dirties this segment's part of a range, so that the next fsync writes it even if its pages were marked clean. */
+    /** Dirties this segment's part of a range, so that the next fsync writes it even after a failed fsync. */
     void rewrite(final long from, final long limit)
     {
         final int offset = offset(Math.max(from, basePosition));

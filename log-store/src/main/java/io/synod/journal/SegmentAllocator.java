@@ -8,9 +8,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Preallocates segments, which means creating their files and filling them with zeros. It runs on the syncer thread, so
  * that the writer (the thread that appends records) never waits for the file system.
  * <p>
- * By the time the writer is halfway through a segment, the next segment should be ready, and at {@link
- * Durability#WRITTEN} the next two. Each time a segment is late, this lookahead doubles, because a busy file system can
- * block file creation for seconds. If the disk is full, preallocation is retried later.
+ * By the time the writer is halfway through a segment, the next segment should be ready (the next two at {@link
+ * Durability#WRITTEN}). Each time a segment is late, this lookahead doubles, because a busy file system can block file
+ * creation for seconds. If the disk is full, preallocation is retried later.
  * <p>
  * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
  * at the same time, so filling a whole file in one burst would slow down the whole cluster.
@@ -39,10 +39,7 @@ final class SegmentAllocator implements AutoCloseable
 
     private static final long RETRY_NS = 100_000_000L;
 
-    /**
-     * The retry delay is multiplied by a random factor up to this value. Members that share a full disk then retry at
-     * different times.
-     */
+    /** The maximum random factor of the retry delay, so that members on one full disk retry at different times. */
     private static final int RETRY_SPREAD = 16;
 
     private final Storage storage;
@@ -109,9 +106,9 @@ final class SegmentAllocator implements AutoCloseable
     }
 
     /**
-     * Deletes files that still contain truncated records, if the writer has requested it. This includes the unfinished
-     * segment if its file is being recycled or was left by an earlier process. Such a file contains old records until
-     * it is filled with zeros.
+     * Deletes files that still contain truncated records, if the writer has requested it. A recycled file contains such
+     * records until it is filled with zeros. So the unfinished segment is deleted too if it is being recycled, or if an
+     * earlier process left it behind.
      */
     private int erase()
     {
@@ -148,8 +145,8 @@ final class SegmentAllocator implements AutoCloseable
 
     /**
      * Creates a successor if the writer has requested one. A successor is a short file in which the writer continues
-     * after closing its segment early. If the last file has its full length but is still sparse, this waits until it is
-     * filled, because startup fills only the last file.
+     * after closing its segment early. If the last file has its full length but is still sparse, the successor is
+     * postponed until that file is filled, because startup fills only the last file.
      */
     private boolean makeSuccessor(final long nowNs)
     {

@@ -72,9 +72,7 @@ final class SegmentDescriptor
         return buffer;
     }
 
-    /**
-     * Rejects a file whose length or header does not match its name and journal. Only a growing segment may be short.
-     */
+    /** Throws if a file's length or header does not fit its name and journal. Only a growing segment may be short. */
     static void check(
         final String name,
         final UnsafeBuffer buffer,

@@ -40,8 +40,7 @@ final class SegmentRemover
         {
             return 0;
         }
-        // Update the mark file first, or the next startup would reject the directory because its first files are
-        // missing.
+        // Update the mark file first, or the next startup would reject the directory for its missing files.
         mark.truncate(firstPosition, isForced);
         while (segments.firstPosition() < firstPosition)
         {

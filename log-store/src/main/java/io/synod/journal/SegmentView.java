@@ -80,9 +80,9 @@ final class SegmentView implements AutoCloseable
     }
 
     /**
-     * Called when the writer moves to another segment. The view keeps using the shared mappings of the last few
-     * segments, as many as its capacity. A mapping that it stops using is released only by the next call, because it
-     * may contain the entry that is being appended.
+     * Called when the writer moves to another segment. The view keeps using the shared mappings of the last {@code
+     * capacity} segments. An older mapping is not released until the next call, because the entry that is being
+     * appended may lie in that mapping.
      */
     void onRollOver(final long basePosition)
     {

@@ -87,9 +87,7 @@ final class Segments implements AutoCloseable
         shared = new Shared(shared.fromNumber - 1);
     }
 
-    /**
-     * Notes that a segment was closed early, so the files before this position may stay shorter than a full segment.
-     */
+    /** Notes that a segment was closed early, so files before this position may be shorter than a full segment. */
     void onClosedEarly(final long nextBasePosition)
     {
         shortBefore = Math.max(shortBefore, nextBasePosition);
@@ -217,8 +215,7 @@ final class Segments implements AutoCloseable
     /** Asks the syncer to delete the files of the truncated segments before a position, instead of recycling them. */
     void erase(final long position)
     {
-        // Release the writer's shared mappings of these files. Otherwise the last one would stay until the writer moves
-        // to the next segment.
+        // Release the writer's shared mappings of these files, or the last would stay mapped until the next rollover.
         keepFrom(Math.max(keptFrom.getPlain(), position));
         erasedBefore = position;
         wakeSyncer();
@@ -236,9 +233,7 @@ final class Segments implements AutoCloseable
         wakeSyncer();
     }
 
-    /**
-     * Moves the writer to the successor and clears {@link #successor}, which lets the syncer fill and add files again.
-     */
+    /** Moves the writer to the successor and clears {@link #successor}, so the syncer can fill and add files again. */
     void takeSuccessor()
     {
         successor.begin();
@@ -355,8 +350,8 @@ final class Segments implements AutoCloseable
     }
 
     /**
-     * Returns where the record after {@code end} starts. That is in the next segment if the rest of the current one is
-     * too short for a record header.
+     * Returns where the record after {@code end} starts. The record starts in the next segment if the rest of the
+     * current one is too short for a record header.
      */
     long nextRecordPosition(final long end)
     {

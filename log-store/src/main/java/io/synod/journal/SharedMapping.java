@@ -11,8 +11,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Shares one mapping of each growing segment file among all threads. Such a file is shorter than its mapping. Java
- * extends a file when it maps it, so the file must then be truncated to its previous length. That is safe only while no
- * other thread has the file open, so it is mapped only once. Thread-safe.
+ * extends a file to the length of the mapping, so the file must then be cut back to its previous length. Cutting is
+ * safe only while no other thread has the file open, so each file is mapped only once. Thread-safe.
  */
 final class SharedMapping
 {

@@ -5,8 +5,8 @@ import io.synod.protocol.Slot;
 
 /**
  * Maps each slot to the position of its current record. Only the writer thread changes it, but any thread may read it.
- * If a reader knows that a slot is decided, the record that it finds has the decided value. It may not be the slot's
- * newest record.
+ * If a reader knows that a slot is decided, the record that it finds has the decided value. The slot might also have a
+ * newer record.
  *
  * <pre>
  *    pages.at(slot / pageSlots) --&gt; | position | position | ...      0: none; lowest bit set: damaged body
@@ -78,9 +78,7 @@ final class SlotIndex implements AutoCloseable
         });
     }
 
-    /**
-     * Clears the cells of truncated slots whose records are damaged, in the first page that survives the truncation.
-     */
+    /** In the first page that survives a truncation, clears the cells of truncated slots with damaged records. */
     private void dropFaulty(final long firstPage, final long throughSlot)
     {
         final SlotPage page = pages.at(firstPage);

@@ -27,9 +27,7 @@ final class SlotMemory implements AutoCloseable
 {
     static final String FILE_NAME = "index";
 
-    /**
-     * The number of pages kept in memory. Entries in flight, including late and resent entries, rarely span more pages.
-     */
+    /** The number of pages kept in memory. Entries in flight, even late or resent ones, rarely span more. */
     static final int MAX_PAGES = 4;
     private static final int SHORT_LENGTH = 512;
 

@@ -20,10 +20,7 @@ import org.agrona.CloseHelper;
  */
 final class SpareDescriptors
 {
-    /**
-     * The number of spare descriptors. It exceeds the number of files that the journals of a process open at any one
-     * moment.
-     */
+    /** The size of the reserve. It exceeds the number of files that a process's journals open at the same moment. */
     private static final int COUNT = 8;
 
     /** Opening this file uses a descriptor and no other resource. */

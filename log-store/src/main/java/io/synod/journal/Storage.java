@@ -55,9 +55,7 @@ public interface Storage extends ReadableStorage, AutoCloseable
     /** Returns whether the disk has space for a file. This does not reserve the space. */
     boolean hasSpaceFor(long length);
 
-    /**
-     * Like {@link #hasSpaceFor}, for a file that a truncation needs. It may release space reserved for that purpose.
-     */
+    /** Like {@link #hasSpaceFor}, for a file that a truncation needs. May release space reserved for that purpose. */
     default boolean freeSpaceToTruncate(final long length)
     {
         return hasSpaceFor(length);
@@ -133,9 +131,7 @@ public interface Storage extends ReadableStorage, AutoCloseable
         }
     }
 
-    /**
-     * A mapped file. Any thread may read and write its buffer, but only one thread at a time may call {@link #force}.
-     */
+    /** A mapped file. Any thread may read and write its buffer, but only one at a time may call {@link #force}. */
     interface MappedFile extends AutoCloseable
     {
         /** The contents of the file; always the same object. */
@@ -161,9 +157,7 @@ public interface Storage extends ReadableStorage, AutoCloseable
         {
         }
 
-        /**
-         * Syncs a range to disk, including every change to the range that this thread has made or seen before the call.
-         */
+        /** Syncs a range to disk, including every change to it that this thread has made or seen before the call. */
         void force(int offset, int length);
 
         /** Dirties a range, so that the next fsync writes it even if a failed fsync has marked its pages clean. */

@@ -55,8 +55,8 @@ public final class StorageFault extends RuntimeException implements SynodFailure
     }
 
     /**
-     * Returns whether a file is corrupt or missing, so that a restart cannot help. False for a file of a newer release,
-     * and if the system lacks space, descriptors or permissions.
+     * Returns whether a file is corrupt or missing, so that a restart cannot help. Returns false if a newer release
+     * wrote the file, or if the system lacks space, descriptors or permissions.
      */
     public boolean isDamage()
     {

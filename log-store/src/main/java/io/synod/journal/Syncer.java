@@ -88,8 +88,8 @@ public final class Syncer
     }
 
     /**
-     * Passes the new records to the write-ahead file, if there is one. Returns false if they are too long or span more
-     * than one segment.
+     * Passes the new records to the write-ahead file, if there is one. Returns false if it passed nothing, for example
+     * because the records are too long or span more than one segment.
      */
     private boolean tryShare()
     {
@@ -129,8 +129,7 @@ public final class Syncer
     {
         if (needsCheckpoint())
         {
-            // Treat a closed journal as failed. A clean close leaves nothing to checkpoint, so its last fsync must have
-            // failed.
+            // A clean close leaves nothing to checkpoint. So if the journal is closed, its last fsync has failed.
             isFailed |= isClosed;
             refuseAfterFailure();
             force(sharedFrom, tail.getAcquire());
@@ -145,7 +144,7 @@ public final class Syncer
     }
 
     /**
-     * Sets the callback with which the writer wakes this syncer when it needs work other than an fsync, such as a new
+     * Sets the callback that wakes this syncer. The writer runs it to request work other than an fsync, such as a new
      * segment. Call this before any thread uses the journal.
      */
     public void onNeeded(final Runnable wake)
@@ -155,8 +154,9 @@ public final class Syncer
 
     /**
      * Syncs any new records, blocking on the disk. The writer thread calls this when it is otherwise idle, which saves
-     * waking the syncer thread. Returns false if there was nothing to sync or the syncer thread is busy, and always at
-     * {@link Durability#WRITTEN}. Call {@link #tryMark} once the acknowledgements have been sent.
+     * waking the syncer thread. Returns false if there was nothing to sync or the syncer thread is busy. Always returns
+     * false at {@link Durability#WRITTEN}, or if a write-ahead file is used. Call {@link #tryMark} once the
+     * acknowledgements have been sent.
      *
      * @throws StorageFault if the disk fails.
      */
@@ -177,8 +177,8 @@ public final class Syncer
     }
 
     /**
-     * Stores the position that the last {@link #tryForce} made durable in the mark file. If the syncer thread is busy,
-     * this leaves the work to that thread's next iteration.
+     * Updates the mark file with the position that the last {@link #tryForce} made durable. If the syncer thread is
+     * busy, this leaves the work to that thread's next iteration.
      */
     public void tryMark()
     {
@@ -263,9 +263,7 @@ public final class Syncer
         allocator.leave(bytes);
     }
 
-    /**
-     * Returns whether the disk is too full for the next segment. The syncer keeps retrying. Any thread may call this.
-     */
+    /** Returns whether the disk is too full for the next segment. The syncer keeps retrying. Thread-safe. */
     public boolean isOutOfSpace()
     {
         return allocator.isOutOfSpace();
@@ -277,9 +275,7 @@ public final class Syncer
         return allocator.refusal();
     }
 
-    /**
-     * Reports the duration of each fsync to a listener, in nanoseconds. Call this before any thread runs the syncer.
-     */
+    /** Sets a listener for each fsync's duration in nanoseconds. Call this before any thread runs the syncer. */
     public void measure(final LongConsumer times)
     {
         forceTimes = times;

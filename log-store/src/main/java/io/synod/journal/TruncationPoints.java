@@ -18,8 +18,8 @@ final class TruncationPoints
     private final int shift;
 
     /**
-     * Three values per point: the end position of its record, and the journal's last slot and the replicated time when
-     * the record was written.
+     * Three values per point: its record's end position, the journal's last slot, and the replicated time. The last two
+     * are as of when the record was written.
      */
     private final LongArrayList fields = new LongArrayList();
 
@@ -51,7 +51,7 @@ final class TruncationPoints
 
     /**
      * Returns the index of the last point at which the journal can be truncated, or -1. The point must be durable, and
-     * must retain all slots after {@code throughSlot} and all records from {@code neededPosition} on.
+     * truncating there must keep all slots after {@code throughSlot} and all records from {@code neededPosition} on.
      */
     int find(final long throughSlot, final long neededPosition, final long durablePosition)
     {

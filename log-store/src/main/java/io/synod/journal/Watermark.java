@@ -6,8 +6,8 @@ import java.lang.invoke.VarHandle;
 
 /**
  * A position that one thread sets and any thread may read. A thread that reads a value also sees everything that the
- * writing thread did before setting it. To prevent false sharing, the value is padded by two cache lines on each side,
- * because a CPU may fetch cache lines in pairs.
+ * writing thread did before setting it. To prevent false sharing, the value is the middle element of an otherwise
+ * unused array. That leaves two cache lines on each side, because a CPU may fetch lines in pairs.
  */
 final class Watermark
 {

@@ -15,9 +15,9 @@ import io.synod.annotation.Internal;
 /**
  * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Each
  * journal's syncer copies its new bytes (a <em>piece</em>) into a shared buffer (a <em>frame</em>), and {@link #work}
- * appends the frame to a file that is used as a ring buffer. A <em>checkpoint</em> syncs the journals' own files, a few
- * journals after each frame, and then releases the older part of the ring. A <em>wipe</em> zeroes released frames, to
- * erase copies of expired records. All syncers and this class run on one thread.
+ * appends the frame to a file that is used as a ring buffer. A <em>checkpoint</em> syncs the journals' own files and
+ * then releases the older part of the ring. It handles a few journals after each frame. A <em>wipe</em> zeroes released
+ * frames, to erase copies of expired records. All syncers and this class run on one thread.
  */
 @Internal
 public final class WriteAhead implements AutoCloseable
@@ -75,7 +75,7 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Opens or creates the file, and writes its records back into the journals, none of which may be open. Closing the
+     * Opens or creates the file, and writes its records back into the journals, which must all be closed. Closing the
      * returned object closes {@code storage}. If this call fails, it closes {@code storage} itself.
      *
      * @param ringLength for a new file: a power of two, at least 4,096.
@@ -129,10 +129,7 @@ public final class WriteAhead implements AutoCloseable
         staged.add(journal);
     }
 
-    /**
-     * Writes the current frame if a piece of the maximum length would not fit into it. Doing so may continue a
-     * checkpoint, and thereby sync any journal.
-     */
+    /** Calls {@link #work()}, which may sync any journal, if the frame has no room for a piece of maximum length. */
     void ensureSpace()
     {
         if (frameLength + WriteAheadFile.PIECE_HEADER_LENGTH + maxPieceLength() > frame.capacity())
@@ -214,8 +211,8 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Begins or continues a checkpoint. Journals are synced fast enough that the unreleased frames take less than 3/4
-     * of the ring, plus two frames. The ring cannot overflow, because a frame takes at most 1/8 of it.
+     * Begins or continues a checkpoint. The pace of the syncs keeps the used part of the ring below 3/4 of its length
+     * plus two frames. The ring cannot overflow, because a frame takes at most 1/8 of it.
      */
     private int checkpoint(final boolean isIdle)
     {

@@ -16,7 +16,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /**
  * Reads and writes the {@code write-ahead} file: two copies of a header, and a ring of frames. A frame is what one
  * fsync writes, and consists of pieces: ranges of bytes from journals' segments. All numbers are little-endian. A
- * frame's position counts bytes without wrapping around.
+ * frame's position is a byte count that keeps growing when the ring wraps around.
  *
  * <pre>
  *   header, at 0 and 4096   "SYNODWAL" | format 4 | ring length 4 | salt 8 | start 8 | crc 4

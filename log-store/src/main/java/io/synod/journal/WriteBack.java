@@ -80,8 +80,8 @@ final class WriteBack
     }
 
     /**
-     * Returns the pieces that belong to a segment, among all pieces of its log. If the log was removed from this node
-     * and added again, its directory has a new incarnation, and old pieces do not match.
+     * Selects one segment's pieces from all the pieces of its log. If the log was removed from this node and added
+     * again, its directory has a new incarnation, and old pieces do not match.
      */
     static List<Piece> piecesOf(final UnsafeBuffer segment, final List<Piece> ofGroup)
     {

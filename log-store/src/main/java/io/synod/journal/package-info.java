@@ -9,6 +9,7 @@
  *                                                 ^            ^                                      |
  *   readers' threads               JournalReader -+------------+        durable &lt; ~ ~ ~ ~ ~ ~ ~ ~ ~ ~ +
  *
+ *   tail, durable   the end of the written records, and of the synced ones; ~ ~ ~ passes one to another thread
  *   at startup      JournalDirectory: Identity, Mark, FirstSegment, Recovery with its RecordScanner, Replayer
  *   files           Storage: a directory; DiskStorage is the real one, tests have others
  *   for tools       JournalInspection: reads a journal, also of a running member, and changes nothing

@@ -11,10 +11,7 @@ import static io.synod.snapshot.SnapshotFormat.ADVICE;
 import static io.synod.snapshot.SnapshotFormat.END_LENGTH;
 import static io.synod.snapshot.SnapshotFormat.HEAD_LENGTH;
 
-/**
- * The header and trailer (end block) of a snapshot file. They show whether the file is complete, so the rest need not
- * be read.
- */
+/** The header and trailer (end block) of a snapshot file. They suffice to tell whether the file is complete. */
 record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
 {
     static FileEnds read(final String name, final SnapshotFile file) throws IOException

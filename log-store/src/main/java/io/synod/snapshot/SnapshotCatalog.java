@@ -22,10 +22,7 @@ final class SnapshotCatalog
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     private volatile List<SnapshotInfo> valid = List.of();
 
-    /**
-     * Reads each file's header and trailer. If {@code isForced}, it also syncs the files, which an earlier run may have
-     * left unsynced.
-     */
+    /** Reads each file's header and trailer. If {@code isForced}, also syncs it, in case an earlier run did not. */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
     {
         final List<SnapshotInfo> found = new ArrayList<>();

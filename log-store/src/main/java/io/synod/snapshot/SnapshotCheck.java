@@ -7,10 +7,7 @@ import org.agrona.DirectBuffer;
 
 import static io.synod.snapshot.SnapshotFormat.MAX_PIECE_LENGTH;
 
-/**
- * Verifies a snapshot that is embedded in another file. The caller passes the snapshot's bytes in order, and they are
- * not stored.
- */
+/** Verifies a snapshot that is embedded in another file. It takes the bytes in order, and does not store them. */
 public final class SnapshotCheck
 {
     private final PartCheck check;

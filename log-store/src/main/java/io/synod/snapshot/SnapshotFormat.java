@@ -8,8 +8,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Encodes and decodes the parts of a snapshot file: the head (file header), the pieces (checksummed chunks of up to 64
- * KiB), and the end block (trailer). All numbers are little-endian. {@code docs/internals/snapshots.md} has the
- * layouts.
+ * KiB), and the end block (trailer). All numbers are little-endian. See {@code docs/internals/snapshots.md}.
  *
  * <pre>
  *   head | piece | piece | ... | table of sections, a piece too | end
@@ -82,7 +81,7 @@ final class SnapshotFormat
         return (int)crc.getValue();
     }
 
-    /** Returns the checksum stored in a head. Each piece's checksum covers it, which ties the piece to its file. */
+    /** Returns a head's stored checksum. It is an input to each piece's checksum, which ties pieces to their file. */
     static int headChecksum(final ByteBuffer head)
     {
         return head.getInt(CHECKSUM_OFFSET);

@@ -145,10 +145,7 @@ public final class SnapshotStore implements AutoCloseable
         return writer;
     }
 
-    /**
-     * Estimates the next snapshot's length as a quarter more than the last one's, or 0 if there is none yet. Does not
-     * touch the disk.
-     */
+    /** Estimates the next snapshot's length as 1.25 times the last one's, or 0 if there is none. Does no I/O. */
     public long expectedLength()
     {
         final List<SnapshotInfo> complete = catalog.valid();
@@ -203,8 +200,8 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /**
-     * Keeps the newest {@code count} valid snapshots, at least 1, and deletes older files unless they are in use. That
-     * includes damaged files and partial transfers.
+     * Keeps the newest {@code count} valid snapshots, at least 1, and deletes older files unless they are in use. Old
+     * damaged files and partial transfers are deleted too.
      *
      * @throws StorageFault if a file cannot be deleted.
      */
@@ -225,8 +222,7 @@ public final class SnapshotStore implements AutoCloseable
 
     /**
      * Deletes the snapshots that end before slot {@code firstSlot - 1}, because a log that starts at {@code firstSlot}
-     * cannot be replayed on top of them. The newest snapshot is always kept. In other respects this works like {@link
-     * #keepNewest}.
+     * cannot be replayed on top of them. The newest snapshot is always kept. So are files that are in use.
      */
     public synchronized void keepContinued(final long firstSlot)
     {
@@ -351,7 +347,7 @@ public final class SnapshotStore implements AutoCloseable
         receiving = name;
     }
 
-    /** Renames a complete and durable file to its final name, and lists it. */
+    /** Gives a complete and durable file its final name, and adds it to the list. */
     synchronized void publish(final GrowingFile file, final SnapshotInfo info) throws IOException
     {
         checkWritable();

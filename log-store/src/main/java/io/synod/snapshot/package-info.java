@@ -8,7 +8,7 @@
  *        |                                                                    |
  *        +------------&gt; SnapshotReader ---------------------------------------+----&gt; SnapshotStorage: a directory
  *
- *   bytes    SnapshotFormat  SectionTable;  PartCheck verifies them on reading and receiving
+ *   SnapshotFormat and SectionTable define the file layout. PartCheck verifies a file that is read or received.
  * </pre>
  * May import: journal.
  */

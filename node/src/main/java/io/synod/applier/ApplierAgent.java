@@ -26,8 +26,8 @@ import io.synod.transport.StateDigests;
 /**
  * Runs a state machine on the applier thread: applies decided commands, passes replies to the replica thread, and
  * compares digests of the state with the other members. The replica thread may also apply <i>short</i> commands, which
- * take microseconds. A lock ensures that only one of the two threads uses the state machine. The time for which a
- * thread holds it is called a <i>turn</i>.
+ * take microseconds. A lock ensures that only one of the two threads uses the state machine. A <i>turn</i> is one
+ * period of holding that lock.
  */
 public final class ApplierAgent implements Agent
 {
@@ -162,8 +162,7 @@ public final class ApplierAgent implements Agent
     {
         if (!turn.tryLock())
         {
-            // Report work so that this thread does not sleep, because the replica thread's turn takes only
-            // microseconds.
+            // Report work so that this thread stays awake: the replica thread's turn takes only microseconds.
             YieldingIdleStrategy.INSTANCE.idle();
             return 1;
         }
@@ -266,10 +265,7 @@ public final class ApplierAgent implements Agent
         }
     }
 
-    /**
-     * Sends digests to the other members: after every {@link #WINDOW} commands, or when no command has come for a
-     * while.
-     */
+    /** Sends digests to the other members after every {@link #WINDOW} commands, or after a pause in commands. */
     private int sendDigests(final long nowNs)
     {
         final long last = history.lastSequence();

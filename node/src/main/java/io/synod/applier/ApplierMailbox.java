@@ -112,7 +112,7 @@ public final class ApplierMailbox
         return tables;
     }
 
-    /** The applier thread, which sleeps while there are no commands or queries. Both threads use it. */
+    /** Lets the applier thread sleep while there are no commands or queries, and lets the replica thread wake it. */
     public Sleeper applier()
     {
         return applier;

@@ -23,10 +23,7 @@ import io.synod.transport.client.MachineReplies;
  */
 final class ApplierOutbox implements ReplySink
 {
-    /**
-     * In {@link #replyFrom}, means that this member sends no replies. In {@link #awaitTime}, means that no timer is
-     * set.
-     */
+    /** Means "send no replies" in {@link #replyFrom}, and "no timer is set" in {@link #awaitTime}. */
     static final long NEVER = Long.MAX_VALUE;
 
     /**

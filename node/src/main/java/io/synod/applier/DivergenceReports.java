@@ -5,8 +5,6 @@ package io.synod.applier;
 @FunctionalInterface
 public interface DivergenceReports
 {
-    /**
-     * Creates the exception for a member whose state differs from the majority's after the command with this sequence.
-     */
+    /** Creates the exception for a member whose state differs from the majority's after command {@code sequence}. */
     RuntimeException report(int memberId, long sequence, String effect);
 }

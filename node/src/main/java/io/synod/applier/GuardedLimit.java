@@ -18,10 +18,7 @@ import io.synod.server.RightsCheck;
 public final class GuardedLimit implements RightsCheck.Authorizer
 {
     private final Consumer<Throwable> reports;
-    /**
-     * A view of the request that is being checked. It ends with that request, so that the limit cannot read the next
-     * one.
-     */
+    /** A view of the buffer that ends where the checked request ends, so the limit cannot read the next request. */
     private final UnsafeBuffer offered = new UnsafeBuffer(0, 0);
     /** Null if there is no machine, or it has no limit. */
     private StateLimit limit;
@@ -96,7 +93,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         }
     }
 
-    /** See {@link StateLimit#refusalOf}; null also if the limit throws. */
+    /** Calls {@link StateLimit#refusalOf}. Returns null if that throws. */
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         if (limit == null)
@@ -115,7 +112,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         }
     }
 
-    /** See {@link StateLimit#authorize}; null also if the limit throws. */
+    /** Calls {@link StateLimit#authorize}. Returns null if that throws. */
     @Override
     public DirectBuffer authorize(
         final Caller caller,
@@ -146,7 +143,7 @@ public final class GuardedLimit implements RightsCheck.Authorizer
         }
     }
 
-    /** See {@link StateLimit#authorizeTargets}; null also if the limit throws. */
+    /** Calls {@link StateLimit#authorizeTargets}. Returns null if that throws. */
     @Override
     public DirectBuffer authorizeTargets(
         final Predicate<String> targets,

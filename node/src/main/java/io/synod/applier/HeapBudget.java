@@ -77,8 +77,8 @@ public final class HeapBudget
     }
 
     /**
-     * Updates the total with one state's current heap usage, in place of the previous figure {@code counted}. Reports
-     * the other logs' usage to {@code limit}, and returns the current usage.
+     * Replaces one state's previous heap usage ({@code counted}) in the total with its current usage. Reports the other
+     * logs' usage to {@code limit}, and returns the current usage.
      */
     long update(final StateLimit limit, final long counted)
     {

@@ -201,10 +201,7 @@ public final class MachineBridge
         return ControlledMessageHandler.Action.CONTINUE;
     }
 
-    /**
-     * Sends an answer to its client. Returns false if the client's queue is full; the answer then stays in the outbox
-     * for a retry.
-     */
+    /** Sends an answer to its client. Returns false, leaving it in the outbox, if the client's queue is full. */
     private boolean onAnswer(
         final int type,
         final DirectBuffer header,

@@ -7,7 +7,7 @@ import io.synod.machine.MachineState;
 import io.synod.retention.SnapshotSource;
 import io.synod.transport.aeron.Sleeper;
 
-/** Passes the state machine's snapshots from its thread to the replica thread, and snapshot requests back. */
+/** Carries snapshot requests from the replica thread to the applier thread, and the snapshots back. */
 public final class MachineSnapshotMailbox implements SnapshotSource
 {
     /** No snapshot is wanted. */
@@ -19,7 +19,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     private volatile long restoredSlot = NONE;
     private volatile long appliedThrough;
     private volatile boolean isUnsupported;
-    /** Whether commands must wait, because they would change the state that a snapshot is writing. */
+    /** Whether commands must wait, because they would change the state that is being written to a snapshot. */
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
 
@@ -91,9 +91,7 @@ public final class MachineSnapshotMailbox implements SnapshotSource
         return wantedSlot;
     }
 
-    /**
-     * Passes a snapshot to the replica thread. The argument is null if the state machine does not support snapshots.
-     */
+    /** Passes a snapshot to the replica thread, or null if the state machine does not support snapshots. */
     void onTaken(final MachineState state)
     {
         wantedSlot = NONE;

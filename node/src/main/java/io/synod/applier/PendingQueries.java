@@ -17,9 +17,9 @@ import io.synod.transport.client.MachineReplies;
 
 /**
  * Queues each query until its <i>required slot</i> is known. That is the slot through which the state machine must have
- * applied the log before it answers. A linearizable query is run <i>early</i>, in parallel with a quorum's confirmation
- * that this member still leads, and its answer is withheld until that confirmation. A query that waits for a future
- * command costs nothing until that command is decided. Runs on the replica thread.
+ * applied the log before it answers. A linearizable query is run <i>early</i>, while a quorum is confirming that this
+ * member still leads. Its answer is withheld until the quorum has confirmed. A query that waits for a future command
+ * costs nothing until that command is decided. Runs on the replica thread.
  */
 final class PendingQueries
 {
@@ -39,7 +39,7 @@ final class PendingQueries
     private final QueryReplySink sink;
     private final NanoClock clock;
     private final LongHashSet runningKeys = new LongHashSet();
-    /** New linearizable queries. They move to {@code unconfirmed} while a quorum confirms this member's leadership. */
+    /** New linearizable queries. They move to {@code unconfirmed} when a leadership confirmation starts. */
     private final ArrayDeque<PendingQuery> latest = new ArrayDeque<>();
     private final ArrayDeque<PendingQuery> unconfirmed = new ArrayDeque<>();
     /** The queries that were passed to the state machine before leadership was confirmed. */

@@ -7,10 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** A client's query that is waiting on a member. The object is reusable. */
 final class PendingQuery
 {
-    /**
-     * The length of the header before the query's text. It has the slot that the state machine must have applied, the
-     * connection id and the nonce.
-     */
+    /** The length of the query's header: the slot that must be applied first, the connection id and the nonce. */
     static final int HEADER_LENGTH = 24;
 
     private static final int SPARE_LENGTH = 256;

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
 
-/** The state machine's tables for the status page, refreshed once a second while they are requested. */
+/** The state machine's tables for the status page, refreshed once a second as long as someone asks for them. */
 public final class StatusTables
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);

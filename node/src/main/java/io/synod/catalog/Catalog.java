@@ -42,7 +42,7 @@ public final class Catalog
      */
     private static final int FIRST_FORMAT = 1;
     private static final int FORMAT = 2;
-    /** The version of the protocol between members since release 0.2.0. */
+    /** The version of the protocol between members that release 0.2.0 introduced. */
     private static final int UPGRADED_VERSION = 4;
     private static final int MAX_FAILURES = 256;
 
@@ -53,8 +53,8 @@ public final class Catalog
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
     /**
-     * For each node, the revision at which it last started draining, or the negated revision at which it stopped. A
-     * node is <i>draining</i> while it gives up its replicas before its removal.
+     * For each node, the revision at which it started draining. Once it stops, this is the revision of the stop,
+     * negated. A node is <i>draining</i> while it gives up its replicas before its removal.
      */
     private final long[] drainRevisions = new long[Long.SIZE];
     /** For each node, the main log's membership epoch when the node began draining; 0 if it is not draining. */
@@ -384,8 +384,8 @@ public final class Catalog
         }
         else if (nextId < Integer.MAX_VALUE)
         {
-            // Recreate the log under a new id, because its original founders (initial voters) may still form it under
-            // the old id.
+            // Recreate the log under a new id, because its original founders (initial voters) may still elect a leader
+            // under the old id.
             drop(entry);
             put(new CatalogEntry(
                 nextId++, entry.name(), entry.options(), entry.token(), revision, placement, LogMembership.NONE, 0, 0));
@@ -399,7 +399,7 @@ public final class Catalog
         {
             if (!recovery.isObsolete(membership))
             {
-                // Reduce the placement to the survivor, so that the planner replaces the lost nodes with running ones.
+                // Keep only the recovery's surviving replica, so that the planner replaces the lost nodes.
                 change(entry, new Placement(membership.voters(), MemberSet.EMPTY, MemberSet.first(membership.voters())),
                     membership,
                     MemberSet.EMPTY, MemberSet.EMPTY);

@@ -25,8 +25,8 @@ public final class CatalogAgent
     private static final long SWEEP_PER_LOG_NS = 4_000_000L;
     private static final long MAX_SWEEP_NS = 5_000_000_000L;
     /**
-     * How long this node waits as a founder (initial voter) of the catalog before it assumes that none exists. A node
-     * that has lost its directory also starts as a founder, but an existing catalog rejects it well within this time.
+     * How long this node waits as a founder (initial voter) of the catalog before it assumes that no catalog exists. A
+     * node that has lost its directory also starts as a founder, but an existing catalog rejects it much sooner.
      */
     private static final long REFUSAL_NS = 1_000_000_000L;
     private static final long RETRY_NS = 100_000_000L;
@@ -58,9 +58,7 @@ public final class CatalogAgent
      */
     private long leastRevision;
     private boolean wasLeader;
-    /**
-     * Whether this node has waited for the other founders for {@link #REFUSAL_NS}, which shows that no catalog exists.
-     */
+    /** Whether no catalog exists, as this node assumes after waiting {@link #REFUSAL_NS} for the other founders. */
     private volatile boolean isUnformed;
     private boolean wasFounding;
     private long foundingSinceNs;
@@ -118,8 +116,8 @@ public final class CatalogAgent
      */
     public boolean mayRemove(final int node)
     {
-        // Allow any removal while the catalog is not formed. There are no named logs then, and a voter that is
-        // permanently lost must be removable.
+        // Allow any removal while no catalog exists. There are no named logs then, and a voter that is permanently lost
+        // must be removable.
         final Replicas.Local catalogReplica = replicas.replica(Catalog.ID);
         return (isUnformed && isFounding(catalogReplica)) ||
             removals.mayRemove(node, replicas.nodes().membership().epoch());
@@ -164,7 +162,7 @@ public final class CatalogAgent
         if (!isRevisionKnown || revision < leastRevision)
         {
             // Do nothing until the local catalog is current. An outdated entry could show a log that already has
-            // commands as still being created, and this node would then form it again.
+            // commands as still being created, and this node would then create it a second time.
             removals.suspend();
             askRevision(nowNs);
             return waitNs(nowNs);
@@ -239,7 +237,8 @@ public final class CatalogAgent
             new Planner(catalog, nodes.membership(), nodes.heard(), liveness.recent()).plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
-        // Do not end recovery inquiries just after startup, when this node has not yet heard from all running nodes.
+        // A recovery's inquiry asks all running nodes what their replicas contain. Do not end one just after startup,
+        // when this node has not yet heard from all of them.
         final boolean mayConclude = catalogReplica.isLeader() && MemberSet.contains(liveness.steady(), nodeId);
         pending.removeIf(id ->
         {

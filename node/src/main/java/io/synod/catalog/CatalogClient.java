@@ -235,8 +235,8 @@ public final class CatalogClient
     }
 
     /**
-     * Submits a command, after checking that all members are upgraded if the command needs that. Without the check, a
-     * leader of release 0.1.0 would append the command, and only the newer members would apply it.
+     * Submits a command. If release 0.1.0 does not know the command, first checks that all members are upgraded.
+     * Without the check, a leader of release 0.1.0 would append the command, and only the newer members would apply it.
      */
     CompletableFuture<Answer> submit(final Request command)
     {

@@ -14,7 +14,7 @@ public interface CatalogLink
     /** As {@link io.synod.OrderedLog#queryAsync}. */
     CompletableFuture<byte[]> query(byte[] query, Consistency consistency);
 
-    /** Returns a link on which any member answers queries from its copy of the catalog, which may be out of date. */
+    /** Returns a link whose queries any member answers from its own copy of the catalog, which may be out of date. */
     default CatalogLink local()
     {
         return new CatalogLink()

@@ -15,9 +15,7 @@ import io.synod.StateLimit;
 /** The state machine of log 1: decodes requests for the {@link Catalog}, and encodes its answers. */
 public final class CatalogMachine implements ReplicatedStateMachine
 {
-    /**
-     * The maximum number of entries in one page of a listing. With the longest names and options, they take 300 KiB.
-     */
+    /** The most entries in one page of a listing. With the longest names and options, a page takes 300 KiB. */
     static final int PAGE_LENGTH = 128;
 
     private final Catalog catalog;

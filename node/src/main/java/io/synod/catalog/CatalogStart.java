@@ -5,8 +5,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Opens this node's replica of the catalog, either as a founder (initial voter) or to join an existing catalog. The
- * founders are the voters of log 0, the main log. Forming the catalog needs all of them, so a second catalog cannot
- * form while any of them has the first. Every other node joins.
+ * founders are the voters of log 0, the main log. All founders must take part in creating the catalog, so no second one
+ * can be created while any founder has the first. Every other node joins.
  */
 final class CatalogStart
 {
@@ -59,7 +59,7 @@ final class CatalogStart
             }
             return;
         }
-        // Join after a failure, because a founder's replica fails when it meets a catalog that was formed without it.
+        // Join after a failure, because a founder's replica fails when it meets a catalog created without it.
         final boolean hasFailed = local != null && local.fault() != null;
         final boolean isJoining = isKnownToExist || hasFailed || !MemberSet.contains(nodes.voters(), nodeId) ||
             replicas.ids().stream().anyMatch(id -> id != Catalog.ID);

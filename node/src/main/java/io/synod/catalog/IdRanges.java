@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A set of ids, stored as ranges. The catalog uses it for the ids of dropped logs, where the number of ranges is at
- * most the number of existing logs plus one.
+ * A set of ids, stored as ranges. The catalog uses it for the ids of dropped logs. Only the ids of existing logs
+ * separate those ranges, so the set stays small.
  */
 final class IdRanges
 {

@@ -11,7 +11,7 @@ import io.synod.LogOptions;
 /**
  * Makes a new log start from a backup instead of empty. A client appends the bytes of the backup to an <i>upload</i>,
  * which is a temporary named log, and then creates the log with this record as a property. The catalog removes the
- * property when the log has formed, so the property never reaches a backup, a repair or a copy of the log's options.
+ * property once the log is created, so no backup, repair or copy of the log's options ever sees it.
  * <p>
  * The upload's name is derived from the new log's name, so a client cannot make the members read any other log.
  *

@@ -82,7 +82,7 @@ final class Planner
     }
 
     /**
-     * Chooses the founders (initial voters) of a new log. Forming the log needs all of them, so they are chosen again
+     * Chooses the founders (initial voters) of a new log. Creating the log needs all of them, so they are chosen again
      * if one goes down. If too few nodes are available, a majority of the wanted number of replicas is enough to start.
      */
     private long founders(final CatalogEntry entry)

@@ -26,10 +26,7 @@ final class Recoverer
     private final int nodeId;
     private final Salvage salvage;
     private final Map<Integer, Inspection> inspections = new HashMap<>();
-    /**
-     * For each log, the last recovery order that this process has tried to carry out, identified by its {@code
-     * firstEpoch}.
-     */
+    /** For each log, the {@code firstEpoch} of the last recovery order that this process has tried to carry out. */
     private final Map<Integer, Integer> attempts = new HashMap<>();
 
     Recoverer(final int nodeId, final Salvage salvage)
@@ -94,8 +91,8 @@ final class Recoverer
 
     /**
      * Whether a failed replica may predate the recovery, and so must be set aside instead of deleted. Such a replica
-     * has no known epoch because it cannot open, but it may contain commands that the survivor lacked. A replica that
-     * failed while joining is excluded if it would replace a directory that was set aside earlier.
+     * has no known epoch because it cannot open, but it may contain commands that the survivor lacked. The exception is
+     * a replica that failed while joining: it must not overwrite a directory that is already set aside.
      */
     private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
     {

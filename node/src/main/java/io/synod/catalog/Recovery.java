@@ -46,9 +46,7 @@ record Recovery(Inquiry inquiry, Order order)
         static final Order NONE = new Order(0, MemberSet.NOBODY, 0, "");
     }
 
-    /**
-     * Returns whether an order is in progress, which lasts until the survivor reports that it has continued the log.
-     */
+    /** Returns whether an order is in progress. It ends when the survivor reports that it has continued the log. */
     boolean isPending(final CatalogEntry entry)
     {
         return entry.actual().epoch() < order.firstEpoch();
@@ -60,10 +58,7 @@ record Recovery(Inquiry inquiry, Order order)
         return membership.epoch() > 0 && membership.epoch() < order.firstEpoch();
     }
 
-    /**
-     * Whether the inquiry found a majority of the log's voters. Stopped replicas count, because they vote again after a
-     * restart.
-     */
+    /** Whether the inquiry found a majority of voters. Stopped replicas count: they vote again after a restart. */
     boolean hasMajority(final CatalogEntry entry)
     {
         LogMembership newest = isPending(entry) ? LogMembership.NONE : entry.actual();
@@ -108,8 +103,8 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * Returns whether a recovery request is valid. It must refer to the last inquiry, and that inquiry must have found
-     * no majority, and a usable replica on the requested survivor.
+     * Returns whether a recovery request is valid. It must refer to the last inquiry. That inquiry must have found that
+     * the log has no majority, and that the requested survivor has a usable replica.
      */
     boolean allows(final Request.Recover request, final CatalogEntry entry)
     {
@@ -120,8 +115,8 @@ record Recovery(Inquiry inquiry, Order order)
 
     /**
      * Records the order, with a first epoch that is two above the highest known one. No old replica can reach that
-     * epoch. A leader changes only the membership that the catalog has recorded, so a replica is at most one epoch
-     * ahead of the catalog.
+     * epoch, because a replica is at most one epoch ahead of the catalog: a leader starts a change only from the
+     * membership that the catalog has recorded.
      */
     Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {

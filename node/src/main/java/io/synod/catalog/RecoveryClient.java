@@ -103,9 +103,7 @@ public final class RecoveryClient
         return answer.entries().get(0);
     }
 
-    /**
-     * Starts an inquiry and waits for its end. Starts again if another client's recovery order has cleared the inquiry.
-     */
+    /** Starts an inquiry and waits for its end. Starts over if another client's recovery order has cleared it. */
     private CompletableFuture<Answer> examine(final String name)
     {
         return catalog.submit(new Request.Examine(LogNames.check(name)))

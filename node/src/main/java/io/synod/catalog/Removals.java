@@ -8,9 +8,9 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Delays the removal of a node from log 0 (the main log) until the node is <i>drained</i>, which means that its
- * replicas have moved to other nodes. Each removal request sets or renews a <i>mark</i> in the catalog that makes the
- * planner move them. The mark expires if the operator stops asking. Requests, marks and answers are valid for only one
- * membership epoch of log 0, because in a later epoch the id may belong to a new node.
+ * replicas have moved to other nodes. Each removal request sets or renews a <i>mark</i> in the catalog, which makes the
+ * planner move the node's replicas. The mark expires if the operator stops asking. Requests, marks and answers are
+ * valid for only one membership epoch of log 0, because in a later epoch the node's id may belong to a new node.
  */
 final class Removals
 {

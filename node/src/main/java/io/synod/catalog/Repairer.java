@@ -23,8 +23,8 @@ final class Repairer
     private final int nodeId;
     private final Salvage salvage;
     /**
-     * The logs whose replica was replaced. Each is replaced at most once per process, so that a failing disk does not
-     * cause endless copying.
+     * The logs whose replica was replaced. This happens at most once per log until the process restarts, so that a
+     * failing disk does not cause endless copying.
      */
     private final Set<Integer> replaced = new HashSet<>();
     private final Map<Integer, Long> settledNs = new HashMap<>();

@@ -119,9 +119,9 @@ public final class ReplicaCheck
 
     /**
      * Whether this node cannot get a current catalog by waiting, and so may be reported as ready after the timeout.
-     * This is never true of a voter that has lost its replica of the catalog, because it cannot know what else it has
-     * lost. It is true of a founder (initial voter) of a catalog that has not formed. The catalog forms only once all
-     * members have the option {@code namedLogs}, so a founder must not block their restarts.
+     * Returns false for a voter that has lost its replica of the catalog, because it cannot know what else it has lost.
+     * Returns true for a founder (initial voter) of a catalog that does not exist yet. The catalog is created only once
+     * all members have the option {@code namedLogs}, so a founder must not block their restarts.
      */
     private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
     {
@@ -169,7 +169,7 @@ public final class ReplicaCheck
 
     /**
      * Returns why the replica does not vote, or null if it votes. Also returns null if it voted until its state machine
-     * failed, because all replicas may have that same fault.
+     * failed, because all replicas might have that same fault.
      */
     private String problemOf(final CatalogEntry entry, final Replicas.Local local)
     {

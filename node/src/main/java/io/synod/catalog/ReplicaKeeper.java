@@ -91,7 +91,7 @@ final class ReplicaKeeper
 
     /**
      * Opens a replica as a founder (initial voter) of a new log. If this node's heap is full, it fails the log's
-     * creation instead, because a log cannot form without all its founders.
+     * creation instead, because the creation needs all founders.
      */
     private void found(final CatalogEntry entry, final List<Update> updates)
     {
@@ -118,15 +118,15 @@ final class ReplicaKeeper
     }
 
     /**
-     * Joins an existing log, or reports that the replica is missing or awaits admission. The node must not found the
-     * log, because that could form an empty log in its place.
+     * Joins an existing log, or reports that the replica is missing or awaits admission. The node must not open the
+     * replica as a founder, because that could create an empty log in place of the existing one.
      */
     private void join(
         final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
     {
         final boolean isMember = MemberSet.contains(entry.actual().members(), nodeId);
-        // Reopen a founder's replica to join if the log has formed without it. As a founder it asks only the other
-        // founders, and stops if they do not know it.
+        // Reopen a founder's replica to join if the log was created without it. As a founder it asks only the other
+        // founders for admission, and stops if they do not know it.
         final boolean isStranded = local != null && !local.isJoining() &&
             (local.fault() != null || entry.actual().epoch() > 1);
         if (isStranded || (local == null && joining.size() < MAX_JOINING && replicas.refusalOfReplica(false) == null))

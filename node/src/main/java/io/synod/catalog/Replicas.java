@@ -12,7 +12,7 @@ public interface Replicas
      * The state of a replica that has a directory.
      *
      * @param isBusy     whether it is being opened or deleted. The other components are then undefined.
-     * @param isJoining  whether it was opened to join its log, and not to found it.
+     * @param isJoining whether it was opened to join an existing log, and not as a founder of a new one.
      * @param founders the log's initial voters; undefined if the replica is joining.
      * @param membership the newest membership that it would still know after a crash; {@link LogMembership#NONE} until
      *                   it has founded the log or was admitted.
@@ -70,7 +70,7 @@ public interface Replicas
         return null;
     }
 
-    /** Opens a replica that forms its log together with all other founders. An existing directory is kept. */
+    /** Opens a replica that creates its log together with all other founders. An existing directory is kept. */
     void found(CatalogEntry entry, long founders);
 
     /** Opens a replica that asks all nodes for admission. An existing directory is kept. */

@@ -9,9 +9,7 @@ import io.synod.transport.keys.Grants;
 /** A command or a query of the catalog. */
 sealed interface Request
 {
-    /**
-     * Whether this command must wait until all members are upgraded, because release 0.1.0 would apply it differently.
-     */
+    /** Whether this command must wait until all members are upgraded, as release 0.1.0 would apply it differently. */
     default boolean needsUpgrade()
     {
         return this instanceof Alter || this instanceof OfRecovery;

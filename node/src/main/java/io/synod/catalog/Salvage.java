@@ -45,8 +45,8 @@ public interface Salvage
 
     /**
      * Continues a log from this node's replica alone. The replica is replaced with a new incarnation that has the same
-     * commands. It becomes the log's only member, with at least the given epoch. If an earlier call has already created
-     * that incarnation, it is only reopened. A failure stops the replica.
+     * commands. That incarnation is the log's only member, and its membership has at least the given epoch. If an
+     * earlier call has already created that incarnation, it is only reopened. A failure stops the replica.
      */
     void continueAlone(CatalogEntry entry, int epoch);
 }

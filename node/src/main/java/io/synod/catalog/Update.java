@@ -32,10 +32,7 @@ sealed interface Update
     {
     }
 
-    /**
-     * Adds a log whose replicas were restored from a backup. These updates occur only at the start of a restored
-     * cluster's catalog.
-     */
+    /** Adds a log that was restored from a backup. A restored cluster's catalog begins with these updates. */
     record Restored(int id, String name, LogOptions options, Placement placement) implements Update
     {
     }
@@ -52,8 +49,8 @@ sealed interface Update
 
     /**
      * Marks a node as draining, or clears that mark. A draining node is about to be removed, and must give up its
-     * replicas. The update has no effect if the node's mark has changed since the revision that the sender saw, or is
-     * from a later epoch.
+     * replicas. The update has no effect if the node's mark has changed since {@code revision}, or was set in a later
+     * epoch than {@code epoch}.
      *
      * @param epoch the epoch of the main log's membership from which the node is to be removed.
      */

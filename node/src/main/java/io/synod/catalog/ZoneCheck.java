@@ -61,10 +61,7 @@ public final class ZoneCheck
         });
     }
 
-    /**
-     * Returns the cause to report if this log is at risk. The catalog counts as wanting a replica on every voter of log
-     * 0.
-     */
+    /** Returns the cause to report if this log is at risk. The catalog wants a replica on every voter of log 0. */
     private ZoneRisk.Cause causeFor(final CatalogEntry entry)
     {
         final int wanted = entry.id() == Catalog.ID ? Long.SIZE : entry.options().replicas();

@@ -5,10 +5,9 @@
  *
  * <pre>
  *   CatalogClient --- create, drop ---&gt; CatalogMachine &lt;--- placements, reports --- CatalogAgent, on each node
- *                                            |                                       Planner  ReplicaKeeper  Mover
- *                                            |                                       Repairer  Recoverer
- *                                            \--- Catalog, the local copy ----------&gt;            |
- *                                                                                        Replicas  Salvage
+ *                                            |                                           ^
+ *                                            \--- Catalog, the local copy ---------------/
+ *   The agent's parts are Planner, ReplicaKeeper, Mover, Repairer and Recoverer. It acts through Replicas and Salvage.
  * </pre>
  *
  * May import: io.synod's interfaces, transport, and the core.

@@ -64,7 +64,7 @@ public final class AdminRequests implements AdminReplyInbox
     {
     }
 
-    /** The parts of a status that arrive as separate messages before it. */
+    /** The parts of a status that arrive as separate messages, before the status message itself. */
     private static final class StatusParts
     {
         private String addresses = "";
@@ -163,8 +163,8 @@ public final class AdminRequests implements AdminReplyInbox
             return false;
         }
         // An administrative client reconnects on each retry, because the member may have dropped the connection while
-        // the client was not polled. Other clients do not reconnect here. They must first check which cluster responds,
-        // so that they do not save a subscription's position in a cluster that has replaced theirs.
+        // the client was not polled. Other clients do not reconnect here. They must first check that the cluster has
+        // not been replaced, or they might save a subscription's position in the wrong cluster.
         final boolean connects = members.isAdministrator() && sentNs[memberId] != LONG_AGO;
         return (!connects || links.sendConnect(memberId)) && sender.send(links.outbox(memberId), nonce);
     }
@@ -186,10 +186,7 @@ public final class AdminRequests implements AdminReplyInbox
         return repliedNonce == nonce && isWaiting() && memberId <= Ballot.MAX_MEMBER_ID;
     }
 
-    /**
-     * Returns the status parts received so far from a member. If the reply is to an earlier request, returns a
-     * throwaway object.
-     */
+    /** Returns the status parts received so far from a member, or a throwaway object if the nonce is outdated. */
     private StatusParts partsOf(final int memberId, final long repliedNonce)
     {
         if (!isCurrent(memberId, repliedNonce))

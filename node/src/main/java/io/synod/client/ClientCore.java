@@ -211,8 +211,8 @@ public final class ClientCore extends MemberCore
 
     /**
      * Fails the oldest request or atomic append, because the current leader would not accept it. If any request was
-     * already sent in this session, the session is closed first, and the request fails in the next session. That is
-     * necessary because another leader may have stored the sent requests, and a session's request ids must have no
+     * already sent in this session, the session is closed first, and the request fails in the next session. The session
+     * must end because another leader might have stored the sent requests, and a session's request ids must have no
      * gaps.
      */
     private int refuseFirst(final long reason)

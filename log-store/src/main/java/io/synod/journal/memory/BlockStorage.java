@@ -301,7 +301,7 @@ public final class BlockStorage implements Storage
         names.get(name).loseSector(offset);
     }
 
-    /** Sets code to run during each fsync. That fsync writes the blocks as they were when it began. */
+    /** Sets code to run during each fsync. Changes that the code makes are not covered by that fsync. */
     public void whileForcing(final Runnable newWhileForcing)
     {
         whileForcing = newWhileForcing;

@@ -18,7 +18,7 @@ import static io.synod.journal.memory.BlockStorage.BLOCK_LENGTH;
 /** A file of a {@link BlockStorage}. It keeps two copies of the contents: the page cache's and the disk's. */
 final class Blocks implements Storage.NewFile
 {
-    /** The length of a file for which the directory had no free entry. */
+    /** The {@code length} of a file that could not be created because the directory was full. */
     static final int WITHOUT_NAME = -1;
 
     private static final int NOT_REUSED = -1;
@@ -140,9 +140,7 @@ final class Blocks implements Storage.NewFile
         return size;
     }
 
-    /**
-     * Simulates mapping beyond the end of the file. Java extends the file, and the storage then restores its length.
-     */
+    /** Simulates mapping beyond the end of the file: Java extends the file, and the storage cuts it back. */
     void mapBeyondEnd(final int mappedLength)
     {
         if (mappedLength > length)
