@@ -32,10 +32,7 @@ final class OutboxQueue
     final String target;
     /** The last acknowledged message, which is no longer part of the queue. */
     private volatile Item head;
-    /**
-     * The number of the last message that the courier may send. It lags behind the last message only while the outbox
-     * is paused.
-     */
+    /** The number of the last message that the courier may send. It lags behind {@link #tail} only during a pause. */
     private volatile long releasedThrough;
     private Item tail;
     private long bytes;

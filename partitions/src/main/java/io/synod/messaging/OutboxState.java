@@ -10,10 +10,7 @@ import io.synod.failure.Reason;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
-/**
- * The replicated state of a log's outbox: a queue for each target, and whether a {@link ConsistentCut} has paused
- * delivery.
- */
+/** The replicated state of an outbox: a queue per target, and whether a {@link ConsistentCut} has paused it. */
 final class OutboxState implements MessageOutbox
 {
     /** The maximum duration of a pause. It expires because the client that takes the cut may die. */
@@ -122,7 +119,7 @@ final class OutboxState implements MessageOutbox
 
     /**
      * Removes delivered messages, unless the outbox is paused. During a pause they are kept, because the target's
-     * backup may end before it received them. A restore must then find them in the outbox.
+     * backup may not include them. After a restore, the outbox must then deliver them again.
      */
     void acknowledge(final String target, final long through)
     {

@@ -52,8 +52,8 @@ final class ReplayedLog implements ReplicatedStateMachine
     /** The replayed state machine; null for a target of atomic appends, which has no outbox. */
     final MessagingWrapper wrapper;
     /**
-     * The number of the last acknowledged message, by target. After a {@link #scan}, the outbox cannot provide these
-     * numbers, because no application has put messages into it.
+     * The number of the last acknowledged message, by target. The outbox cannot provide these numbers after a {@link
+     * #scan}, which runs without the application and so leaves the outbox empty.
      */
     final Map<String, Long> acknowledged = new HashMap<>();
 

@@ -5,8 +5,7 @@ import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
- * Adjusts the options of a log that is restored under another name, if an {@link AtomicAppender} appends to the
- * original log.
+ * Adjusts the options of an {@link AtomicAppender}'s target log when that log is restored under another name.
  *
  * @hidden
  */
@@ -18,7 +17,7 @@ public final class TargetCopies
     {
     }
 
-    /** Returns the options for the copy. It remains readable, but receives nothing from the original's appender. */
+    /** Returns the options for the copy. The copy is readable, but receives nothing from the original's appender. */
     public static LogOptions detached(final LogOptions original)
     {
         return AtomicAppender.isTarget(original) ? original.withProperty(TargetMachine.DETACHED, "true") : original;

@@ -20,8 +20,8 @@ import io.synod.support.Causes;
 
 /**
  * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
- * The reader queries the {@link TargetMachine} about each command until it finds a valid one. From then on, it can
- * decide without queries, from the consecutive numbers that the appender gives its commands.
+ * The reader queries the {@link TargetMachine} about each command until it finds a valid one. It needs no queries after
+ * that, because the appender numbers its commands consecutively.
  */
 final class TargetReader implements CommandHandler
 {

@@ -21,9 +21,9 @@ import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * Repairs the offsets of consumer groups for {@code synod recover}. If a partition has lost its last records, an offset
- * may lie beyond the partition's end, and is moved back to that end. The group has processed every record that is left,
- * and new records reuse the lost sequences, so the group would otherwise skip the new records.
+ * Repairs the offsets of consumer groups for {@code synod recover}. If a partition has lost its last records, a group's
+ * offset may lie beyond the partition's end. New records reuse the lost sequences, so the group would skip them. Such
+ * an offset is moved back to the end, because the group has processed every record that is left.
  */
 final class GroupRepair
 {

@@ -73,8 +73,8 @@ public final class Assignment
     /**
      * Returns a number that is higher for each later assignment of this partition in this group. An external system can
      * reject a stalled consumer by keeping the highest token that it has seen. Tokens start again if the topic is
-     * dropped and created again (see {@link TopicInfo#id}), or if {@link Topics#repair} replaces the log that stores
-     * its consumer groups.
+     * dropped and created again (see {@link TopicInfo#id}), or if {@link Topics#repair} replaces {@link
+     * Topic#groupsLog}.
      *
      * @return at least 1; 0 for a consumer without a group.
      */
@@ -259,7 +259,7 @@ public final class Assignment
         isMoved = false;
     }
 
-    /** Moves the offset to this sequence, which may skip sequences that were not delivered. */
+    /** Moves the offset to this sequence, even if the sequences before it were not delivered. */
     void advanceTo(final long sequence)
     {
         offset.setRelease(offsetAt(sequence));

@@ -214,8 +214,8 @@ public final class ConsumerGroup
 
     /**
      * Creates the group by storing the start offsets of all partitions at once, so that they do not depend on when a
-     * consumer claims each partition. If the group exists, {@code start} does not apply to partitions that were added
-     * after the topic was created.
+     * consumer claims each partition. If the group exists, only the missing offsets of the topic's initial partitions
+     * are stored.
      */
     void createIfAbsent(final Start start) throws InterruptedException
     {

@@ -162,9 +162,9 @@ public final class ConsumerOptions
     }
 
     /**
-     * Sets the number of a listener's threads. The default is 1. Each partition has one thread at a time, so its
-     * records stay in order, but the handler and the {@link AssignmentListener} must be thread-safe. Each thread counts
-     * as a consumer of the group.
+     * Sets the number of threads that a {@link TopicListener} uses. The default is 1. Each partition has one thread at
+     * a time, so its records stay in order, but the handler and the {@link AssignmentListener} must be thread-safe.
+     * Each thread counts as a consumer of the group.
      *
      * @param count from 1 to 64.
      */

@@ -21,9 +21,7 @@ import io.synod.topics.format.GroupOffset;
  */
 final class Consumers
 {
-    /**
-     * How long the JVM's exit waits for running handlers. {@link io.synod.node.AtExit} gives up at about the same time.
-     */
+    /** How long the JVM's exit waits for running handlers. {@link io.synod.node.AtExit} has a similar timeout. */
     private static final long EXIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private Consumers()
@@ -68,7 +66,7 @@ final class Consumers
         }
     }
 
-    /** Returns the start offsets. The beginning needs no lookup, so it works even if a partition has no leader. */
+    /** Returns the start offsets. {@link Start#beginning} needs no lookup, so it works for leaderless partitions. */
     private static List<GroupOffset> offsetsOf(final Topic topic, final Start start) throws InterruptedException
     {
         return start.kind() != Start.Kind.BEGINNING ? topic.offsetsOf(topic.allPartitions(), start) :

@@ -11,10 +11,7 @@ import io.synod.SynodException;
 /** How records reach the application. A handler of single records gets batches of one. */
 record Delivery<T>(Codec<T> codec, int maxBatch, Consumer<List<TopicRecord<T>>> handler)
 {
-    /**
-     * Thrown by a handler to make the poll fail with this exception's cause. No record is at fault, so the error policy
-     * does not apply.
-     */
+    /** Thrown by a handler when no record is at fault. The poll fails with the cause, bypassing the error policy. */
     static final class Aborted extends RuntimeException
     {
         private static final long serialVersionUID = 1;

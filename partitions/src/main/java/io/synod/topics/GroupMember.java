@@ -251,8 +251,8 @@ final class GroupMember
     }
 
     /**
-     * Returns the operation that starts partitions at their first record if they were added after the topic's creation
-     * and have no offset. A group that was created while they were being added has no offsets for them.
+     * Returns the operation that sets the missing offsets of added partitions to their first records. An offset is
+     * missing if the group was created while the partition was being added to the topic.
      */
     private Stream<Op> startAdded(final List<Integer> partitions)
     {

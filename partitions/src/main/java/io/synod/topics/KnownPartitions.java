@@ -23,9 +23,9 @@ import io.synod.failure.SynodFailure;
 import io.synod.topics.format.TopicLogs;
 
 /**
- * The partitions of an open topic. To notice added partitions, calls that use the topic look up partition 0 in the
- * catalog every few seconds; that log's options contain the partition count. This needs no thread, and does not wake
- * the topic's logs. Thread-safe.
+ * The partitions of an open topic. The options of partition 0's log contain the partition count. To notice added
+ * partitions, calls that use the topic look up that log in the catalog every few seconds. This needs no thread, and
+ * does not wake the topic's logs. Thread-safe.
  */
 final class KnownPartitions
 {
@@ -156,10 +156,7 @@ final class KnownPartitions
         }
     }
 
-    /**
-     * Starts a lookup immediately. If the topic was dropped, nothing changes here; requests to its logs will fail
-     * instead.
-     */
+    /** Starts a lookup at once. If the topic was dropped, the state is kept, and requests to its logs will fail. */
     CompletableFuture<Void> refresh()
     {
         final long askedNs = clock.nanoTime();

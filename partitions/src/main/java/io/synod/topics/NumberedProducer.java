@@ -62,8 +62,7 @@ public final class NumberedProducer<T> implements AutoCloseable
     static <T> NumberedProducer<T> open(final Topic topic, final String name, final Producer<T> encoder)
         throws InterruptedException
     {
-        // Check the permission to read the topic now. A missing permission would otherwise be noticed only after the
-        // first crash.
+        // Check the read permission now. Its absence would otherwise be noticed only after the first crash.
         topic.await(topic.partitionLog(0)::endSequence, "read the " + topic + " for a numbered producer");
         final PartitionProducers partitions = new PartitionProducers(topic, name);
         try
@@ -149,8 +148,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     /**
      * Returns the mark (the {@code synod.number} header) for a record, which includes the partition count to hash with.
      * A number that may have been sent before must go to the same partition again. New numbers start to use added
-     * partitions only when all earlier numbers are stored. So the mark with the highest number gives the partition
-     * count for every number that may be resent.
+     * partitions only when all earlier numbers are stored. So every number that may be resent uses the partition count
+     * in {@link #highest}.
      */
     private ProducerMark markOf(final long number) throws InterruptedException
     {

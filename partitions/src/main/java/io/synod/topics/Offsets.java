@@ -19,9 +19,7 @@ record Offsets(Store store, GroupKeys keys)
 {
     private record Update(Assignment assignment, Optional<GroupOffset> offset, Optional<Assignment.Errors> errors)
     {
-        /**
-         * Reads the errors after the caller has read the offset, so that they cover every record before that offset.
-         */
+        /** Reads the errors after the caller has read the offset, so that they cover all earlier records. */
         static Update of(final Assignment assignment, final GroupOffset offset)
         {
             return new Update(assignment, Optional.ofNullable(offset), assignment.unstoredErrors());

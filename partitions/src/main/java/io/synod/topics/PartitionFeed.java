@@ -112,7 +112,7 @@ final class PartitionFeed implements CommandHandler
         }
     }
 
-    /** Reads commands up to a byte limit, because an embedded member could otherwise load a whole backlog at once. */
+    /** Reads commands up to a byte limit. On an embedded member, one poll could otherwise load a whole backlog. */
     private int read(final int limit)
     {
         fetchedBytes = 0;

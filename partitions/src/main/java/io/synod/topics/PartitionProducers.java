@@ -143,8 +143,7 @@ final class PartitionProducers
         {
             return ProducerMark.NONE;
         }
-        // Find the last record by resending its number: a duplicate appends nothing, and returns the sequence of the
-        // original.
+        // Find the last record by resending its number. A duplicate appends nothing and returns the record's sequence.
         final long sequence = await(state.producer.append(state.commands, new byte[0]));
         final List<RecordFormat> records = new ArrayList<>();
         try (Subscription reader = topic.partitionLog(partition).subscribe(sequence,

@@ -42,8 +42,8 @@ final class Readers<T>
     private boolean isInCallback;
     private int lastPolled;
     /**
-     * The next partition that this consumer takes on, once it exists. Used only without a group, where the partitions
-     * are assigned to a listener's threads round-robin.
+     * The next partition that this consumer will assign to itself, once that partition exists. Used only without a
+     * group, where the partitions are assigned to a listener's threads round-robin.
      */
     private int nextPartition;
 
@@ -201,10 +201,7 @@ final class Readers<T>
         readers.forEach(PartitionReader::settle);
     }
 
-    /**
-     * The assignments that have a dead letter in flight. If one were released now, its next owner would send the dead
-     * letter again.
-     */
+    /** The assignments with a dead letter in flight. Releasing one would make its next owner resend the letter. */
     Set<Assignment> unsettled()
     {
         return readers.stream().filter(reader -> reader.deadLetter().isPresent()).map(PartitionReader::assignment)

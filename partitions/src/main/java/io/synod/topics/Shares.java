@@ -21,7 +21,7 @@ import io.synod.topics.format.GroupKeys;
  */
 final class Shares
 {
-    /** The value that stands for the owner of an unowned partition. */
+    /** Marks a partition that has no owner. */
     static final long NO_OWNER = 0;
 
     private Shares()
@@ -30,8 +30,7 @@ final class Shares
 
     /**
      * Returns the lease ids that identify a group's consumers, in an order that differs for each topic and group
-     * (rendezvous hashing). So an application with many small topics does not have all of them assigned to the same
-     * instance.
+     * (rendezvous hashing). This spreads many small topics across an application's instances.
      * <p>
      * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
      * all consumers rank by age while the group includes a consumer of that release.

@@ -100,9 +100,9 @@ public final class Topic implements DeadLetter.Target
     }
 
     /**
-     * Opens a producer with a stable name, which drops the records that an application resends after a crash. It fences
-     * the instance that had the name before. It needs the right to read as well as to produce, because it reads its
-     * last record in each partition. The members must run release 0.2.0 or later.
+     * Opens a producer with a stable name, so that records resent after a crash are dropped as duplicates. Opening it
+     * fences the previous producer of that name. The client needs the right to read as well as to produce, because the
+     * producer reads its last record in each partition. The members must run release 0.2.0 or later.
      *
      * @param name  1 to 128 printable ASCII characters without spaces.
      * @param codec encodes the values.
@@ -380,7 +380,7 @@ public final class Topic implements DeadLetter.Target
     {
         try (Subscription lookup = partitionLog(partition).subscribe(time, Topic::ignore))
         {
-            // A time before the oldest retained record is reported as 1.
+            // The lookup returns 1 if the time is before the oldest retained record.
             return lookup.nextSequence() == 1 ? GroupKeys.BEGINNING : lookup.nextSequence();
         }
     }

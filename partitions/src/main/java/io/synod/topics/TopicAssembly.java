@@ -82,10 +82,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
                 isUnfinished ? createMissing(parts).thenCompose(created -> confirmWhole()) : confirmWhole()));
     }
 
-    /**
-     * Lists the logs again, and fails if any is missing. Another client may have finished the creation during or after
-     * the first listing.
-     */
+    /** Lists the logs again, as another client may have just finished the creation. Fails if a log is missing. */
     private CompletableFuture<TopicParts> confirmWhole()
     {
         return listExisting().thenApply(parts ->

@@ -42,10 +42,7 @@ import io.synod.failure.Reason;
  */
 public final class TopicConsumer implements AutoCloseable
 {
-    /**
-     * Limits each sleep, because nothing wakes the polling thread when a rejected claim of a partition is due for a
-     * retry.
-     */
+    /** Limits each sleep, because nothing wakes the polling thread when it is time to retry a partition's claim. */
     private static final long MAX_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** A close waits this long for dead letters to be acknowledged, so that the next owner does not send them again. */
     private static final long DEAD_LETTERS_MS = 1000;
@@ -57,7 +54,7 @@ public final class TopicConsumer implements AutoCloseable
     /** Held while the consumer works, but not while it sleeps. */
     private final ReentrantLock lock = new ReentrantLock();
     private boolean isReleased;
-    /** Unregisters this consumer from the client, which would otherwise close it. */
+    /** Cancels the registration that makes the client close this consumer. */
     private volatile Runnable detach = () -> {};
 
     private TopicConsumer(final Topic topic, final Readers<?> readers, final GroupMember member)
@@ -67,10 +64,7 @@ public final class TopicConsumer implements AutoCloseable
         this.member = member;
     }
 
-    /**
-     * Opens a consumer, and registers it so that closing the client closes the consumer first. {@code member} is null
-     * if the consumer has no group.
-     */
+    /** Opens a consumer. Closing the client will close the consumer first. {@code member} is null without a group. */
     static TopicConsumer open(final Topic topic, final Readers<?> readers, final GroupMember member)
     {
         final TopicConsumer consumer = new TopicConsumer(topic, readers, member);

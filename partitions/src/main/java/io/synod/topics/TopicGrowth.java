@@ -35,8 +35,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             }
             final CompletableFuture<?> grown =
                 wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
-            // Set the groups' offsets for the added partitions again, because more groups may have been created
-            // meanwhile.
+            // Start the groups on the added partitions again, because more groups may have been created meanwhile.
             return grown.thenCompose(done -> startGroups(parts));
         }).thenCompose(started -> new TopicSettings(assembly).align());
     }

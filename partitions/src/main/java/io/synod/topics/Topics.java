@@ -241,7 +241,7 @@ public final class Topics
         return new TopicAssembly(logs, new TopicLogs(name)).repair();
     }
 
-    /** Lists the topics that lack a log, among those that the caller's credentials can reach. */
+    /** Lists the topics that lack a log, among those that the caller's credentials grant access to. */
     public CompletableFuture<List<TopicGap>> gaps()
     {
         return logs.list("").thenCompose(all -> Futures.all(TopicParts.allIn(all).stream()
@@ -276,7 +276,7 @@ public final class Topics
     }
 
     /**
-     * Like {@link #groups(String, Duration)}, for one group. It needs only that group's credentials.
+     * Like {@link #groups(String, Duration)}, for one group. It needs rights only for that group.
      *
      * @return empty if there is no such group.
      */
@@ -296,7 +296,7 @@ public final class Topics
             partition -> PartitionEnd.find(logs, names.partition(partition), timeout))));
     }
 
-    /** Lists the topics that the caller's credentials can reach, in the order of their names. See {@link #gaps}. */
+    /** Lists the topics that the caller has access to, in the order of their names. See also {@link #gaps}. */
     public CompletableFuture<List<TopicInfo>> list()
     {
         return logs.list("").thenApply(all -> all.stream()

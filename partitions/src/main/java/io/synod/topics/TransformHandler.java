@@ -18,10 +18,7 @@ import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.support.Causes;
 
-/**
- * Runs a {@link Transformer} as the handler of a listener. Each call of the handler returns when the outputs of a batch
- * are committed.
- */
+/** Runs a {@link Transformer} as a listener's handler. A call returns once its outputs are committed. */
 final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
 {
     /**
@@ -116,9 +113,9 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     }
 
     /**
-     * Returns the exception that stops the listener. This is normally a {@link Delivery.Aborted}. But the appender may
-     * belong to another client, and if only that client was closed, an abort would be mistaken for a normal close of
-     * the listener. The failure itself is then returned, and stops the listener under every error policy.
+     * Returns the exception that stops the listener, normally a {@link Delivery.Aborted}. The appender may belong to a
+     * different client than the listener. If only the appender's client was closed, an abort would be mistaken for a
+     * normal close of the listener. The failure itself is then returned, which is fatal under every error policy.
      */
     private RuntimeException stopFor(final SynodException failure)
     {

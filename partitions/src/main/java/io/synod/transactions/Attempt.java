@@ -49,7 +49,7 @@ final class Attempt extends Reads implements AsyncTransaction
         lostLogs = client.lostLogs();
     }
 
-    /** Returns whether the caller is part of a transaction's function. */
+    /** Returns whether this thread is running a transaction's function. */
     static boolean isInFunction()
     {
         final Attempt current = CURRENT.get();

@@ -25,8 +25,8 @@ final class Commit
     private final StoreClient client;
     private final Stamp id;
     /**
-     * True once the client has had to ask for the outcome. The commit command may then still arrive, so the coordinator
-     * must keep its record of the outcome.
+     * True once the client has had to ask for the outcome. The commit command may then still be on its way, so the
+     * coordinator must keep its record of the outcome.
      */
     private volatile boolean wasInDoubt;
 

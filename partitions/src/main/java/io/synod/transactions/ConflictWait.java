@@ -58,8 +58,8 @@ final class ConflictWait
             {
                 if (verdicts.contains(Verdict.STUCK))
                 {
-                    // Release the claims while waiting. Otherwise a partition without a quorum would, through these
-                    // claims, also block keys that it has not locked.
+                    // A lock is stuck, probably because a partition has no quorum. Release the claims while waiting, or
+                    // they would also block keys that are not locked.
                     release(List.of());
                     return client.environment.after(STUCK_PAUSE_NS).thenApply(due -> null);
                 }

@@ -5,8 +5,8 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 
 /**
- * Signals that a store, or one of its partitions, is gone. No other partition has its keys, as it would if a restore
- * had merely undone a split.
+ * Signals that a store, or one of its partitions, is gone with its keys. A partition that is missing because a restore
+ * undid a split is not a gap, because another partition has its keys.
  */
 final class GapException extends SynodException
 {

@@ -69,9 +69,7 @@ final class PartitionLink
         return lostLogs.get();
     }
 
-    /**
-     * Records that the client knows an outcome. The next commit lets the partition delete its record of the outcome.
-     */
+    /** Records that the client knows an outcome. The next commit lets the partition forget that outcome. */
     void onSeen(final Stamp id)
     {
         seen.add(id);
@@ -158,8 +156,8 @@ final class PartitionLink
     }
 
     /**
-     * Opens the log, and then checks in the catalog that it is a partition. This order ensures that the check never
-     * sees an older log of the same name than the one that was opened.
+     * Opens the log, and then checks in the catalog that it is a partition. In the reverse order, the check could see
+     * an older log of the same name.
      */
     private CompletableFuture<OrderedLog> open()
     {

@@ -32,9 +32,9 @@ final class SnapshotCut
     private final Map<Integer, Long> revisions = new HashMap<>();
 
     /**
-     * Computes the cut. The candidates are the transactions that the first reports may have seen in only some of their
-     * partitions. Each partition's {@code last} report must list every candidate that the partition has committed since
-     * its {@code first} report.
+     * Computes the cut. The candidates are the transactions that, at the time of the first reports, may have been
+     * applied in only some of their partitions. Each partition's {@code last} report must list every candidate that the
+     * partition has committed since its {@code first} report.
      */
     SnapshotCut(final Map<Integer, Progress> first, final Map<Integer, Progress> last, final Set<Stamp> candidates)
     {

@@ -49,10 +49,7 @@ final class SnapshotOpening
         this.isAbandoned = isAbandoned;
     }
 
-    /**
-     * Opens a snapshot, and retries after a split, a restore or a transient failure. The result is empty if the read is
-     * abandoned.
-     */
+    /** Opens a snapshot; empty if the read is abandoned. Retries after a split, a restore or a transient failure. */
     static CompletableFuture<Optional<Snapshot>> open(final StoreClient client, final BooleanSupplier isAbandoned)
     {
         return StoreClient.repeat(tries -> new SnapshotOpening(client, isAbandoned).tryOpen(tries)

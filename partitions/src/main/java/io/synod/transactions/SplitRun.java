@@ -43,10 +43,7 @@ final class SplitRun
         return result;
     }
 
-    /**
-     * Drops the target unless it has keys. It can have keys if it received an offer that was meant for an earlier log
-     * of the same name.
-     */
+    /** Drops the target unless it has keys. It can have keys from an offer meant for an older log of its name. */
     private CompletableFuture<Void> dropUnusedTarget()
     {
         return client.describe(client.link(target), result::isDone).thenCompose(found ->
@@ -74,12 +71,11 @@ final class SplitRun
             }
             if (wasOffered && found.splitTarget() == target)
             {
-                // Check that the target still exists. If a restore or an operator has removed it, the owner would wait
-                // forever for its response.
+                // Check that the target still exists. If a restore or an operator has removed the target, the owner
+                // would wait for it forever.
                 return client.describe(client.link(target), result::isDone).thenApply(waiting -> false);
             }
-            // Do not use a target that has the owner's number. After a restore, another split may have reused that
-            // number.
+            // After a restore, another split may have reused the target's number for the owner. Skip such a target.
             final boolean hasTarget = target != Wire.NOBODY && target != owner.number && !wasOffered;
             return new GapCheck(client).checkTarget(owner, found, result::isDone)
                 .thenCompose(whole -> (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false));

@@ -159,8 +159,8 @@ final class StoreClient
 
     /**
      * Fails unless all members support range deletes and adds. Only the client can check this. A leader of release
-     * 0.1.0 would append the command although only upgraded replicas can apply it, and a coordinator does not know its
-     * participants' releases.
+     * 0.1.0 would append a command that only upgraded replicas can apply. A coordinator does not know its participants'
+     * releases.
      */
     CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
     {

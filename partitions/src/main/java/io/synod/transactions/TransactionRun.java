@@ -24,9 +24,9 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Runs a transaction's attempts until one commits or the transaction fails. Each stage starts the next, on the thread
- * that completed it. Only {@link #stop} runs concurrently with the stages, so the lock need only guard whether a commit
- * is in doubt (sent, but with no known outcome).
+ * Runs a transaction's attempts until one commits or the transaction fails. The thread that completes a stage also
+ * starts the next one. Only {@link #stop} runs concurrently with the stages, so the lock need only guard whether a
+ * commit is in doubt (sent, but with no known outcome).
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 final class TransactionRun<T> extends Run<T>

@@ -8,9 +8,9 @@ import io.synod.store.KeyValue;
 import io.synod.store.Store;
 
 /**
- * The writes of a transaction. They stay in the client until it commits, and its own reads see them. Keys have from 1
- * to {@link Store#MAX_KEY_LENGTH} bytes; other lengths cause an {@link IllegalArgumentException}. The transaction
- * aborts if a write makes it exceed {@link PartitionedStore#MAX_TRANSACTION_LENGTH}.
+ * The writes of a transaction. They stay in the client until the commit, and the transaction's own reads see them. Keys
+ * have from 1 to {@link Store#MAX_KEY_LENGTH} bytes; other lengths cause an {@link IllegalArgumentException}. The
+ * transaction aborts if a write makes it exceed {@link PartitionedStore#MAX_TRANSACTION_LENGTH}.
  */
 public interface TransactionWrites
 {

@@ -19,12 +19,9 @@ public interface LogCopy
     /** The sequence of the last stored command, not counting those added by {@link #append}; 0 if there is none. */
     long lastSequence();
 
-    /** Applies a snapshot and the later commands to a new state machine. Omits those added by {@link #append}. */
+    /** Applies a snapshot and the later commands, except those added by {@link #append}, to a new state machine. */
     void replay(ReplicatedStateMachine machine);
 
-    /**
-     * Adds a command to the end of the copy. Every restored replica applies it before any new entry of the recovered
-     * cluster.
-     */
+    /** Adds a command to the copy's end. Each restored replica applies it before the recovered cluster's entries. */
     void append(byte[] command);
 }

@@ -26,8 +26,8 @@ import io.synod.support.Names;
  * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
  * live/GROUP/kafka              the {@link KafkaMembers}; leased by their coordinator. Keeps native consumers out
  * </pre>
- * Release 0.1.0 reads and writes only the offset's own key. So the position in the {@code /at} key is valid only if
- * both keys have the same revision.
+ * Release 0.1.0 reads and writes only the offset's own key. So the {@code /at} key is valid only if it has the same
+ * revision as the offset's key.
  */
 public record GroupKeys(String group)
 {

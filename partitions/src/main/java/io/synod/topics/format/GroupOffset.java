@@ -15,8 +15,8 @@ import io.synod.LogPosition;
 public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAhead)
 {
     /**
-     * The log id that invalidates an offset without a log id when its partition is lost. It is the id of the main log,
-     * so it matches no partition.
+     * The log id that is stored to invalidate an offset of release 0.1.0 when the offset's partition is lost. It is the
+     * id of the main log, so it matches no partition.
      */
     public static final int LOST_LOG = 0;
 

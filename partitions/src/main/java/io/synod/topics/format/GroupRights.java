@@ -14,8 +14,8 @@ public final class GroupRights
     }
 
     /**
-     * Returns the key prefixes that contain a subfolder for each group, in the store of a log {@code TOPIC/groups}.
-     * Only the keys of live consumers have leases.
+     * Returns the folders in the store of a log {@code TOPIC/groups}. Each has a subfolder per group. {@link
+     * GroupKeys#LIVE} comes first, because a client can end only the leases of keys in the first folder.
      */
     public static KeyFolders foldersOf(final String logName)
     {

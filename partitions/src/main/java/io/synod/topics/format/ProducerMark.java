@@ -12,8 +12,7 @@ import java.util.regex.Pattern;
  *
  * @param number     the application's number.
  * @param partitions the number of partitions among which the producer divides its records.
- * @param since      the first number that was sent with this partition count. All earlier numbers were acknowledged by
- *                   then.
+ * @param since      the first number sent with this partition count. All earlier numbers were acknowledged by then.
  */
 public record ProducerMark(long number, int partitions, long since)
 {

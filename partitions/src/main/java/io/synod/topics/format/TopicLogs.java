@@ -214,8 +214,8 @@ public record TopicLogs(String topic)
     }
 
     /**
-     * Whether the log is under this topic's name and has the topic id property, as all its logs do except the original
-     * partition 0. The log may also remain from an earlier topic with the same name.
+     * Whether the log is under this topic's name and has the topic id property. All of a topic's logs have it, except
+     * the original partition 0. The result is also true for the remains of an earlier topic with the same name.
      */
     public boolean isOther(final LogInfo log)
     {

@@ -8,10 +8,7 @@ import io.synod.store.StoreMachine;
 import io.synod.topics.format.GroupRights;
 import io.synod.topics.format.TopicLogs;
 
-/**
- * Creates the state machine of the log that holds a topic's consumer groups. It is a key-value store, and the log's
- * leader also reports the lag of each group.
- */
+/** Creates the key-value store for a topic's consumer groups. Its log's leader also reports each group's lag. */
 public final class GroupsKind implements MachineKind
 {
     /** The store's history is small, because only the watches of running consumers read old revisions. */

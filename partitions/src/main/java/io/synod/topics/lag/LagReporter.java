@@ -84,10 +84,7 @@ final class LagReporter
         }
     }
 
-    /**
-     * Reads the groups locally, so that an idle log stays idle. The store need not be closed, because it has no watches
-     * or leases.
-     */
+    /** Reads the groups locally, so that an idle log stays idle. The store has no watches or leases to close. */
     private CompletableFuture<StoredGroups> readGroups(final OrderedLog log)
     {
         return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL);

@@ -91,8 +91,8 @@ final class Coordinator
     }
 
     /**
-     * Handles a vote. A vote that arrives after an abort needs no reply, because the abort was sent after the prepare,
-     * and reaches the participant after it.
+     * Handles a vote. A vote that arrives after an abort needs no reply, because the participant receives the abort
+     * after the prepare anyway.
      */
     void onVote(final int from, final Stamp id, final Verdict vote)
     {

@@ -109,8 +109,8 @@ final class KeyHistory
 
     /**
      * Returns a key as a snapshot read sees it; null if the key does not exist in the snapshot. The snapshot may
-     * include a change to the key but omit an earlier one. The two transactions then held their locks at the same time,
-     * which is possible only if both changes are adds (increments).
+     * include a change to the key but omit an earlier one. The transactions that made the two changes then held their
+     * locks at the same time, which is possible only if both changes are adds (increments).
      */
     static KeyValue at(final Version newest, final ReadPoint point)
     {

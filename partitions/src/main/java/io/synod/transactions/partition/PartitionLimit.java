@@ -116,10 +116,7 @@ final class PartitionLimit extends ShareLimit
             " ...'", refusals);
     }
 
-    /**
-     * Checks the client's rights for every partition of a commit, because the coordinator forwards the parts with a
-     * member's rights.
-     */
+    /** Checks the client's rights for each part of a commit, since the parts are forwarded with a member's rights. */
     private boolean mayWriteToAll(final Predicate<String> targets, final FieldReader commit)
     {
         try

@@ -38,10 +38,7 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /**
-     * The maximum number of locks and claims for {@link #isShort} to consider a command quick to apply. A command
-     * compares its keys with every lock and claim.
-     */
+    /** {@link #isShort} is false above this many locks and claims, because a command is compared with all of them. */
     private static final int MAX_SHORT_SEARCH = 128;
 
     final LockTable locks = new LockTable();
