@@ -10,8 +10,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Maps the numbers of a producer's latest commands to their sequences in the log, and keeps the last number. The
- * mapping is stored as runs in which both the number and the sequence increase by one, so an atomic append takes at
- * most one run.
+ * mapping is stored as runs: ranges of commands with consecutive numbers and consecutive sequences. So an atomic append
+ * needs at most one run.
  */
 public final class RecentSequences
 {
@@ -76,10 +76,7 @@ public final class RecentSequences
         runCount++;
     }
 
-    /**
-     * Returns the sequence of the command with this number, or {@link #UNKNOWN}. The number must not exceed
-     * {@link #lastNumber}.
-     */
+    /** Returns a command's sequence, or {@link #UNKNOWN}. The number must not exceed {@link #lastNumber}. */
     public long sequenceOf(final long number)
     {
         int run = runCount - 1;

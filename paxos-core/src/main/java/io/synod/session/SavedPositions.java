@@ -31,10 +31,7 @@ public final class SavedPositions
         private long nextSequence;
         private long timeNs;
         private String owner = "";
-        /**
-         * The name's hash for an {@link OwnerRecord}; computed lazily, because only clusters with credentials have
-         * owners.
-         */
+        /** The name's hash for an {@link OwnerRecord}. Computed lazily, as only clusters with credentials use it. */
         private byte[] key;
 
         private Saved(final DirectBuffer from, final int offset, final int length)
@@ -141,10 +138,7 @@ public final class SavedPositions
         return i < 0;
     }
 
-    /**
-     * Like {@link #find}, but for the lowest name that is greater than {@code after}. Pass the empty name to get the
-     * first.
-     */
+    /** Like {@link #find}, but finds the lowest name above {@code after}. Pass an empty name to get the first. */
     public int findNext(final DirectBuffer after)
     {
         int found = NOT_FOUND;

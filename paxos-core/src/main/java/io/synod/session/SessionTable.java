@@ -110,7 +110,7 @@ public final class SessionTable
         return ids[bucket];
     }
 
-    /** The request id that a session must use next, from 1, or {@link Proposal#SESSION_UNKNOWN}. */
+    /** A session's next request id, which starts at 1; or {@link Proposal#SESSION_UNKNOWN}. */
     public long expectedRequestId(final long sessionId)
     {
         final int i = find(sessionId);
@@ -399,7 +399,7 @@ public final class SessionTable
         }
     }
 
-    /** Closes a session if it is still open: the log can contain both its owner's close and its expiry. */
+    /** Closes a session if it is still open: the log can close it twice, at its owner's request and on expiry. */
     private void close(final long sessionId, final long timeNs)
     {
         int vacant = find(sessionId);

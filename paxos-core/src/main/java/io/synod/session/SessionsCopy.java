@@ -68,9 +68,7 @@ public final class SessionsCopy
         return nextBucket == isPending.length;
     }
 
-    /**
-     * Returns the encoded copy, which {@link SessionTable#load} reads. It is complete once {@link #step} returns true.
-     */
+    /** Returns the encoded copy for {@link SessionTable#load}. It is complete once {@link #step} returns true. */
     public UnsafeBuffer buffer()
     {
         return buffer;

@@ -25,9 +25,7 @@ final class Decision<S, I, O>
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
-    /**
-     * The frontier before each recent event, oldest first. Recorded only while the search has dropped no configuration.
-     */
+    /** The frontier before each recent event, oldest first. Recording stops once the search drops a configuration. */
     private final Deque<Frontier<S>> complete = new ArrayDeque<>();
     private int completeLimit;
 
@@ -74,10 +72,7 @@ final class Decision<S, I, O>
         }
     }
 
-    /**
-     * Explains why there is no valid order: omits as many operations as possible while the history stays
-     * non-linearizable.
-     */
+    /** Explains why there is no valid order, by finding a minimal set of operations that contradict each other. */
     Verdict<I, O> explain(final String ofKey)
     {
         final int from = completeLimit - complete.size() + 1;

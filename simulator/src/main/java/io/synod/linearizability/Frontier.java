@@ -9,8 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * The configurations that are possible at one point in a history. A configuration is omitted if another one {@link
- * Configuration#covers covers} it, that is, makes it redundant.
+ * The configurations that are possible at one point in a history, without {@link Configuration#covers redundant} ones.
  */
 final class Frontier<S>
 {

@@ -71,9 +71,7 @@ public final class History<I, O>
             }
         }
 
-        /**
-         * Removes the operation from the history. Call this only if it certainly did not take effect and never will.
-         */
+        /** Removes the operation from the history. Call this only if it certainly has no effect, now or later. */
         public synchronized void withdraw()
         {
             isWithdrawn = true;

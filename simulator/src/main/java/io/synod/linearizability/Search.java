@@ -13,8 +13,8 @@ import java.util.concurrent.CancellationException;
  * <p>
  * The search over orders of operations is from Wing and Gong ("Testing and Verifying Concurrent Objects", 1993). Lowe
  * ("Testing for linearizability", 2017) added caching of configurations, and applies operations only when a return
- * needs them. This class adds <i>free</i> operations, which may or may not have taken effect. With them, one
- * configuration stands for many.
+ * needs them. This class adds <i>free</i> operations, which may or may not have taken effect, so that one configuration
+ * stands for many.
  */
 final class Search<S, I, O>
 {
@@ -196,8 +196,8 @@ final class Search<S, I, O>
     }
 
     /**
-     * Whether applying a free operation would enable another operation to do something that it cannot do now. If not,
-     * the search need not apply the free operation first.
+     * Whether applying the slot's free operation first would let another operation do something that is impossible in
+     * {@code before}. If not, the search need not try that order.
      */
     private boolean isNeeded(final Configuration<S> before, final int slot)
     {
@@ -242,9 +242,9 @@ final class Search<S, I, O>
 
     /**
      * Marks each hidden operation as free. An operation is hidden if it could have happened right before the slot's
-     * operation without changing that operation's resulting state or response. Free operations must be possible in any
-     * combination, in the order in which they are found here. So a hidden operation must lead to the same state whether
-     * or not other hidden operations precede it.
+     * operation without changing that operation's resulting state or response. Any subset of the free operations must
+     * be a valid sequence, in the order in which this method finds them. So a hidden operation must lead to the same
+     * state whether or not other hidden operations precede it.
      */
     private Configuration<S> freeHidden(final Configuration<S> before, final int slot, final Configuration<S> after)
     {

@@ -126,8 +126,8 @@ final class StateGraph<S, I, O>
     }
 
     /**
-     * Finds the unanswered operations that change the state {@code after}, and may have a different effect in the state
-     * {@code before}. Their slots form a bit set, of which this returns the 64-bit word at index {@code word}.
+     * Finds the unanswered operations that change the state {@code after} and that might lead to a different state if
+     * applied to {@code before}. Their slots form a bit set. Returns its 64-bit word at index {@code word}.
      */
     long dependentEffects(final StateNode<S> before, final StateNode<S> after, final int word)
     {

@@ -33,10 +33,7 @@ final class Timeline<I, O>
         twins = findTwins();
     }
 
-    /**
-     * Sorts the events by time. With equal timestamps, calls come before returns, so that such operations count as
-     * concurrent.
-     */
+    /** Sorts the events by time. In a tie, calls precede returns, so that the operations count as concurrent. */
     private static <I, O> int[] eventsOf(final List<Operation<I, O>> operations)
     {
         final Comparator<Integer> byTime = Comparator.comparingLong(event ->

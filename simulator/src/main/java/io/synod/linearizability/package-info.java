@@ -4,7 +4,7 @@
  * <pre>
  *   History --&gt; Linearizability --for each key--&gt; Decision --&gt; Search: all currently possible configurations
  *                                                    |
- *                                                    +--&gt; Verdict, with a contradiction if none is left
+ *                                                    +--&gt; Verdict: a contradiction if no configuration is left
  * </pre>
  * May import: nothing of Synod.
  */

@@ -17,7 +17,7 @@ import io.synod.protocol.Ballot;
  */
 final class CutLinks
 {
-    /** The id that stands for all clients as one party (end) of a link. Any other party is a member id. */
+    /** The party id that all clients share. A party is one end of a link; a member's party id is its member id. */
     static final int CLIENTS = Ballot.MAX_MEMBER_ID + 1;
 
     private static final int PARTIES = CLIENTS + 1;

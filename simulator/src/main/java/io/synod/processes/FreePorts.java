@@ -15,9 +15,7 @@ public final class FreePorts
     {
     }
 
-    /**
-     * Returns the given number of distinct ports that are currently free. They are not reserved, so use them promptly.
-     */
+    /** Returns distinct ports that are currently free. They are not reserved, so use them promptly. */
     public static List<Integer> find(final int count)
     {
         final List<Integer> found = IntStream.of(LoopbackPorts.find(count)).boxed().toList();

@@ -23,8 +23,7 @@ import io.synod.transport.aeron.ReceiveEndpoint;
 import io.synod.transport.aeron.SendEndpoint;
 
 /**
- * Replaces the sockets of a member's Aeron media driver with ones that drop all datagrams on links that the test has
- * cut.
+ * Replaces the sockets of a member's Aeron media driver with ones that drop all datagrams on cut links.
  *
  * <pre>
  *   member 0                                member 1
@@ -39,9 +38,7 @@ import io.synod.transport.aeron.SendEndpoint;
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /**
-     * Only members send on this stream and on {@link #PEERS_STREAM_ID}; clients never do. See docs/internals/wire.md.
-     */
+    /** Clients never send on this stream or on {@link #PEERS_STREAM_ID}. See docs/internals/wire.md. */
     private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 
@@ -124,7 +121,7 @@ record LossySockets(CutLinks links, int memberId, MemberAddresses members)
     /** Receives from all peers and clients. While clients are cut off, drops their data and the responses to it. */
     private final class Receiver extends ReceiveEndpoint
     {
-        /** All message types have the stream id at the same offset, so this flyweight can read it from any of them. */
+        /** All messages that a receiver sends have the stream id at the same offset, so this can read any of them. */
         private final StatusMessageFlyweight message = new StatusMessageFlyweight();
 
         private Receiver(

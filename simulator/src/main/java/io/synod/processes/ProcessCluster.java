@@ -177,9 +177,9 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Cuts a member off from all clients, in any process, until {@link #heal}. Other members still reach it. If it is
-     * the leader, it remains the leader, and clients wait. After {@code sessionTimeout}, their sessions expire and
-     * pending requests report an unknown outcome.
+     * Cuts a member off from all clients until {@link #heal}, even from those in other processes. Other members still
+     * reach it. If it is the leader, it remains the leader, and clients wait. After {@code sessionTimeout}, their
+     * sessions expire and pending requests report an unknown outcome.
      */
     public void cutClients(final int memberId)
     {
@@ -193,7 +193,7 @@ public final class ProcessCluster implements AutoCloseable
     }
 
     /**
-     * Waits until there is a leader among the running members that can reach a majority.
+     * Waits until a running member is the leader and can reach a majority.
      *
      * @return the leader's id.
      * @throws AssertionError if there is none within two minutes, or a member has exited unexpectedly. The message
@@ -227,10 +227,7 @@ public final class ProcessCluster implements AutoCloseable
         });
     }
 
-    /**
-     * Finds the leader. Ignores a leader that cannot reach a majority, because such a leader steps down only after a
-     * delay.
-     */
+    /** Finds the leader. Ignores one that cannot reach a majority but has not stepped down yet. */
     private int leader()
     {
         return launcher.leader(id -> counter(id, "role") == Role.LEADER.ordinal() && links.reachesMajority(id, size()) ?

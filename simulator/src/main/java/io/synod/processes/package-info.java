@@ -5,7 +5,7 @@
  * <pre>
  *   ProcessCluster --starts, kills, pauses--&gt; ClusterLauncher
  *         |                                       |
- *         |                                       v a JVM
+ *         |                                       v starts a JVM
  *         |                                    MemberMain --&gt; SynodNode with your state machine
  *         v                                       |
  *      CutLinks, a file in memory &lt;--reads-- LossySockets of its media driver

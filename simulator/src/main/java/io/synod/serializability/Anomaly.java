@@ -28,7 +28,7 @@ public record Anomaly(Kind kind, boolean needsRealTime, List<RecordedTransaction
         G1C("G1c (circular information flow)"),
         /** A cycle in which exactly one transaction missed the next one's write: read skew, or a stale read. */
         G_SINGLE("G-single (read skew)"),
-        /** A cycle in which several transactions missed the next one's write: write skew, also with phantoms. */
+        /** A cycle in which several transactions missed the next one's write: write skew, or a phantom. */
         G2("G2 (write skew)"),
         /** Two committed transactions read the same version of a key, and both wrote the key. */
         LOST_UPDATE("Lost update"),
@@ -40,9 +40,7 @@ public record Anomaly(Kind kind, boolean needsRealTime, List<RecordedTransaction
         DUPLICATE("Duplicate element"),
         /** A read returned something that was never written, or a key outside its range. */
         GARBAGE("Garbage read"),
-        /**
-         * Every possible order of the writes to registers leads to a cycle, but no single cycle occurs in all orders.
-         */
+        /** Every order of the writes to registers leads to a cycle, but no single cycle occurs in all orders. */
         NO_SERIAL_ORDER("No serial order");
 
         private final String title;

@@ -23,7 +23,7 @@ import static io.synod.serializability.DependencyGraph.WRITE_WRITE;
  */
 final class CycleSearch
 {
-    /** How many cycles of each kind are searched for. The shortest one is reported. */
+    /** The search for one kind of anomaly stops after this many cycles, and reports the shortest. */
     private static final int CANDIDATES = 16;
 
     private final DependencyGraph graph;
@@ -33,9 +33,7 @@ final class CycleSearch
     private final int[] reachedIn;
     private int searchCount;
 
-    /**
-     * Creates a search. {@code extraTypes} is {@link DependencyGraph#REAL_TIME} to follow real-time edges too, or 0.
-     */
+    /** {@code extraTypes} is {@link DependencyGraph#REAL_TIME} to follow real-time edges too, or 0. */
     CycleSearch(final DependencyGraph graph, final Findings findings, final int extraTypes)
     {
         this.graph = graph;

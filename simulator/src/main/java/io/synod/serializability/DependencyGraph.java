@@ -82,8 +82,8 @@ final class DependencyGraph
 
     /**
      * Numbers the strongly connected components, by Tarjan's algorithm without recursion. No edge leads from a
-     * component to one with a higher number. The search starts with the latest transactions, so that close numbers tend
-     * to be close in time.
+     * component to one with a higher number. The search starts with the latest transactions, so that components with
+     * similar numbers tend to be close in time.
      */
     int[] components(final int mask)
     {
@@ -122,8 +122,7 @@ final class DependencyGraph
                 }
                 else if (edge.isIn(mask) && order[edge.to] == 0)
                 {
-                    // The edge stays pending, so that the node takes the child's low link when the search returns to
-                    // it.
+                    // The edge stays pending, so that the node takes the child's low link after the child is done.
                     path[++depth] = edge.to;
                 }
                 else

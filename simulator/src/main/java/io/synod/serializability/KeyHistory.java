@@ -77,10 +77,7 @@ abstract class KeyHistory
         return version;
     }
 
-    /**
-     * Records the version that a transaction read, ignoring any writes that the transaction itself made before the
-     * read.
-     */
+    /** Records a read of a version. If the reader saw its own writes, pass the version that precedes them. */
     final void onFound(final int reader, final Version version)
     {
         if (version.writer == reader)

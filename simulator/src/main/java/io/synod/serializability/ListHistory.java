@@ -93,8 +93,7 @@ final class ListHistory extends KeyHistory
                 last = version;
             }
         }
-        // Committed appends that were never read come after all appends that were read. Their order among themselves is
-        // unknown.
+        // Committed appends that were never read follow all those that were, in an unknown order.
         final Set<Long> seen = new HashSet<>(longest);
         for (final Version version : versions.values())
         {

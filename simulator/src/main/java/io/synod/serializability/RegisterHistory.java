@@ -49,9 +49,7 @@ final class RegisterHistory extends KeyHistory
         }
     }
 
-    /**
-     * Reports a transaction that reads two different versions of this key. It has both seen and missed the later write.
-     */
+    /** Reports a transaction that reads two versions of this key. It has both seen and missed the later write. */
     private void checkRepeated(final int reader, final Version found)
     {
         final Version first = firstReads.computeIfAbsent(reader, absent -> found);
@@ -63,8 +61,8 @@ final class RegisterHistory extends KeyHistory
     }
 
     /**
-     * Whether the version is another transaction's final write. Repeated reads that involve any other kind of version
-     * are reported elsewhere, as cycles or as separate anomalies.
+     * Whether the version is another transaction's last write to this key. Repeated reads that involve any other kind
+     * of version are reported elsewhere, as cycles or as separate anomalies.
      */
     private boolean isOfAnother(final Version version, final int reader)
     {

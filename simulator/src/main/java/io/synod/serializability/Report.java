@@ -34,9 +34,7 @@ public record Report(List<Anomaly> anomalies, String description)
         return !description.startsWith(UNDECIDED);
     }
 
-    /**
-     * Returns whether no anomaly was found. That proves the history serializable only if {@link #isDecided} is true.
-     */
+    /** Returns whether no anomaly was found. That proves serializability only if {@link #isDecided} is true. */
     public boolean isValid()
     {
         return anomalies.isEmpty();

@@ -140,9 +140,7 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
         }
     }
 
-    /**
-     * A snapshot that is written out only after further commands have been applied, as on a node's background thread.
-     */
+    /** A snapshot that is written only after later commands have been applied, as on a real node. */
     private final class Written implements Snapshot
     {
         private final Snapshot snapshot;

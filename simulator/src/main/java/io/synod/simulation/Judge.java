@@ -82,9 +82,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         return new CheckedMachine<>(memberId, machines.get(), this);
     }
 
-    /**
-     * The expected outcome of the next event at a member whose state machine has already applied {@code index} events.
-     */
+    /** The expected outcome of the next event at a member that has already applied {@code index} events. */
     Outcome expected(final int index, final Event event)
     {
         if (event.isRestored() && (index == reference.size() || !event.isSame(reference.event(index))))

@@ -1,10 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulation;
 
-/**
- * The faults of a {@link LogsSimulation}. {@link #PROGRAM_CRASH} and the constants after it affect a program. The
- * others affect a log.
- */
+/** The faults of a {@link LogsSimulation}. Each affects a log, unless its name starts with {@code PROGRAM}. */
 enum LogsFault
 {
     REPLICA_CRASH, REPLICA_PAUSE, SNAPSHOT_INSTALL, LEADER_CHANGE, QUORUM_LOSS, CLOCK_JUMP, REPLICA_CUT,

@@ -22,9 +22,8 @@ public interface LogsHost
     int number();
 
     /**
-     * Returns this process's access to the logs. The logs support the methods that append, submit and query, none of
-     * which blocks. If the simulation runs with consensus, the logs also support subscriptions, which the program polls
-     * without a timeout.
+     * Returns this process's access to the logs. Appending, submitting and querying are supported, and never block. A
+     * simulation with consensus also supports subscriptions, which must be polled without a timeout.
      */
     NamedLogs logs();
 

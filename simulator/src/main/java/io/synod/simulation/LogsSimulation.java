@@ -81,8 +81,9 @@ public final class LogsSimulation
      * Adds a log that exists from the start. Programs can create others.
      *
      * @param name    the log's name.
-     * @param options the simulation uses only the state machine, the replicas, the properties and the retention in
-     *     bytes. If no retention in bytes is set, a log with a state machine is truncated as early as possible.
+     * @param options the log's options. The simulation uses only the state machine, the replicas, the properties and
+     *     the retention in bytes. If no retention in bytes is set, a log with a state machine is truncated as early as
+     *     possible.
      * @return this.
      */
     public LogsSimulation log(final String name, final LogOptions options)

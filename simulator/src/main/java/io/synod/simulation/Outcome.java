@@ -15,8 +15,8 @@ import java.util.Objects;
 record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffer snapshot)
 {
     /**
-     * Describes the first difference between two outcomes; returns null if they are equal. {@code mine} and {@code
-     * others} are the labels for this outcome and the other one.
+     * Describes the first difference between two outcomes; returns null if they are equal. The description labels this
+     * outcome with {@code mine}, and the other one with {@code others}.
      */
     String differenceFrom(final Outcome other, final String mine, final String others)
     {

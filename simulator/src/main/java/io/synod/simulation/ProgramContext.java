@@ -12,10 +12,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.simulator.ProgramLog;
 import io.synod.simulator.SimProcess;
 
-/**
- * The {@link ProgramHost} through which a {@link Program} uses its simulated process. {@code objects} holds the objects
- * that all programs of the run share.
- */
+/** The {@link ProgramHost} of one simulated process. All programs of a run share the same {@code objects}. */
 record ProgramContext(int number, SimProcess process, Consumer<String> lines, Map<Class<?>, Object> objects)
     implements ProgramHost
 {

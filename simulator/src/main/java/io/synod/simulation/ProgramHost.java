@@ -45,8 +45,8 @@ public interface ProgramHost
     void tell(String what);
 
     /**
-     * Returns whether this process is running or paused. A check that spans several programs can use this to ignore the
-     * state of a dead process.
+     * Returns whether this process is alive, even if paused. A check that spans several programs can use this to ignore
+     * the state of a dead process.
      *
      * @return false if the process has crashed or its program has finished.
      */

@@ -8,10 +8,7 @@ import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.NamedLogs;
 
-/**
- * The {@link MachineContext} of a replica in a {@link LogsSimulation}. It lasts from the replica's start until it
- * crashes.
- */
+/** The {@link MachineContext} of a replica in a {@link LogsSimulation}. Each restart creates a new instance. */
 abstract class ReplicaContext implements MachineContext
 {
     final VirtualProcess process;

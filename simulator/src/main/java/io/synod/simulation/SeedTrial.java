@@ -63,10 +63,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             seed, settings, longest, kept.commands(), kept.queries(), kept.programs().size());
     }
 
-    /**
-     * Runs the seed, and returns whether it fails. If it passes and {@code lines} is not null, sends the trace to
-     * {@code lines}.
-     */
+    /** Runs the seed, and returns whether it fails. A passing run sends its trace to {@code lines}, if not null. */
     boolean fails(final Consumer<String> lines)
     {
         final List<String> trace = new ArrayList<>();

@@ -36,10 +36,7 @@ public final class Seeds
         return new Seeds(LongStream.rangeClosed(1, count).toArray());
     }
 
-    /**
-     * Returns {@code count} new seeds, which differ every time. More seeds find more bugs, and every failure reports
-     * its seed.
-     */
+    /** Returns {@code count} seeds that differ on every call, to find new bugs. Every failure reports its seed. */
     public static Seeds fresh(final int count)
     {
         final long first = ThreadLocalRandom.current().nextLong(1, FRESH_LIMIT);

@@ -38,7 +38,7 @@ abstract class SimulatedCatalog
     {
     }
 
-    /** Runs the last checks, after all programs have finished. Without consensus, each command was already checked. */
+    /** Runs the last checks, after all programs have finished. Only a run with consensus needs them. */
     void finish()
     {
     }

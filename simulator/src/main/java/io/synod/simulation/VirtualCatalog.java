@@ -16,10 +16,7 @@ import io.synod.MachineKind;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/**
- * The catalog of named logs in a {@link LogsSimulation} that runs without consensus. It is just a map from names to
- * logs.
- */
+/** The catalog of a {@link LogsSimulation} that runs without consensus: just a map from names to logs. */
 final class VirtualCatalog extends SimulatedCatalog
 {
     private final Map<String, VirtualLog> logs = new TreeMap<>();

@@ -19,8 +19,8 @@ import io.synod.OrderedLog;
 import io.synod.simulator.SimExecutor;
 
 /**
- * The simulated process of a program or a replica. It lasts until it crashes; a restart creates a new instance. Its
- * tasks and its connections to the logs pause and die together. Subclasses implement its requests to the catalog.
+ * The simulated process of a program or a replica. It lasts until it crashes; a restart creates a new instance. A pause
+ * or crash affects both its tasks and its connections to the logs. Subclasses implement its requests to the catalog.
  */
 abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {

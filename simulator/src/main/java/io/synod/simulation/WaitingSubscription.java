@@ -21,7 +21,7 @@ final class WaitingSubscription implements Subscription
     private byte[] awaited;
     private CompletableFuture<byte[]> result;
 
-    /** Intercepts a connection's queries. A query that is sent during a poll is recorded in the polled subscription. */
+    /** Intercepts a connection's queries. If a handler sends one, its subscription remembers the query. */
     static final class Query
     {
         private WaitingSubscription polled;

@@ -33,9 +33,7 @@ public interface Application extends ClientListener, MachineSource
      */
     CompletableFuture<?> startProgram(int client, SimProcess process) throws Exception;
 
-    /**
-     * Reports an event in a process. {@code event} is a phrase that is printed after the client's name in the trace.
-     */
+    /** Reports an event in a process. The trace prints {@code event} after the client's name. */
     void onProcess(int client, String event);
 
     /** Called when a program has failed. Must not throw, because the program could catch the exception. */

@@ -41,8 +41,8 @@ final class ByteLedger
     }
 
     /**
-     * The first frame that carries an entry in a channel. {@code topBallot} is the highest ballot of any accept sent
-     * until then. A fill is the response to a fetch.
+     * The first frame that carries an entry in a channel: an accept, or a fill (the response to a fetch). {@code
+     * topBallot} is the highest ballot of any accept sent until then.
      */
     record Copy(
         int from, Channel channel, long slot, long origin, long topBallot, int length, long sentNs, long arrivesNs)
@@ -72,10 +72,7 @@ final class ByteLedger
         this.windowSlots = windowSlots;
     }
 
-    /**
-     * Counts a frame that is sent to the member. If the frame is the first copy of an entry in its channel, returns
-     * that copy; otherwise returns null.
-     */
+    /** Counts a frame sent to the member. Returns it if it is an entry's first copy in its channel, else null. */
     Copy onFrame(final int from, final DirectBuffer frame, final long topBallot, final long nowNs, final long arrivesNs)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
@@ -115,8 +112,8 @@ final class ByteLedger
     }
 
     /**
-     * Whether the member could not yet know that a fill (a response to its fetch) was on its way when it repeated the
-     * fetch. That is the case if the heartbeat that announces the fill was still queued.
+     * Whether the member repeated its fetch before it could know that the response (the fill) was on its way. That is
+     * the case if the heartbeat that announces the fill was still queued.
      */
     private boolean isUnannounced(final Copy fill)
     {

@@ -14,10 +14,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.simulator.check.Violation;
 
-/**
- * Tracks the true state of every log in a {@link WholeNodes} run, and checks the rules in {@code
- * docs/internals/catalog.md}.
- */
+/** Tracks the true state of every log in {@link WholeNodes}, and checks the rules in docs/internals/catalog.md. */
 final class CatalogChecker
 {
     /** What has been decided in one log. */
@@ -28,10 +25,7 @@ final class CatalogChecker
         long acknowledged;
         /** The smallest number of voters that the catalog has ever planned for the log. */
         int fewestWanted = Integer.MAX_VALUE;
-        /**
-         * The first membership epoch after the log's last recovery from one surviving replica; 0 if it was never
-         * recovered.
-         */
+        /** The first membership epoch after the log's last recovery from one surviving replica; 0 if it had none. */
         int firstEpoch;
     }
 
@@ -49,7 +43,7 @@ final class CatalogChecker
         return logs.computeIfAbsent(id, key -> new DecidedState());
     }
 
-    /** Returns a log's latest membership; null until its initial members have formed the log. */
+    /** Returns a log's latest membership; null until its initial members have bootstrapped the log. */
     Group membershipOf(final int id)
     {
         return stateOf(id).group;
@@ -74,9 +68,7 @@ final class CatalogChecker
         state.group = group;
     }
 
-    /**
-     * Records a log's recovery from one surviving replica. Returns false if a later recovery has superseded this one.
-     */
+    /** Records a log's recovery from one surviving replica. Returns false if a later recovery has superseded it. */
     boolean onContinued(final int id, final SimCluster formation, final Group group)
     {
         final DecidedState state = stateOf(id);

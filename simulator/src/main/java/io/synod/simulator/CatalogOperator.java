@@ -14,10 +14,7 @@ import io.synod.quorum.Group;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
-/**
- * Simulates an operator who adds, removes and replaces the nodes of {@link WholeNodes}, one at a time. Also injects
- * disk failures.
- */
+/** Simulates an operator who adds, removes and replaces nodes, one at a time. Also injects disk failures. */
 final class CatalogOperator
 {
     private static final long STEP_NS = 50_000_000L;
@@ -90,10 +87,7 @@ final class CatalogOperator
         }
     }
 
-    /**
-     * Decides at random whether to inject a fault at a rare, critical moment. Such faults occur only in runs that are
-     * allowed to lose logs.
-     */
+    /** Decides at random whether to inject a fault at a critical moment. Only runs allowed to lose logs do so. */
     private boolean drawTargetedFault(final double probability)
     {
         return !whole.isHealed && whole.settings.mayLoseLogs() && whole.random.chance(probability);
@@ -276,8 +270,7 @@ final class CatalogOperator
             whole.checker.onRemoved(node.id);
             if (drawTargetedFault(0.4))
             {
-                // Stall the leader's agent, or that of a former leader which an earlier removal request may have
-                // reached.
+                // Stall the agent of the leader, or of a former leader that may have been asked for this removal.
                 final CatalogNode asked = whole.random.pick(whole.machines);
                 final boolean isWaiting = asked.isRunning() && !asked.mayRemove(node.id);
                 stall(isWaiting ? asked : leader);

@@ -19,10 +19,10 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Models one node's data directory for one log in {@link WholeNodes}. A replica either forms a new log with the other
- * initial members (the founders), or joins an existing log. No messages are exchanged for either: a directory inspects
- * its peers' directories directly, if the links work. Once it has formed or joined the log, the directory has a {@link
- * SimMember}.
+ * Models one node's data directory for one log in {@link WholeNodes}. A replica either bootstraps a new log with the
+ * other initial members (the founders), or joins an existing log. No messages are exchanged for either: a directory
+ * inspects its peers' directories directly, if the links work. Once the replica is a member of the log, the directory
+ * has a {@link SimMember}.
  */
 final class CatalogReplica
 {
@@ -148,8 +148,8 @@ final class CatalogReplica
     }
 
     /**
-     * Called when the node crashes. If this directory was refused as a founder, because the log had been formed with
-     * another directory, it tries again after the restart.
+     * Called when the node crashes. If this directory was refused as a founder, it tries again after the restart. A
+     * founder is refused if the log was bootstrapped with a different directory.
      */
     void onCrash()
     {

@@ -13,10 +13,7 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.simulator.check.Violation;
 
-/**
- * An application in a {@link CatalogRun} that creates a log with a fixed name, appends to it, drops it, and starts
- * again.
- */
+/** An application in a {@link CatalogRun} that repeatedly creates a log, appends to it, and drops it. */
 final class CatalogUser
 {
     private static final long PAUSE_NS = 500_000_000L;
@@ -136,9 +133,7 @@ final class CatalogUser
         return catalog.recoveries().recover(name, best.member()).thenApply(entry -> found);
     }
 
-    /**
-     * Recovers the log if one of its replicas has survived, and otherwise drops it. Called once the faults have ended.
-     */
+    /** Recovers the log if a replica has survived, and otherwise drops it. Called once the faults have ended. */
     private void rescue()
     {
         isWaiting = true;

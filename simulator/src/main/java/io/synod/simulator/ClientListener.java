@@ -22,10 +22,7 @@ public interface ClientListener
     {
     }
 
-    /**
-     * A client receives an answer. For a query, {@code sequence} identifies the last command applied before the query
-     * ran.
-     */
+    /** A client receives an answer. For a query, {@code sequence} is that of the last command applied before it. */
     void onAnswer(int client, int number, long sequence, byte[] answer);
 
     /** A command or query has failed. The reason is the exception that a real client would get. */

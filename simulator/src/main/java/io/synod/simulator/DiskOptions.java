@@ -10,12 +10,12 @@ import io.synod.quorum.Membership;
  * The disk settings of a simulated run, chosen at random from its seed.
  *
  * @param segmentLength    bytes per journal file.
- * @param durability the journals' durability. With {@code WRITTEN}, processes crash but machines never lose power.
+ * @param durability the journals' durability. With {@code WRITTEN}, processes crash, but power never fails.
  * @param rotten           bit set of the members whose disks corrupt durable data. The others still form a quorum.
  * @param rots             number of such corruptions.
  * @param keptLength       bytes of the log that are retained; {@code Long.MAX_VALUE} if it is never truncated.
  * @param snapshotInterval bytes of the log between two snapshots.
- * @param heldLength bytes of the log that named subscriptions can keep from being truncated.
+ * @param heldLength       the most bytes of the log that are retained for the sake of named subscriptions.
  * @param size             bytes of each disk; {@code Long.MAX_VALUE} if only injected faults make it full.
  */
 @Internal

@@ -56,10 +56,7 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         FAILING_DISK,
         /** The disk is full for {@code amount}, which may outlast the fault phase. */
         FULL_DISK,
-        /**
-         * The member crashes, and a durable record is corrupted: its header if {@code other} is 0, and otherwise its
-         * body.
-         */
+        /** The member crashes, and a durable record is corrupted: its header if {@code other} is 0, else its body. */
         ROT,
         /** A member is added, promoted, demoted, removed or replaced; {@code other} selects the change. */
         CHANGE_MEMBERS,
@@ -80,10 +77,7 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         CLIENT_PAUSE,
         /** Client {@code other} crashes. */
         CLIENT_VANISH,
-        /**
-         * A backup is taken. After {@code amount}, all members are destroyed, and new ones are restored from the
-         * backup.
-         */
+        /** A backup is taken. After {@code amount}, all members are replaced by new ones restored from it. */
         RESTORE
     }
 }

@@ -60,10 +60,7 @@ record FinalPhases(SimCluster cluster, long core, SimRandom random)
         return membership.countVoters(left & ~full) >= membership.quorum().both();
     }
 
-    /**
-     * Fills a leader's disk, and returns whether the leader stepped down. Returns false if it can still append after
-     * {@link #MAX_ENTRIES} entries.
-     */
+    /** Fills a leader's disk, and returns whether the leader stepped down within {@link #MAX_ENTRIES} entries. */
     private boolean fillsUp(final SimMember leader)
     {
         leader.disk.fill(Long.MAX_VALUE / 4);

@@ -16,8 +16,8 @@ import io.synod.simulator.check.Violation;
  * <ul>
  * <li>V10: a log gets a leader while a quorum is connected, even if no client uses it.
  * <li>V11: every replica notices a dead node at most half a leader timeout later than a busy replica would.
- * <li>V12: no election results when all nodes pause, or when a node revokes its logs' heartbeats (makes its peers ask
- * for new ones).
+ * <li>V12: no election results when all nodes pause, or when a node revokes its logs' last heartbeats (its peers must
+ * then ask for new ones).
  * <li>B5: a log without clients falls asleep, and then takes no steps and sends no messages.
  * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
  * </ul>
@@ -142,8 +142,8 @@ record IdleChecks(SimOptions options, SimNodes nodes)
     }
 
     /**
-     * Whether a log can sleep. It cannot while peers keep contacting a stopped member on a running node, or while a
-     * removed member keeps contacting its former peers.
+     * Whether a log can sleep. It cannot if one of its members is stopped on a running node, because the peers keep
+     * contacting that member. Nor can it while a removed member keeps contacting its former peers.
      */
     private boolean canSleep(final SimCluster log)
     {

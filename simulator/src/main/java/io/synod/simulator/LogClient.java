@@ -163,8 +163,8 @@ public final class LogClient
     }
 
     /**
-     * Passes replies and failures to each request's receiver. A new session needs no handling, because requests
-     * continue in it. Neither does an acknowledgement, because a reply follows it.
+     * Passes replies and failures to each request's receiver. Ignores new sessions, because requests continue in them.
+     * Also ignores acknowledgements, because a reply follows each one.
      */
     private final class Outcomes implements ClientListener
     {

@@ -9,9 +9,7 @@ import io.synod.annotation.Internal;
 import io.synod.client.SubscriberCore;
 import io.synod.failure.Reason;
 
-/**
- * A subscription to a log of {@link WholeNodes}. It runs the production {@link SubscriberCore} over simulated links.
- */
+/** A subscription to a log of {@link WholeNodes}: the production {@link SubscriberCore} over simulated links. */
 @Internal
 public final class LogSubscription implements Subscription
 {

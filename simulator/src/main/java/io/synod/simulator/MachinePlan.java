@@ -93,8 +93,8 @@ public record MachinePlan(
     }
 
     /**
-     * Returns the factor by which the fault phase is lengthened, so that slow programs meet faults until they finish.
-     * If the programs finish early, so does the run.
+     * Returns the factor by which the fault phase is lengthened, so that faults continue until slow programs finish. If
+     * the programs finish early, so does the run.
      */
     private int length()
     {
@@ -171,8 +171,7 @@ public record MachinePlan(
             faults.add(new Fault(number, timeNs, Fault.Kind.CUT_LEADER, 0, 0, 0));
             faults.add(new Fault(number, timeNs + 1, Fault.Kind.CAMPAIGN, next, 0, 0));
             faults.add(new Fault(number, timeNs + durationNs, Fault.Kind.HEAL_ALL, 0, 0, 0));
-            // Cut querying clients off from the new leader, or they would switch to it as quickly as the writing
-            // clients.
+            // Cut querying clients off from the new leader, or they would switch to it as fast as the writers.
             for (int asker = 0; asker < queries.size(); asker++)
             {
                 faults.add(

@@ -40,8 +40,8 @@ public final class ManyLogsRun
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // Runs that corrupt records use no write-ahead file. Rot relies on the durable position stored in the journal,
-        // which lags when that file is used.
+        // Runs that corrupt records use no write-ahead file. The class Rot needs the journal's own record of its
+        // durable position, and that record lags if a write-ahead file is used.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
@@ -102,9 +102,7 @@ public final class ManyLogsRun
         return run.nodes.report(seed, SimRun.failureOf(run::runPhases));
     }
 
-    /**
-     * Schedules a log's faults. Faults that affect whole nodes or their links are taken only from the first log's plan.
-     */
+    /** Schedules a log's faults. Faults of whole nodes or their links are taken only from the first log's plan. */
     private void planFaults(final SimCluster log, final boolean isFirst, final double share)
     {
         final FaultInjector injector = new FaultInjector(log);
@@ -165,8 +163,8 @@ public final class ManyLogsRun
             checks.awaitLeaders(allMembers);
             if (random.chance(0.3))
             {
-                // Propose a new membership with the same members. The leader then restarts replication, and no later
-                // entry follows for its peers to acknowledge.
+                // Propose a new membership with the same members. The leader then restarts replication, but has no
+                // further entry for its peers to acknowledge.
                 log.operator.renew();
             }
             checks.awaitSleep(allMembers);

@@ -33,15 +33,11 @@ final class NodeDisk extends SimPart
     {
         super(options, events, new SimRandom(options.seed(), "node disk" + memberId));
         this.onFailed = onFailed;
-        // The file is small, so that checkpoints are frequent, and some journal records do not fit into one frame of
-        // the file.
+        // The file is small, so that checkpoints are frequent and some records exceed one of the file's frames.
         ringLength = random.pick(16, 32, 128) << 10;
     }
 
-    /**
-     * Replays the write-ahead file into the journals, which are keyed by log id. Returns false if the node crashes
-     * meanwhile.
-     */
+    /** Replays the write-ahead file into the journals (by log id). Returns false if the node crashes meanwhile. */
     boolean open(final Map<Integer, SimDisk> journals)
     {
         if (!isMended && random.chance(options.crashInside() / 8))

@@ -3,10 +3,7 @@ package io.synod.simulator;
 
 import io.synod.protocol.MemberSet;
 
-/**
- * A client's links to one log of {@link WholeNodes}. If the client runs on a node, that node's link failures affect the
- * client too.
- */
+/** A client's links to one log of {@link WholeNodes}. They fail when the links of the client's node do. */
 final class NodeLinks
 {
     final SimLinks all;

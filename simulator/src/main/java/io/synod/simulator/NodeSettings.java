@@ -15,7 +15,7 @@ import io.synod.role.Timing;
  * @param nodes       the number of nodes at the start.
  * @param clients     the maximum number of clients per log.
  * @param longest     the maximum command length, a power of two. A low value makes replicas truncate their logs.
- * @param isLossy whether the network drops, duplicates and delays messages until the run's faults end.
+ * @param isLossy     whether the network drops, duplicates and delays messages until the run's faults end.
  * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may cost a log its
  *                    majority.
  */
@@ -26,10 +26,7 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     private static final int MIN_MACHINES = 6;
     private static final int SNAPSHOT_INTERVAL = 8 << 10;
 
-    /**
-     * Draws the options of the nodes. The membership in these options also includes spare nodes, which are not in use
-     * at the start.
-     */
+    /** Draws the options of the nodes. The membership includes spare nodes, which are unused at the start. */
     SimOptions draw(final SimRandom random)
     {
         final Timing timing = Timing.ofHeartbeat(random.between(60 * MS, 120 * MS));

@@ -27,8 +27,8 @@ final class RetentionSteps
     private static final long DAY_NS = 86_400 * SECOND_NS;
 
     /**
-     * The time allowed for a deletion. It covers slow clocks, a damaged snapshot, and the log's time advancing at half
-     * speed, as it does while it is ahead of the leader's clock.
+     * The time allowed for a deletion. It allows for slow clocks and a damaged snapshot. It also allows for the log's
+     * time, which advances at half speed while it is ahead of the leader's clock.
      */
     private static final long DELETION_NS = 60 * SECOND_NS;
 
@@ -123,10 +123,7 @@ final class RetentionSteps
         }
     }
 
-    /**
-     * Whether the size cap justifies the removal of every file before the journal's first remaining one, whatever slots
-     * those files contained.
-     */
+    /** Whether the size cap justifies the removal of all files removed so far, whatever slots they contained. */
     static boolean isCutToCap(final Limits limits, final MappedJournal journal)
     {
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();

@@ -41,10 +41,7 @@ public enum Scenario
         this.remainder = remainder;
     }
 
-    /**
-     * Whether this scenario runs the seed when several scenarios share a range of seeds. Expensive scenarios run fewer
-     * seeds.
-     */
+    /** Whether this scenario runs the seed when scenarios share a range of seeds. Slow scenarios run fewer. */
     public boolean takes(final long seed)
     {
         return Math.floorMod(seed, seedsPerRun) == remainder;
@@ -86,8 +83,8 @@ public enum Scenario
     }
 
     /**
-     * Returns the options for {@link #MEASURED}. Two seeds in three get long entries. With a few of those
-     * unacknowledged, a timeout makes the leader probe the peer instead of resending them.
+     * Returns the options for {@link #MEASURED}. Two seeds in three get long entries. If a few of those are
+     * unacknowledged at a timeout, the leader probes the peer instead of resending them.
      */
     private static SimOptions measuredOptions(final long seed)
     {

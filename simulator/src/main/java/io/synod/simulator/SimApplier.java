@@ -32,7 +32,7 @@ final class SimApplier implements MemberServices
     /** The length of the rings between the two threads, which is large enough for state digests. */
     private static final int RING_LENGTH = 1 << 13;
     private static final int QUERIES_LENGTH = 1 << 16;
-    /** As on a node, the applier keeps being run for this long after its last work, so that it can send its digests. */
+    /** As on a node, the applier stays awake for this long after its last work, so that it can send its digests. */
     private static final long LINGER_NS = 500_000_000L;
 
     private final Replica replica;
@@ -48,10 +48,7 @@ final class SimApplier implements MemberServices
     private long lingersUntilNs;
     private long restNs;
 
-    /**
-     * Starts a machine from the newest snapshot. {@code maxReply} is the length of the longest reply that is sent
-     * whole.
-     */
+    /** Starts a machine from the newest snapshot. Replies longer than {@code maxReply} are sent in parts. */
     SimApplier(
         final SimMember member,
         final MachineSource source,

@@ -219,8 +219,8 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     /**
-     * How long the member may sleep. It stays awake while it has subscriptions, which a real node serves on a separate
-     * thread.
+     * How long the member may sleep. It stays awake while it has subscriptions, although a real node would serve them
+     * on a separate thread.
      */
     long restNs()
     {
