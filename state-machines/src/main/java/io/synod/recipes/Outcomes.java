@@ -25,10 +25,7 @@ import io.synod.store.Store;
 import io.synod.store.StoreException;
 import io.synod.support.Causes;
 
-/**
- * Helpers for the futures that a store returns. They wait for results, and retry after failures that a recipe can
- * recover from.
- */
+/** Helpers that wait for a store's futures, and retry after recoverable failures. */
 final class Outcomes
 {
     private static final long PAUSE_MS = 200;
@@ -183,9 +180,7 @@ final class Outcomes
             isUnknown(thrown) ? untilKnown(task) : CompletableFuture.failedFuture(Causes.unwrap(thrown)));
     }
 
-    /**
-     * Runs a task with the store's shared lease, and retries with the next shared lease if the lease had already ended.
-     */
+    /** Runs a task with the store's shared lease. If that lease has already ended, retries with a new one. */
     static <T> CompletableFuture<T> withLease(
         final Store store, final Function<HeldLease, CompletableFuture<T>> task)
     {

@@ -33,12 +33,12 @@ import io.synod.support.Causes;
 final class QueueElements extends StoreUser
 {
     /**
-     * How many unclaimed elements one transaction tries, in case other consumers get them first. Each try is a nested
-     * transaction, and this is the store's limit on nesting.
+     * How many unclaimed elements one transaction tries to get, in case other consumers are faster. Each try nests
+     * another transaction, so this equals the store's nesting limit.
      */
     private static final int MAX_TRIED = 8;
 
-    /** The result of one attempt to get an element. If it is empty, no element was unclaimed at {@code revision}. */
+    /** The result of one attempt to get an element. It is empty if none was available at {@code revision}. */
     record Attempt<T>(Optional<T> element, long revision)
     {
         private static <T> CompletableFuture<Attempt<T>> done(final Optional<T> element, final long revision)
@@ -73,8 +73,8 @@ final class QueueElements extends StoreUser
     }
 
     /**
-     * Puts an element back where it was. Retries only if the put is known to have failed: otherwise another consumer
-     * may have taken the element since.
+     * Puts an element back where it was. Retries only if the put is known to have failed. If the outcome is unknown, a
+     * retry could restore an element that another consumer has already taken.
      */
     void putBack(final KeyValue element)
     {

@@ -98,9 +98,9 @@ final class QueueWaiters implements WatchListener
     }
 
     /**
-     * Waits for an element, blocking up to a timeout. A reply that is in flight at the timeout is still awaited,
-     * because it may carry an element that would have to be given back. {@code onNoAnswer} supplies the result if no
-     * reply comes within a second.
+     * Blocks until an element is obtained or the timeout expires. A request in flight at the timeout gets another
+     * second, because its reply may carry an element that would have to be given back. If there is still no reply,
+     * {@code onNoAnswer} supplies the result.
      */
     <T> Optional<T> next(
         final Supplier<CompletableFuture<Attempt<T>>> attempt,

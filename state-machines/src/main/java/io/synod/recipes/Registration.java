@@ -67,8 +67,7 @@ public final class Registration implements AutoCloseable
             Outcomes.ignore(put.release(Op.delete(key)));
             return;
         }
-        // Put the key again whenever it is deleted. Another process may have registered the same address, and deletes
-        // the key when it leaves.
+        // Put the key again whenever it is deleted. That can happen when another process unregisters the same address.
         put.keep();
         registered.complete(this);
         Outcomes.then(put.over, (nothing, thrown) -> registerAgain());

@@ -63,9 +63,7 @@ public final class UniqueNames extends StoreUser
         return put(name, owner, 0);
     }
 
-    /**
-     * Creates the name's key if it is missing. Returns whether the key then has this value and lease. Safe to retry.
-     */
+    /** Creates the name's key if missing. Returns whether the key then has this value and lease. Safe to retry. */
     private CompletableFuture<Boolean> put(final String name, final String value, final long lease)
     {
         final String key = prefix + name;

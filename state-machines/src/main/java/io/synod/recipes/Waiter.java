@@ -46,8 +46,8 @@ final class Waiter extends LockWaiter implements WatchListener
     private boolean isLeaving;
 
     /**
-     * Creates a waiter, which starts waiting on {@link #join}. The keys of all waiters begin with the prefix, and the
-     * value identifies this waiter. From the keys ahead of it, {@code awaited} selects those that block it.
+     * Creates a waiter, which starts waiting on {@link #join}. All waiters' keys begin with {@code prefix}, and {@code
+     * value} identifies this waiter. Given the keys ahead in the queue, {@code awaited} picks those to wait for.
      */
     Waiter(
         final Store store,
@@ -233,7 +233,7 @@ final class Waiter extends LockWaiter implements WatchListener
         }
     }
 
-    /** Reads the queue again after the watch has failed, for example because its next changes were compacted. */
+    /** Reads the queue again after the watch has failed, for example because compaction removed unread changes. */
     @Override
     public void onEnd(final Throwable why)
     {
@@ -292,8 +292,8 @@ final class Waiter extends LockWaiter implements WatchListener
     }
 
     /**
-     * Deletes this waiter's key. No other waiter uses the key, so deleting it twice is harmless. The result is not
-     * awaited: once the command is in the log, every later request for the lock is ordered after it.
+     * Deletes this waiter's key. No other waiter uses the key, so deleting it twice is harmless. It is enough to wait
+     * until the command is in the log, because every later request for the lock is ordered after it.
      */
     private void delete()
     {

@@ -176,9 +176,7 @@ public final class WorkAllocation implements AutoCloseable
         return (mixed ^ mixed >>> 32) * 0xd6e8feb86659fd93L >>> 1;
     }
 
-    /**
-     * Releases all partitions, and waits until other workers can take them. Does not wait if called by the listener.
-     */
+    /** Releases all partitions. Unless called by the listener, waits until other workers can take them. */
     @Override
     public void close()
     {

@@ -19,10 +19,7 @@ public final class Add extends Op
         this.delta = delta;
     }
 
-    /**
-     * Returns the sum of the delta and a decimal number, where a null argument counts as 0. Returns null if the
-     * argument is not a number, or the sum overflows.
-     */
+    /** Adds the delta to a decimal number (0 if null). Returns null if it is not a number, or on overflow. */
     byte[] addTo(final byte[] number)
     {
         if (number != null && number.length > MAX_DIGITS)

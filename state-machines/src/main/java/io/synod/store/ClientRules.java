@@ -121,9 +121,9 @@ final class ClientRules
     }
 
     /**
-     * Whether the bytes are plain data for the log's subscribers. That is, no release can read them as a command for
-     * the store, or for another state machine on the log (those start with a zero-padded name). Such bytes must pass
-     * unchanged, because an append cannot report a rejection.
+     * Whether the bytes are plain data for the log's subscribers. No release can mistake such data for a store command,
+     * or for another state machine's command, which starts with a zero-padded name. Plain data must pass unchanged,
+     * because an append cannot report a rejection.
      */
     private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)
     {

@@ -21,7 +21,7 @@ final class CommandCost
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
 
-    /** Counts the steps and conditions of both branches. Any that may be slow counts as more than {@code MAX_STEPS}. */
+    /** Counts the conditions and both branches' steps. Each possibly slow one counts as {@code MAX_STEPS + 1}. */
     private static int count(final Txn txn)
     {
         int count = 0;
@@ -41,8 +41,7 @@ final class CommandCost
 
     private static boolean isLong(final Op step)
     {
-        // Reading an old revision searches all versions of the key, and a put that keeps the old value reads that whole
-        // value.
+        // Reading an old revision searches all versions of the key. A put that keeps the old value reads all of it.
         return step instanceof Read read && (!read.range.isSingleKey() || read.revision != 0) ||
             step instanceof Delete delete && !delete.range.isSingleKey() ||
             step instanceof Put put && put.keepsValue();

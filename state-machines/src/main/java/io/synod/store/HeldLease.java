@@ -70,10 +70,7 @@ public final class HeldLease implements AutoCloseable
         return lost;
     }
 
-    /**
-     * Calls a listener once, when the lease is lost or closed; immediately if it already is. The listener must not
-     * block.
-     */
+    /** Calls a non-blocking listener once: when the lease is lost or closed, or immediately if it already is. */
     public void addListener(final Runnable listener)
     {
         Objects.requireNonNull(listener, "listener must not be null");

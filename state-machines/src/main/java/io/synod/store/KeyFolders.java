@@ -28,9 +28,9 @@ public record KeyFolders(List<String> folders, BiFunction<Caller, String, String
 
     /**
      * Returns the {@link Tenant} for a client. A tenant has only one prefix, and may claim any ownerless lease whose
-     * keys begin with it. For a client with several prefixes, the whole first folder serves as that prefix, but only
-     * once no ownerless lease is left. Until then, its first prefix is used. The client then cannot end ownerless
-     * leases under its other prefixes, so they must expire.
+     * keys begin with it. While ownerless leases exist, the tenant gets the client's first prefix. Ownerless leases
+     * under the client's other prefixes therefore end only by expiring. Once every lease has an owner, a client with
+     * several prefixes gets the whole first folder as its tenant's prefix.
      */
     Tenant tenantOf(final Caller caller, final boolean areAllOwnersKnown)
     {

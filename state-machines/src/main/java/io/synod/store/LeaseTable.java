@@ -72,8 +72,8 @@ public final class LeaseTable
         return log.query(Request.lease(id, after), Consistency.LINEARIZABLE, (revision, in) ->
         {
             final LeaseStatus lease = LeaseStatus.read(id, in);
-            // Skip keys already seen. A member of an earlier release repeats the first keys, and does not report
-            // whether there are more.
+            // Skip keys already seen. A member of an earlier release ignores "after" and always sends the first page,
+            // without the flag that says whether there are more.
             lease.keys().stream().filter(key -> after == null || Arrays.compareUnsigned(key, after) > 0)
                 .forEach(found::add);
             hasMore[0] = !in.isAtEnd() && in.readBoolean();

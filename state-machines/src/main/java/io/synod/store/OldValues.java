@@ -61,10 +61,7 @@ final class OldValues
             .thenApply(found -> found.keys().stream().findFirst().orElse(null));
     }
 
-    /**
-     * Handles a failed read. Retries it linearizably if it went to a member that lags behind the one that sent the
-     * changes.
-     */
+    /** Handles a failed read. Retries it linearizably if the member has not reached the revision yet. */
     private CompletableFuture<ReadPage> again(final Read read, final Throwable ex)
     {
         if (Futures.refusalOf(ex) == Refusal.COMPACTED)

@@ -42,9 +42,7 @@ public final class OpResult
         return hasMore;
     }
 
-    /**
-     * The keys that a read found. For a put or delete with {@code returningOld()}, the keys with their previous values.
-     */
+    /** The keys that a read found, or the keys and previous values for a step with {@code returningOld()}. */
     public List<KeyValue> keys()
     {
         return keys;

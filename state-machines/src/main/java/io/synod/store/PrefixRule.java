@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Enforces the key prefix in a client's credentials: the client may use only keys that begin with it. */
 final class PrefixRule
 {
-    /** How much of a client's request is quoted in a refusal and in the member's log. */
+    /** The most characters of a client's request that are quoted in a refusal and in the member's log output. */
     private static final int MAX_SHOWN = 200;
 
     private PrefixRule()
@@ -81,7 +81,7 @@ final class PrefixRule
             "' of this client: create credentials with another --prefix";
     }
 
-    /** Shortens a text and replaces control characters, so that a client cannot forge lines in the member's log. */
+    /** Shortens a text and replaces control characters, so that a client cannot forge lines in the log output. */
     static String printable(final String wanted)
     {
         final String shown = wanted.length() <= MAX_SHOWN ? wanted : wanted.substring(0, MAX_SHOWN) + "...";

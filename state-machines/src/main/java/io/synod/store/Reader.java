@@ -19,8 +19,8 @@ final class Reader
     /** The page length for a lagging watcher. With short pages, it might never catch up with the writers. */
     private static final int LONG_PAGE_LENGTH = 512 << 10;
     /**
-     * The most changes to unwatched keys that a waiting watcher's query scans again on each try. Beyond that, the
-     * watcher gets an empty page, which moves its position past them.
+     * While a watch's query waits for a change, each attempt rescans the changes to unwatched keys. Once there are more
+     * than this many, the watcher gets an empty page, which moves its position past them.
      */
     private static final int MAX_RESCANNED = 1 << 8;
     /** Space that a query's response reserves for the key from which to continue. */
@@ -64,10 +64,7 @@ final class Reader
     private static final class Found
     {
         private long count;
-        /**
-         * Whether the last value is so long that it must be fetched separately. Such a value ends the page, to limit
-         * the client's memory.
-         */
+        /** Whether the last value must be fetched separately. That ends the page, to limit the client's memory. */
         private boolean hasLong;
         /** The first key that was not looked at, or did not fit; null if there is none. */
         private byte[] next;

@@ -42,10 +42,7 @@ public enum Refusal
         return ordinal() + 1;
     }
 
-    /**
-     * The code for clients of releases that do not know this refusal. In the response, the real {@link #code} then
-     * follows the error message.
-     */
+    /** The code for clients that predate this refusal. If {@link #code} differs, it follows the error message. */
     int oldCode()
     {
         return this == NO_SPACE ? LIMIT.code() : code();

@@ -24,7 +24,7 @@ final class Request
     static final int REVOKE = 18;
     static final int RENEW = 19;
     static final int KEEP_HISTORY = 20;
-    /** Replaces a command that was rejected because the store had reached its heap limit. */
+    /** Goes into the log instead of a command that was rejected because the store is at its heap limit. */
     static final int NO_SPACE = 21;
     /** A member reports its heap limit. */
     static final int LIMIT = 22;
@@ -32,12 +32,12 @@ final class Request
     /** Allows longer values than earlier releases accept. */
     static final int ALLOW_VALUES = 23;
 
-    /** Replaces a request that the client's credentials do not allow. */
+    /** Is run instead of a request that the client's credentials do not allow, and returns the refusal. */
     static final int NO_RIGHT = 24;
     /** Wraps a request about a lease. The request runs only if all keys of the lease begin with a given prefix. */
     static final int BELOW = 25;
 
-    /** Replaces the user list that the store keeps for a gateway with its next version. */
+    /** Stores the next version of a gateway's user list. */
     static final int REPLACE_USERS = 26;
 
     /** Wraps a request about leases with the {@link Tenant} that sent it. Only members create this request. */

@@ -168,10 +168,7 @@ public final class Store implements AutoCloseable
         return log.read(Op.get(key), consistency, page -> page.keys().stream().findFirst());
     }
 
-    /**
-     * Reads all keys of a range, in byte order and as of one revision. Use {@link #readPage} if the range may not fit
-     * into memory.
-     */
+    /** Reads all keys of a range in byte order, as of one revision. For huge ranges, use {@link #readPage}. */
     public CompletableFuture<List<KeyValue>> list(final KeyRange range)
     {
         return read(Op.list(range), Consistency.LINEARIZABLE).thenApply(ReadResult::keys);
@@ -180,7 +177,7 @@ public final class Store implements AutoCloseable
     /**
      * Reads keys as of one revision. A long result is fetched in pages, and the future completes when all have arrived.
      *
-     * @param read which keys, and optionally an old revision: {@link Op#list}.
+     * @param read the keys, and optionally an old revision; see {@link Op#list}.
      */
     public CompletableFuture<ReadResult> read(final Read read, final Consistency consistency)
     {

@@ -31,10 +31,7 @@ public final class StoreCapacity
         return status;
     }
 
-    /**
-     * Approximate heap that the store takes on each member, with its history; 0 if a member of an earlier release has
-     * answered.
-     */
+    /** Approximate heap of the store and its history on each member; 0 if an earlier release has answered. */
     public long heapBytes()
     {
         return heapBytes;

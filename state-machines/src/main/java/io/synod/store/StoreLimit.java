@@ -11,10 +11,7 @@ import io.synod.store.engine.HeapShare;
 import io.synod.store.engine.Keyspace;
 import io.synod.store.engine.ShareLimit;
 
-/**
- * Keeps the store within its share of the heap. Above the limit, puts and new leases are refused; everything else still
- * works.
- */
+/** Keeps the store within its share of the heap. Above the limit, only puts and new leases are refused. */
 final class StoreLimit extends ShareLimit
 {
     /** When a member's heap is filling, the history is limited to the store's heap limit divided by this number. */

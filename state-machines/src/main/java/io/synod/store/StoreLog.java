@@ -67,10 +67,7 @@ final class StoreLog
             send(() -> log.submitAsync(command), () -> log.submit(command, next), next);
     }
 
-    /**
-     * Decodes a command's result. If fetching a long value of the result fails, the exception reports that the command
-     * was still applied.
-     */
+    /** Decodes a command's result. If fetching a long value fails, the error says that the command was applied. */
     private <T> CompletableFuture<T> readResult(final byte[] bytes, final Answer<T> answer)
     {
         final CompletableFuture<T> result = read(bytes, answer, Refusal.ANSWER_TOO_LONG);
@@ -127,8 +124,8 @@ final class StoreLog
     }
 
     /**
-     * After an unknown outcome, sends a query to find out whether the members run a state machine at all. If they do
-     * not, a command just gets no response, whereas a query fails with that reason.
+     * After an unknown outcome, sends a query to find out whether the members run a state machine at all. Without one,
+     * a command just gets no response, whereas a query fails with {@code NO_STATE_MACHINE}.
      */
     private <T> CompletableFuture<T> explain(final Throwable thrown)
     {

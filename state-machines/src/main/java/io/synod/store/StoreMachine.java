@@ -50,7 +50,7 @@ public final class StoreMachine implements ReplicatedStateMachine
         limit = new StoreLimit(keyspace, wantedHistory, folders);
     }
 
-    /** Creates a store whose members call {@link Store#keepHistory} when its history exceeds this many bytes. */
+    /** Creates a store that limits its history to this many bytes, as {@link Store#keepHistory} does. */
     @Internal
     public static StoreMachine withHistory(final long bytes)
     {

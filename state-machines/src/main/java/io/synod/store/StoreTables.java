@@ -67,8 +67,8 @@ final class StoreTables
     }
 
     /**
-     * Returns the name of the lock that a key holds or waits for, or null. The key of an etcd client is the lock's name
-     * followed by the lease id.
+     * Returns the name of the lock that a key holds or waits for, or null. An etcd client's key has the form {@code
+     * LOCK/LEASE}, with the lease id in hex.
      */
     private static String lockOf(final String key, final long lease)
     {

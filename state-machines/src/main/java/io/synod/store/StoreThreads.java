@@ -37,8 +37,8 @@ record StoreThreads(
     {
         final ScheduledThreadPoolExecutor worker = new ScheduledThreadPoolExecutor(1, new Daemon(NAME + "store"));
         worker.setRemoveOnCancelPolicy(true);
-        // One thread per blocked listener, so that a slow listener cannot keep others from their locks. The pool is
-        // never shut down, because listeners are notified of lost locks after the store closes. Idle threads exit.
+        // One thread per blocked listener, so that a slow listener cannot delay other listeners. The pool is never shut
+        // down, because listeners are notified of lost locks after the store closes. Idle threads exit.
         final Executor listeners = new ThreadPoolExecutor(
             0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), new Daemon(LISTENER));
         // This pool has a thread only while thousands of commands are in flight and a send must wait.
@@ -84,7 +84,7 @@ record StoreThreads(
 
     /**
      * Shuts the threads down when {@code last} completes, or after a second. Blocks until then, even if the caller was
-     * interrupted earlier. Returns at once if called on a Synod thread that must not block.
+     * interrupted earlier. On a Synod thread that must not block, returns without waiting.
      */
     void closeAfter(final CompletableFuture<?> last)
     {

@@ -77,10 +77,7 @@ public final class Watch implements AutoCloseable
         started.complete(revision);
     }
 
-    /**
-     * Makes this watch follow a group's shared position. If the argument is null, the watch tracks its own position
-     * again, starting from where the group is.
-     */
+    /** Follows a group's shared position. Null detaches this watch, which continues from the group's position. */
     void share(final WatchProgress newShared)
     {
         synchronized (waiting)
@@ -127,7 +124,7 @@ public final class Watch implements AutoCloseable
             }
             if (shared != null)
             {
-                // Register first, so that an advance just after the read below is not missed.
+                // Register before reading next(), so that a concurrent advance of the group is not missed.
                 shared.await(this);
             }
             final long before = next();
@@ -138,10 +135,7 @@ public final class Watch implements AutoCloseable
         done.forEach(each -> put(new Call(each.revision + 1, 0, () -> each.delivered.complete(null))));
     }
 
-    /**
-     * Completes when the watch is closed. If it terminates on an error, fails with the exception that is passed to
-     * {@link WatchListener#onEnd}.
-     */
+    /** Completes when the watch is closed. On an error, fails with what {@link WatchListener#onEnd} receives. */
     public CompletableFuture<Void> end()
     {
         return ended;
@@ -157,8 +151,8 @@ public final class Watch implements AutoCloseable
     }
 
     /**
-     * Queues changes, given in revision order, and skips any already delivered. {@code revisionLimit} is the first
-     * revision after those that were searched for these changes.
+     * Queues changes, given in revision order, and skips any already delivered. {@code revisionLimit} is the exclusive
+     * end of the revisions that the query scanned.
      */
     void take(final List<Change> changes, final long revisionLimit)
     {

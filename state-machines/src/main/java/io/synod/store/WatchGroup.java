@@ -45,7 +45,7 @@ final class WatchGroup
     private long partialRevision;
     private int nextPart;
     private boolean isAsking;
-    /** Whether the last query has failed because another cluster has taken over the members' addresses. */
+    /** Whether the last query failed because the members now belong to a different cluster, as after a restore. */
     private boolean wasReplaced;
 
     WatchGroup(final StoreLog log, final StoreThreads threads, final Watches owner)
@@ -85,7 +85,7 @@ final class WatchGroup
             remove(watch);
             other.add(watch);
         }
-        // Leave full queues to the other group, because only one group may wait for space in a watch's queue.
+        // Stop checking these watches for full queues, because only one group may wait for space in a watch's queue.
         notified.clear();
     }
 
@@ -150,8 +150,8 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
-        // Give up only after two such failures in a row. After a restore from a backup, the cluster's main log fails
-        // one query and then uses the new cluster, whereas a named log fails every query.
+        // Give up only after two CLUSTER_REPLACED failures in a row. After a restore from a backup, only one query
+        // fails on the cluster's main log, and the next reaches the new cluster. On a named log, every query fails.
         final boolean isReplaced = Causes.hasReason(ex, Reason.CLUSTER_REPLACED);
         final boolean isGone = isReplaced && wasReplaced || Causes.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;

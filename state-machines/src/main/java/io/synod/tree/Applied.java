@@ -7,8 +7,7 @@ import io.synod.annotation.Internal;
 import io.synod.tree.TreeRequest.Origin;
 
 /**
- * The outcome of one <em>step</em> of a {@link TreeMachine}. A step is an applied command, or the expiry of sessions or
- * nodes.
+ * The outcome of one <em>step</em> of a {@link TreeMachine}: a command, or the expiry of sessions or nodes.
  *
  * @param view    the tree after the step.
  * @param origin  identifies the sender of the command; null if there was no command.

@@ -16,8 +16,8 @@ final class Fragments
     private int checksum;
 
     /**
-     * Writes up to {@code limit} bytes of a record (at least 1), skipping the {@code offset} bytes that the reader
-     * already has. Returns whether the end of the record was written.
+     * Writes between 1 and {@code limit} bytes of a record, skipping the {@code offset} bytes that the reader already
+     * has. Returns whether the end of the record was written.
      */
     static boolean write(final RecordWriter out, final byte[] record, final int offset, final int limit)
     {

@@ -77,7 +77,7 @@ final class Sessions
         return byDeadline.isEmpty() || byDeadline.first().deadlineNs() > clock.nowNs() ? null : byDeadline.first();
     }
 
-    /** Makes all sessions unusable. They expire only after a full timeout, so that each client notices first. */
+    /** Makes all sessions unusable. Each gets a full timeout, so that its client notices before the expiry. */
     void loseAll()
     {
         for (final Session session : List.copyOf(byId.values()))

@@ -17,10 +17,7 @@ final class StepRecord
     {
     }
 
-    /**
-     * Encodes a step, given the tree before it. {@code keys} must include the key of every node that the step has
-     * changed.
-     */
+    /** Encodes a step, given the tree before it. {@code keys} must cover every node that the step has changed. */
     static byte[] of(final Applied step, final TreeView before, final List<byte[]> keys)
     {
         final RecordWriter out = new RecordWriter().writeLong(step.view().zxid());

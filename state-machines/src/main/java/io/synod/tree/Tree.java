@@ -60,10 +60,7 @@ final class Tree
         return ++zxid;
     }
 
-    /**
-     * Raises the zxid to at least the given value. This is needed when clients may have seen higher zxids than this
-     * tree has.
-     */
+    /** Raises the zxid to at least this value, for when clients may have seen higher zxids than this tree has. */
     void advanceZxid(final long newZxid)
     {
         zxid = Math.max(zxid, newZxid);
@@ -203,10 +200,7 @@ final class Tree
         }
     }
 
-    /**
-     * Visits nodes in order, from a key on, while the visitor returns true. Returns false if the visitor stopped the
-     * scan.
-     */
+    /** Visits nodes in order, from a key on. Stops and returns false if the visitor returns false. */
     boolean scan(final byte[] from, final Predicate<Znode> visitor)
     {
         return nodes.scan(from, null, visitor);

@@ -49,8 +49,8 @@ public final class TreeCopy implements AutoCloseable
     /** The sequence that a member must have applied before it may answer the next query; 0 for any. */
     private long leastSequence;
     /**
-     * The step that the latest follow command produced. Once the copy reaches it, the copy is current as of {@code
-     * sentNs}, when that command was sent.
+     * The step that the latest follow command produced. That command was sent at {@code sentNs}, so a copy that reaches
+     * this step is current as of that time.
      */
     private long stepToReach = Long.MAX_VALUE;
     private long sentNs;
@@ -89,10 +89,7 @@ public final class TreeCopy implements AutoCloseable
         });
     }
 
-    /**
-     * Completes when a leader has responded. Fails if the members run no tree, or if this process has no right to use
-     * it.
-     */
+    /** Completes when a leader has responded. Fails if the members run no tree, or deny this process access. */
     public CompletableFuture<Void> found()
     {
         return found;
@@ -214,10 +211,7 @@ public final class TreeCopy implements AutoCloseable
         }
     }
 
-    /**
-     * Retries a query without a minimum sequence, because a cluster that was restored from a backup may not have
-     * reached that sequence.
-     */
+    /** Retries a query. Drops the minimum sequence, which a cluster restored from a backup may not have reached. */
     private void onFailure(final Throwable ex)
     {
         leastSequence = 0;

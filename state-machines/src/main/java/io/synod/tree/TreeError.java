@@ -8,9 +8,7 @@ import io.synod.annotation.Internal;
 public final class TreeError
 {
     public static final int OK = 0;
-    /**
-     * The result of the operations that were skipped because an earlier operation of their multi (transaction) failed.
-     */
+    /** The result of an operation that was skipped because an earlier one in its multi (transaction) failed. */
     public static final int RUNTIME_INCONSISTENCY = -2;
     public static final int UNIMPLEMENTED = -6;
     public static final int BAD_ARGUMENTS = -8;

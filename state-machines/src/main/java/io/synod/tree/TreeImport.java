@@ -25,8 +25,8 @@ final class TreeImport
 
     /**
      * The result of importing a part. {@code error} is a {@link TreeError} code; unless it is 0, nothing has changed.
-     * {@code number} counts the nodes imported so far. If a node was refused, it is that node's index across all parts.
-     * If the tree was not empty, it counts the existing nodes.
+     * {@code number} is normally the count of nodes imported so far. If a node was refused, it is instead that node's
+     * index across all parts. For {@code NOT_EMPTY}, it is the count of existing nodes.
      */
     record Result(int error, int number, List<NodeChange> changes)
     {

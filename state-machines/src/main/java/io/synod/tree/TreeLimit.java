@@ -56,8 +56,8 @@ final class TreeLimit extends ShareLimit
     }
 
     /**
-     * Returns why the caller may not send this kind of command, or null if it may. Queries are allowed too, because
-     * their first byte equals {@link TreeRequest#HELLO}.
+     * Returns why the caller may not send this kind of command, or null if it may. Queries always pass, because their
+     * first byte equals {@link TreeRequest#HELLO}.
      */
     private static String objectionTo(final Caller caller, final int kind)
     {

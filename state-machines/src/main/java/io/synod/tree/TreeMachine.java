@@ -33,22 +33,16 @@ public final class TreeMachine implements ReplicatedStateMachine
     private static final long SWEEP_INTERVAL_NS = TimeUnit.SECONDS.toNanos(60);
     private static final int MAX_ENDED = 1 << 8;
     private static final int MAX_SHORT_LENGTH = 4 << 10;
-    /**
-     * The size limit for a response to a copy of the tree. It is small enough that building a response does not delay
-     * commands for long.
-     */
+    /** The size limit for a response to a {@link TreeCopy}, so that building one delays commands only briefly. */
     private static final int MAX_COPIED_BYTES = 1 << 18;
-    /** The steps that are retained for copies of the tree may use the heap size divided by this number. */
+    /** The steps retained for copies of the tree may use at most {@code 1 / HEAP_DIVISOR} of the heap. */
     private static final int HEAP_DIVISOR = 64;
     /**
      * The start of 2020. A restore from a backup puts the seconds since then into the upper half of the zxid, where
      * they fit until 2088.
      */
     private static final long SECONDS_FROM = 1_577_836_800L;
-    /**
-     * The minimum by which a restore from a backup advances the zxid. This exceeds the number of transactions since any
-     * backup.
-     */
+    /** A restore from a backup adds at least this to the zxid: more than the transactions since any backup. */
     private static final long RESTORED_GAP = 1L << 32;
 
     private final Tree tree = new Tree();

@@ -54,10 +54,7 @@ public final class TreeRequest
     private static final int SET_ACL = 4;
     private static final int CHECK = 5;
 
-    /**
-     * The separator in the data of {@link #MEMBERS_PATH}. It comes between the member list and the zxid of the
-     * transaction that wrote the list.
-     */
+    /** In the data of {@link #MEMBERS_PATH}, separates the member list from the zxid at which it was written. */
     static final String VERSION = "version=";
 
     /** The sender of a command, and the sender's number for it. */
@@ -252,8 +249,8 @@ public final class TreeRequest
     }
 
     /**
-     * Whether an operation may need more heap. Setting {@link Acl#OPEN} never counts, because a client may need it to
-     * be allowed to delete a node's children.
+     * Whether an operation may need more heap. Setting {@link Acl#OPEN} never counts, because a client may have to open
+     * a node's ACL before it can delete the children.
      */
     private static boolean grows(final TreeOp op)
     {

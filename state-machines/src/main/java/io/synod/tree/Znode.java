@@ -114,10 +114,7 @@ public final class Znode implements KeyTree.Item
         return next;
     }
 
-    /**
-     * Returns a copy with this child count, but with unchanged {@link #creations}. Used for built-in and imported
-     * nodes.
-     */
+    /** Returns a copy with this child count and the same {@link #creations}, for built-in and imported nodes. */
     Znode withFirstChildren(final int count)
     {
         final Znode next = copy();

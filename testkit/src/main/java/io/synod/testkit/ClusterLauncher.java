@@ -127,7 +127,7 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
         return directory.resolve("member-" + memberId + ".log");
     }
 
-    /** Keeps {@link #close} from deleting a temporary directory, whose files may explain a failure. */
+    /** Makes {@link #close} keep {@link #directory} even if it is temporary. Its files may explain a failure. */
     public void keepDirectory()
     {
         temporary.remove(directory);

@@ -76,10 +76,7 @@ public class JavaProcess
         return builder;
     }
 
-    /**
-     * The command line of a JVM with these options and this JVM's {@code synod.keys} property. The arguments name the
-     * program.
-     */
+    /** The command line of a JVM with these options, this JVM's {@code synod.keys} property, and {@code args}. */
     public static ProcessBuilder jvm(final List<String> options, final String... args)
     {
         final List<String> command = new ArrayList<>(List.of(java()));

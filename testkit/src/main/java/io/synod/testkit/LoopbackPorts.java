@@ -42,7 +42,7 @@ public final class LoopbackPorts
     {
     }
 
-    /** Finds different ports on 127.0.0.1 that were free a moment ago; fewer if there are no more. */
+    /** Finds distinct ports on 127.0.0.1 that were free a moment ago. Returns fewer if not enough are free. */
     public static int[] find(final int count)
     {
         return find(InetAddress.getLoopbackAddress(), count);

@@ -5,10 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/**
- * The store's history: a queue of key versions in creation order. New versions are appended, and the oldest are
- * removed.
- */
+/** The store's history: a first-in, first-out queue of key versions in creation order. */
 final class Changes
 {
     private static final int CHUNK_LENGTH = 1 << 10;
@@ -122,10 +119,7 @@ final class Changes
         return oldest;
     }
 
-    /**
-     * Returns the index of the first version at or after the given revision and {@link Version#part}, or the size if
-     * there is none.
-     */
+    /** The index of the first version at or after a revision and {@link Version#part}; the size if there is none. */
     long indexOf(final long revision, final int part)
     {
         long low = 0;

@@ -111,9 +111,7 @@ public final class HeapShare
         return used;
     }
 
-    /**
-     * The bytes that this state occupies, including old versions, and that other state machines therefore cannot use.
-     */
+    /** The bytes that this state occupies, including old versions. Other state machines cannot use them. */
     public long retained()
     {
         return Math.max(used, retained);

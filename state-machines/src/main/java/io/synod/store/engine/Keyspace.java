@@ -22,13 +22,13 @@ public final class Keyspace
     private static final int RECLAIMED_AT_ONCE = 1 << 10;
     private static final long FIRST_REVISION = 1;
     /**
-     * How far a restore from a backup advances the revision if the clock was set back. This exceeds the number of
-     * changes since any backup.
+     * How far a restore from a backup advances the revision when the clock is too far behind to supply a higher one.
+     * The gap exceeds the number of changes since any backup.
      */
     private static final long RESTORED_GAP = 1L << 32;
     /**
-     * The assumed minimum for the average time between changes. A restore relies on it to derive an unused revision
-     * from the clock.
+     * The store is assumed to make, on average, at most one change in this time. A restore from a backup can therefore
+     * derive an unused revision from the clock.
      */
     private static final long NS_FOR_A_CHANGE = 1_000;
     /** How many compacted changes are kept so that a watch can still resume from them. */
@@ -143,10 +143,7 @@ public final class Keyspace
         return liveHeap + (kept == 0 ? 0 : (long)(oldHeap * kept / all));
     }
 
-    /**
-     * Like {@link #heapBytes}, but counts all old versions until they are freed. Until then, other state machines
-     * cannot use that heap.
-     */
+    /** Like {@link #heapBytes}, but counts all unfreed old versions, whose heap other state machines cannot use. */
     public long retainedBytes()
     {
         return liveHeap + oldHeap + viewedHeap;
@@ -205,10 +202,7 @@ public final class Keyspace
         return users;
     }
 
-    /**
-     * Replaces the user accounts if {@code next} starts with the current version number plus one. Otherwise returns
-     * false.
-     */
+    /** Replaces the user accounts, but only if {@code next} starts with the current version number plus one. */
     public boolean replaceUsers(final byte[] next)
     {
         final boolean isNext = next.length >= Long.BYTES && numberOf(next) == numberOf(users) + 1;
@@ -245,7 +239,7 @@ public final class Keyspace
         });
     }
 
-    /** Visits the present keys in {@code [from, limit)} in descending order, like {@link #scan}. */
+    /** Like {@link #scan}, but in descending order and always at the latest revision. */
     public boolean scanBack(final byte[] from, final byte[] limit, final Predicate<Version> visitor)
     {
         return live.scanBack(from, limit, visitor);
@@ -519,10 +513,7 @@ public final class Keyspace
         return changes.size() - changes.indexOf(fromRevision, fromPart);
     }
 
-    /**
-     * Returns a view of the current state, which another thread may read while this keyspace changes. The view must be
-     * closed.
-     */
+    /** Returns a view of the current state, which another thread may read during changes. It must be closed. */
     public KeyspaceView freeze()
     {
         if (views.getAndIncrement() == 0)

@@ -81,8 +81,8 @@ public final class Leases
     }
 
     /**
-     * Makes all leases non-renewable after a restore from a backup, so that they expire. Each first gets its full time
-     * to live: its holder may have renewed it since the backup, and must notice the loss before it expires.
+     * Makes all leases non-renewable after a restore from a backup, so that they expire. Each gets its full time to
+     * live once more. Its holder may have renewed it since the backup, and needs that long to notice the loss.
      */
     void expireAll()
     {

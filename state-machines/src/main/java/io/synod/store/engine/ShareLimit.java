@@ -3,9 +3,7 @@ package io.synod.store.engine;
 
 import io.synod.StateLimit;
 
-/**
- * A base class for a state machine's {@link StateLimit}. It forwards the node's heap figures to a {@link HeapShare}.
- */
+/** A base class for a {@link StateLimit}, which forwards the node's heap figures to a {@link HeapShare}. */
 public abstract class ShareLimit implements StateLimit
 {
     private final HeapShare share = new HeapShare();

@@ -25,10 +25,7 @@ final class TreeNode
         items = new Object[CAPACITY];
     }
 
-    /**
-     * Returns this node if it belongs to the given edition (the period since the tree was last frozen), or else a copy
-     * that does.
-     */
+    /** Returns this node, or a copy if it is from an older edition (a period between two freezes of the tree). */
     TreeNode of(final Object newEdition)
     {
         if (edition == newEdition)

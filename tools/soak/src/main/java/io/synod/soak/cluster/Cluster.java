@@ -21,7 +21,7 @@ public final class Cluster
     public static final String KEYS = "cluster.keys";
 
     private static final int FOUNDERS = 3;
-    /** Clients know this many addresses of each gateway. A new member takes an address that no other member uses. */
+    /** The number of addresses per gateway type. Clients know all of them, and a new member takes a free one. */
     private static final int GATEWAY_ADDRESSES = FOUNDERS + 1;
     private static final int EXIT_REMOVED = 4;
 

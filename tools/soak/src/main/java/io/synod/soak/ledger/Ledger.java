@@ -187,10 +187,7 @@ public final class Ledger
         return silent;
     }
 
-    /**
-     * Lists the consumers that lack records. Only records that were confirmed before the given time, and are not lost,
-     * count.
-     */
+    /** Lists the consumers that lack a record that was confirmed before the given time and is not lost. */
     public synchronized List<String> arrears(final long timeNs)
     {
         final List<String> arrears = new ArrayList<>();
