@@ -43,10 +43,7 @@ class AddressCheck
         return addressed == FrameError.NONE ? layout().check() : addressed;
     }
 
-    /**
-     * Checks a frame, and returns the first {@link FrameError} that applies. The sender must be in {@code members}, a
-     * {@link MemberSet}.
-     */
+    /** Returns a frame's first {@link FrameError}. Its sender must be in {@code members}, a {@link MemberSet}. */
     final FrameError checkFrom(final long members, final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError integrityError = integrity.check(buffer, offset, length);

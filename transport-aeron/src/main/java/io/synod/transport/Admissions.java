@@ -21,7 +21,7 @@ public interface Admissions
      * Called when a peer reports that this member was admitted.
      *
      * @param fromSlot    the slot of the entry that established the membership.
-     * @param formation a number that differs each time a cluster is formed, by which clients detect a new cluster.
+     * @param formation   a number that differs for each newly created cluster, so that clients can tell them apart.
      * @param description a validated copy of the membership, in the format of
      *                    {@link io.synod.protocol.MembershipDescriptor}.
      */

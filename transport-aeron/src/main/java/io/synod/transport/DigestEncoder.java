@@ -16,9 +16,8 @@ public final class DigestEncoder
     }
 
     /**
-     * Sends {@code count} digests, starting at index {@code offset}. They belong to consecutive commands, the last of
-     * which is {@code lastSequence}. The count must not exceed {@link StateDigests#MAX_DIGESTS} or {@code
-     * lastSequence}.
+     * Sends {@code count} digests from index {@code offset}, for consecutive commands up to {@code lastSequence}. The
+     * count must not exceed {@link StateDigests#MAX_DIGESTS} or {@code lastSequence}.
      */
     public boolean sendStateDigest(
         final int to, final long lastSequence, final long[] digests, final int offset, final int count)

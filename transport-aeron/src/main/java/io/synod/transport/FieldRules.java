@@ -55,10 +55,7 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /**
-     * Checks that the ballot at which a value was first proposed is valid, and not above {@code ballot}, at which the
-     * value was accepted.
-     */
+    /** Checks that the ballot of a value's first proposal is valid, and not above the accepting {@code ballot}. */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))

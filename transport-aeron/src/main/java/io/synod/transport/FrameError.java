@@ -3,7 +3,7 @@ package io.synod.transport;
 
 /**
  * The reason why a frame was dropped. Up to {@link #MALFORMED_BODY}, the constants are in the order of the checks, so
- * each implies that the earlier checks passed. The later constants may come from any field check.
+ * each implies that the earlier checks passed. The later constants have no such order.
  */
 public enum FrameError
 {

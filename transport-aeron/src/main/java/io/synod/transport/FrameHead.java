@@ -7,19 +7,13 @@ import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.codecs.peer.PromiseEncoder;
 import io.synod.protocol.PromisePart;
 
-/**
- * Builds the head (everything but the body) of a frame between members, and sends the frame. Call {@link #to} before
- * each send.
- */
+/** Builds and sends frames between members. A head is a frame without its body. Call {@link #to} before each send. */
 final class FrameHead extends HeadWriter
 {
     /** Offset of a message's block. */
     static final int BLOCK = FrameHeaderEncoder.ENCODED_LENGTH;
 
-    /**
-     * The length of the longest head: that of a promise with the maximum number of entry headers. It fits into one
-     * datagram.
-     */
+    /** The length of the longest head, which is that of a promise full of entry headers. It fits into one datagram. */
     static final int MAX_LENGTH = BLOCK + PromiseEncoder.BLOCK_LENGTH + PromiseEncoder.HeadersEncoder.HEADER_SIZE +
         PromisePart.MAX_HEADERS * PromiseEncoder.HeadersEncoder.sbeBlockLength();
 

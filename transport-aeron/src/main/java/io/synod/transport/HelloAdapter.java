@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.peer.HelloDecoder;
 
 /**
- * Decodes hello messages, with the same checks as {@link PeerAdapter}, except that the sender's incarnation (the
- * identity of its data directory) is not checked: members learn each other's incarnations from these messages.
+ * Decodes the hello messages from which members learn each other's incarnations (the identities of their data
+ * directories). It makes the same checks as {@link PeerAdapter}, except that of the sender's incarnation.
  */
 public final class HelloAdapter extends CountedFrames
 {

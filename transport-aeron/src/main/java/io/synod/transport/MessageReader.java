@@ -19,9 +19,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MembershipDescriptor;
 
-/**
- * Reads the message of a frame that has passed {@link FrameCheck}. Checks each field, and then calls the inbox once.
- */
+/** Reads the message of a frame that has passed {@link FrameCheck}. Checks each field, then calls the inbox once. */
 final class MessageReader
 {
     private static final int KNOWN_LINK_FLAGS = 0b111;

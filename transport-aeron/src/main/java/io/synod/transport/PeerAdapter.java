@@ -83,10 +83,7 @@ public final class PeerAdapter extends CountedFrames
         return versionZeroMembers;
     }
 
-    /**
-     * The lowest schema version used by the members in a {@link MemberSet}; 0 if one of those members has sent no frame
-     * yet.
-     */
+    /** The lowest schema version that the members in a {@link MemberSet} use; 0 if one has sent no frame yet. */
     public int lowestVersion(final long members)
     {
         int lowest = FrameHeaderDecoder.SCHEMA_VERSION;

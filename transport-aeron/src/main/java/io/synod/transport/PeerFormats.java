@@ -28,10 +28,7 @@ import io.synod.protocol.Pulse;
 /** The messages of the peer schema, grouped by their adapters. */
 final class PeerFormats
 {
-    /**
-     * The length of the extra fields of a standing heartbeat, which an idle log sends. They precede the fields of an
-     * ordinary heartbeat.
-     */
+    /** The length of the fields that a standing heartbeat (sent by an idle log) has before the ordinary ones. */
     static final int STANDING_LENGTH =
         StandingHeartbeatDecoder.flagsEncodingOffset() + StandingHeartbeatDecoder.flagsEncodingLength();
 

@@ -15,10 +15,7 @@ public final class RunningClusterCheck
         addresses = new AddressCheck(own, PeerFormats.CORE);
     }
 
-    /**
-     * Returns the sender's id if this is a protocol frame addressed to this member, and otherwise
-     * {@link MemberSet#NOBODY}.
-     */
+    /** Returns the sender's id for a protocol frame addressed to this member; otherwise {@link MemberSet#NOBODY}. */
     public int senderOf(final DirectBuffer buffer, final int offset, final int length)
     {
         final boolean isForThis = addresses.checkFrom(AddressCheck.ANYBODY, buffer, offset, length) == FrameError.NONE;

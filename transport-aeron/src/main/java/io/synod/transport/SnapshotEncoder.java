@@ -7,9 +7,7 @@ import io.synod.codecs.peer.ReleasedEncoder;
 import io.synod.codecs.peer.SnapshotPieceEncoder;
 import io.synod.codecs.peer.SnapshotRequestEncoder;
 
-/**
- * Sends the messages by which members transfer snapshots and report which commands may be truncated. Not thread-safe.
- */
+/** Sends the messages that transfer snapshots and report which commands may be truncated. Not thread-safe. */
 public final class SnapshotEncoder
 {
     private final SnapshotRequestEncoder request = new SnapshotRequestEncoder();

@@ -19,8 +19,8 @@ import io.synod.tools.cli.CommandText;
 
 /**
  * Reads the log from one member, starting at the first acknowledged command, and compares it with the {@link Ledger}.
- * The log must have no gaps, and no command that was not offered. Each acknowledged command must appear exactly once,
- * at the sequence with which it was acknowledged.
+ * The log must have no gaps, and contain only commands that were offered. Each acknowledged command must appear exactly
+ * once, at the sequence with which it was acknowledged.
  */
 final class OrderCheck implements CommandHandler
 {

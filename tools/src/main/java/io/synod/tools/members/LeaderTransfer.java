@@ -25,10 +25,7 @@ record LeaderTransfer(ClientConfig config, int memberId, long timeoutNs, PrintWr
     private static final long POLL_MS = 200;
     private static final long MIN_REQUEST_TIMEOUT_NS = 5_000_000_000L;
 
-    /**
-     * Transfers the leadership. If a log and a topic both have this name, the log is chosen. Returns an error message,
-     * or empty on success.
-     */
+    /** Transfers the leadership. Returns an error message on failure. A log wins over a topic of the same name. */
     Optional<String> run(final String name) throws InterruptedException
     {
         final long startNs = System.nanoTime();

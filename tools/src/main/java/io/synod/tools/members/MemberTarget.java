@@ -26,10 +26,7 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 
-/**
- * The options that the {@code member} commands share, which select a cluster and one member. This class also requests
- * the changes to that member, and prints their results.
- */
+/** Selects a cluster and one member for the {@code member} commands, and makes and reports their changes. */
 @Command(
     mixinStandardHelpOptions = true,
     versionProvider = ToolVersion.class,

@@ -73,10 +73,7 @@ final class CheckedConsumer implements AssignmentListener
     /** The handler throws until this time. */
     private long failsUntilNs;
 
-    /**
-     * A deliberate failure. It has no stack trace, because dead letters would include the trace, and the run of a seed
-     * would then depend on it.
-     */
+    /** A deliberate failure. It has no stack trace, which would enter dead letters and so affect the run of a seed. */
     private static final class HandlerFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
@@ -87,10 +84,7 @@ final class CheckedConsumer implements AssignmentListener
         }
     }
 
-    /**
-     * With {@code areFaultsOver}, this consumer must hand its partitions over in an orderly way, so that their next
-     * owner repeats no record.
-     */
+    /** If {@code areFaultsOver}, handovers must be orderly: the next owner of a partition must repeat no record. */
     CheckedConsumer(
         final LogsHost host,
         final Topic topic,

@@ -36,7 +36,7 @@ final class GroupLedger
 
     private static final class Partition
     {
-        /** The values of the records that a handler has finished or that are dead letters, by sequence. */
+        /** The values of the processed records, by sequence. A processed record was handled or became a dead letter. */
         private final NavigableMap<Long, String> processed = new TreeMap<>();
         private final Map<Long, String> acknowledged = new TreeMap<>();
         /** The highest offset that the group can commit without skipping a record. */

@@ -40,8 +40,8 @@ import io.synod.topics.lag.GroupsKind;
  * are over, consumers hand the partitions over to each other a few more times, and then read the rest. Unless the
  * appends are atomic, two operators add partitions meanwhile.
  *
- * @param isAtomic whether the producers compete to advance a shared offset from n - 1 to n. The atomic append that
- *     does so also adds record n to each partition.
+ * @param isAtomic whether the producers use atomic appends. They then compete for append number n, which advances a
+ *     shared offset from n - 1 to n, and adds record n to each partition.
  */
 record TopicWorkload(String name, int partitions, boolean isAtomic)
 {

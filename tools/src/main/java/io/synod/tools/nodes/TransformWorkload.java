@@ -83,7 +83,7 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
         return transform(() -> hasTime.getAsBoolean() && host.isFaultPeriod(), new long[PARTITIONS]);
     }
 
-    /** Transforms for a while. A simulated handler cannot block, so it commits manually, after some batches. */
+    /** Transforms while a condition is true. It commits manually, because a simulated handler cannot block. */
     private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
     {
         final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->

@@ -121,10 +121,7 @@ abstract class ImportCommand extends LogsTool
         }
     }
 
-    /**
-     * Estimates the space that a member needs: an even share of the replicas, or the largest log if that is more, plus
-     * the temporary upload of the largest log.
-     */
+    /** Estimates the space that a member needs for its share of the replicas, plus the largest temporary upload. */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {
         final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);

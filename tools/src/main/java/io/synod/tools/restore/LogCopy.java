@@ -25,7 +25,7 @@ import io.synod.topics.format.TopicLogs;
 record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary summary, long through)
 {
     private static final int MAX_NAME_LENGTH = NamedLogs.MAX_NAME_LENGTH - ImportSource.SUFFIX.length();
-    /** A size that retains everything. Without one, a log with a state machine is truncated at its snapshots. */
+    /** A retention size that keeps everything. Without a size, a state machine's log is truncated at its snapshots. */
     private static final long EVERYTHING = 1L << 60;
 
     /**
@@ -77,10 +77,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return options.retentionAge().isPresent() && !containsGroups(options);
     }
 
-    /**
-     * Removes the retention limits, except from the log that stores a topic's consumer groups, whose old offsets are of
-     * no use.
-     */
+    /** Removes the retention limits, unless the log stores consumer groups: their old offsets are of no use. */
     static LogOptions retainingAll(final LogOptions options)
     {
         final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();

@@ -28,7 +28,7 @@ import io.synod.tools.cli.LogsTool;
  */
 record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
 {
-    /** Creating a log may take the command's timeout, plus the time to read its backup at this rate. */
+    /** The time allowed for creating a log is {@code --timeout}, plus the time to read its backup at this rate. */
     private static final long SLOWEST_BYTES_PER_SECOND = 1 << 20;
 
     /** Restores a log. Fails if a log with that name exists. */
@@ -106,9 +106,8 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
     }
 
     /**
-     * Uploads a log that is to be restored without commands. If its backup file has commands, which were appended after
-     * the restore point, an empty backup is sent instead. A file cannot be restored to a point before its first
-     * command.
+     * Uploads a log that is to be restored without commands. A backup file cannot be restored to a point before its
+     * first command. So if the file has any commands, this method sends an empty backup instead.
      */
     private long sendEmpty(final LogCopy copy, final OrderedLog upload) throws IOException, InterruptedException
     {

@@ -16,10 +16,7 @@ import io.synod.backup.BackupInput;
 import io.synod.failure.Reason;
 import io.synod.tools.cli.TimeOption;
 
-/**
- * Appends a backup file to a temporary log for {@link LogImport}. The file is split into pieces that are short enough
- * for the cluster to accept as commands.
- */
+/** Appends a backup file to a temporary log for {@link LogImport}, in pieces that each fit into one command. */
 final class LogUpload implements AckHandler
 {
     private static final int MAX_PIECE_LENGTH = 64 << 10;

@@ -27,10 +27,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.cli.Mistakes;
 
-/**
- * Finds a cluster's logs in the data directories of its surviving members, and chooses the most recent replica of each
- * log for {@code synod recover}.
- */
+/** Chooses each log's most recent replica from the surviving members' data directories, for {@code synod recover}. */
 final class SurvivingLogs
 {
     /** The chosen copy of each log, by the log's id. Log 0 is the main log. */
@@ -121,9 +118,8 @@ final class SurvivingLogs
     }
 
     /**
-     * Finds a log's name and options. The catalog's entry is preferred to the {@link LogPlan} file in a replica's
-     * directory, because a node writes that file only after its catalog has the entry. Returns null if the log is
-     * unknown.
+     * Returns a log's name and options, or null if the log is unknown. The catalog is asked first, because a node
+     * writes a replica's {@link LogPlan} file only after its catalog has the entry.
      */
     private LogPlan planOf(final int id)
     {

@@ -30,10 +30,7 @@ import io.synod.topics.format.TopicParts;
  */
 record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
 {
-    /**
-     * The topic id given to uploads. No topic has this id, so {@code synod topic drop} deletes the uploads as
-     * leftovers.
-     */
+    /** The topic id given to uploads. No topic has it, so {@code synod topic drop} deletes uploads as leftovers. */
     private static final int NO_TOPIC = 0;
     private static final int OFFSETS_PER_COMMIT = 16;
 
@@ -96,8 +93,8 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
     }
 
     /**
-     * Drops the restored logs unless partition 0 is among them. Drop the marker first, so that partition 0 can no
-     * longer be created from it.
+     * Drops the restored logs unless partition 0 is among them. The caller must have dropped the marker, so that
+     * partition 0 can no longer be created from it.
      */
     private void dropIncomplete(final LogInfo marker) throws InterruptedException
     {
@@ -188,9 +185,9 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
     }
 
     /**
-     * Converts an offset for use with the restored partition. The result has no log id, because partition 0 does not
-     * exist yet; consumers still check the offset's timestamp. An offset that belonged to a log other than the original
-     * partition is marked as lost, so that it stays invalid.
+     * Converts an offset for use with the restored partition. The result has no log id, because partition 0 has no id
+     * until it is restored. Consumers still check the offset's timestamp. An offset that belonged to a log other than
+     * the original partition is marked as lost, so that it stays invalid.
      */
     static GroupOffset moved(final GroupOffset offset, final int originalLogId)
     {

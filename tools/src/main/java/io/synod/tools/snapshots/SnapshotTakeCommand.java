@@ -119,10 +119,7 @@ final class SnapshotTakeCommand extends ClientCommand
             status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM).findFirst().orElse(null);
     }
 
-    /**
-     * Returns the selected members. The leader comes last, because a state machine applies no commands while its state
-     * is being copied for a snapshot.
-     */
+    /** Returns the selected members, the leader last: a state machine pauses while a snapshot copies its state. */
     private List<Answer> wanted(final List<Answer> answers)
     {
         final List<Answer> wanted = new ArrayList<>(answers);

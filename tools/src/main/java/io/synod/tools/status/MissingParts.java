@@ -24,7 +24,7 @@ public final class MissingParts
     {
     }
 
-    /** Returns a message for each topic or store under the prefix that lacks a log. It includes the remedy. */
+    /** Returns a message, with the remedy, for each topic or store under the prefix that lacks a log. */
     public static CompletableFuture<List<String>> find(final NamedLogs logs, final String prefix)
     {
         final CompletableFuture<List<String>> stores = logs.list("").thenCompose(all -> StoreGaps.find(logs,

@@ -118,10 +118,7 @@ final class TopScreen
         lines.add(line.length() <= WIDTH ? line : line.substring(0, WIDTH - 3) + "...");
     }
 
-    /**
-     * Adds a label and its text, wrapped at spaces where possible. Continuation lines are indented by the label's
-     * width.
-     */
+    /** Adds a label and its text, which is wrapped at spaces where possible, and indented by the label's width. */
     private void wrap(final String label, final String text)
     {
         final int width = WIDTH - label.length();

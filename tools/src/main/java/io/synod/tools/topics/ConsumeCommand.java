@@ -114,10 +114,7 @@ final class ConsumeCommand extends TopicCommand.OneTopic
         }
     }
 
-    /**
-     * Reports the logs that do not respond. An idle consumer has not necessarily read everything: its partitions, or
-     * its group, may be unavailable.
-     */
+    /** Reports the logs that do not respond. An idle consumer may be waiting for them, rather than be caught up. */
     private int reportUnavailable(final TopicConsumer consumer) throws InterruptedException
     {
         final Topic topic = consumer.topic();

@@ -24,9 +24,7 @@ import io.synod.topics.format.TopicLogs;
 /** Formats what the consumers of a topic's groups have reported: failures, skipped records and dead letters. */
 record GroupErrors(Map<GroupKeys, SortedMap<Integer, PartitionErrors>> byGroup)
 {
-    /**
-     * Reads the errors of a topic's groups. {@code prefix} is empty for all groups, or one group's name plus a slash.
-     */
+    /** Reads the errors of a topic's groups. {@code prefix} is empty for all groups, or a group's name plus "/". */
     static CompletableFuture<GroupErrors> read(final NamedLogs logs, final String topic, final String prefix)
     {
         return logs.logAsync(new TopicLogs(topic).groups()).thenCompose(log ->

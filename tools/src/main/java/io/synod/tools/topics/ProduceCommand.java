@@ -155,8 +155,8 @@ final class ProduceCommand extends TopicCommand.OneTopic
 
     /**
      * Sends a record. If it is the first for its partition, or the longest so far, the next line waits until it is
-     * acknowledged. Only the cluster knows the length limit and the access rights, and without this wait its refusal
-     * would arrive after later lines had been stored.
+     * acknowledged. Only the cluster knows the length limit and the access rights. Without this wait, later lines could
+     * be stored before this record's refusal arrives.
      */
     private void send(final Topic topic, final Optional<EncodedRecord> encoded) throws InterruptedException
     {

@@ -54,7 +54,7 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
             return printError("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
                 "fewer, so nothing was changed");
         }
-        // Change the options before adding partitions, because that needs only the catalog to be available.
+        // Change the options first: unlike adding partitions, it needs only the catalog to be available.
         if (!settings.isEmpty())
         {
             await(topics.alter(name, settings::applyTo));
@@ -73,10 +73,7 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
         return new TopicParts(names, await(logs().list(names.prefix())));
     }
 
-    /**
-     * Prints the changed options. All logs of the topic are compared, because an interrupted {@code alter} may have
-     * changed only some of them.
-     */
+    /** Prints the changed options. It compares all logs: an interrupted {@code alter} may have changed only some. */
     private void report(final TopicParts before) throws InterruptedException
     {
         final Map<String, LogOptions> old =

@@ -41,10 +41,7 @@ abstract class TopicsTool extends LogsTool
         return Duration.ofNanos(Math.max(timeoutNs() / 6, Math.min(timeoutNs() / 2, SHORT_WAIT_NS)));
     }
 
-    /**
-     * Runs a blocking call under the command's timeout. After a timeout, the call keeps running until the client is
-     * closed.
-     */
+    /** Runs a blocking call under the command's timeout. A call that times out runs on until the client is closed. */
     final <T> T await(final Callable<T> call) throws InterruptedException
     {
         final FutureTask<T> task = new FutureTask<>(call);

@@ -42,10 +42,7 @@ final class AeronFrames
     {
     }
 
-    /**
-     * Whether a datagram is safe to pass to Aeron. Name resolution frames are rejected, because Aeron's name resolver
-     * is not used.
-     */
+    /** Whether a datagram is safe to pass to Aeron. Frames for Aeron's unused name resolver are rejected. */
     static boolean isWellFormed(final DirectBuffer datagram, final int length)
     {
         if (length < HeaderFlyweight.MIN_HEADER_LENGTH)

@@ -138,8 +138,8 @@ final class Burst
         {
             return socket.send(bytes, address) > 0;
         }
-        // Skip a socket that is briefly unconnected because its destination's address is changing. Do write to a closed
-        // socket, so that it throws.
+        // Skip a socket that is briefly unconnected because its destination's address is changing. A closed socket is
+        // not skipped, so that the write throws.
         return (socket.isConnected() || !socket.isOpen()) && socket.write(bytes) > 0;
     }
 }

@@ -11,9 +11,7 @@ import org.agrona.BitUtil;
  */
 final class Channels
 {
-    /**
-     * Stream of heartbeats between members, which is never retransmitted. Releases up to 0.0.3 do not subscribe to it.
-     */
+    /** Stream of heartbeats between members; never retransmitted. Releases up to 0.0.3 do not subscribe to it. */
     static final int HEARTBEATS_STREAM_ID = 0;
 
     /** Stream of frames between members. */
@@ -24,9 +22,7 @@ final class Channels
     static final String IPC = CommonContext.IPC_CHANNEL;
     private static final String UDP_PREFIX = "aeron:udp?endpoint=";
 
-    /**
-     * A bit that is set in the ids of members' request streams in shared memory, and never in ids that clients choose.
-     */
+    /** A bit that is set in the ids of members' shared-memory request streams, and never in ids that clients choose. */
     private static final int IPC_REQUESTS_BIT = 1 << 30;
 
     private static final int SHORT_TERM_LENGTH = 1 << 20;
@@ -87,8 +83,8 @@ final class Channels
     }
 
     /**
-     * Returns the reduced term length that saves memory. Only half a term can be in flight, so the result is at least
-     * twice the receiver window, unless that exceeds {@code termLength}.
+     * Returns a shorter term length, to save memory. The result is at most {@code termLength}. Within that limit it is
+     * at least twice the receiver window, because only half a term can be in flight.
      */
     static int shortTermLength(final int termLength, final TransportConfig config)
     {

@@ -54,10 +54,7 @@ final class CipherWarmUp
         return !vmInfo.contains("emulated-client") && !vmInfo.contains("interpreted mode");
     }
 
-    /**
-     * Starts or resumes the warm-up unless it is complete. Close the result exactly once, when the cipher is no longer
-     * needed.
-     */
+    /** Starts or resumes the warm-up, if incomplete. Close the result exactly once, when done with the cipher. */
     synchronized AutoCloseable request(final ErrorHandler errorHandler)
     {
         if (thread == null && !isComplete())

@@ -209,7 +209,7 @@ public final class ClientChannels implements AutoCloseable
         return stream.current();
     }
 
-    /** Returns the sink for commands to a member, always the same object. The member may be slow to read them. */
+    /** Returns the sink for commands to a member, which may be slow to read them. Always the same object. */
     public LinkSink link(final int memberId)
     {
         stream(memberId);
@@ -237,10 +237,7 @@ public final class ClientChannels implements AutoCloseable
         return stream.isConnected() && promptStreams[memberId].isConnected() ? stream.maxWholeLength() : 0;
     }
 
-    /**
-     * Returns the sink for requests other than commands, so that they do not queue behind commands. It is always the
-     * same object.
-     */
+    /** Returns the sink for other requests, so that they do not queue behind commands. Always the same object. */
     public LinkSink promptLink(final int memberId)
     {
         stream(memberId);

@@ -27,9 +27,7 @@ public final class ClientIngress implements AutoCloseable
 
     private final Semaphore longTerms = new Semaphore(MAX_GROWN_STREAMS);
     private final Semaphore noLongTerms = new Semaphore(0);
-    /**
-     * The links that are being opened. Each poll advances all of them, but only one of the links that are already open.
-     */
+    /** The links that are being opened. Each poll advances all of these, but only one of the open links. */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
     private final StreamClaims claims = new StreamClaims();
@@ -44,7 +42,7 @@ public final class ClientIngress implements AutoCloseable
 
     /**
      * Binds the member's address. The driver must belong to this thread. {@code peers} is used to recognize a client
-     * that runs inside another member, and may receive its responses at that member's address.
+     * inside another member. Such a client may receive its responses at that member's address.
      */
     public ClientIngress(
         final TransportDriver driver,
@@ -73,10 +71,7 @@ public final class ClientIngress implements AutoCloseable
         requests = FrameSubscriptions.of(aeron, names, members, own, Channels.REQUESTS_STREAM_ID);
     }
 
-    /**
-     * Passes received requests to a handler, and continues to open links to clients. Returns the number of fragments
-     * read.
-     */
+    /** Passes received requests to a handler, and continues to open links. Returns the number of fragments read. */
     public int poll(final ControlledFrameHandler handler, final int fragmentLimit)
     {
         if (!opening.isEmpty())
@@ -132,9 +127,9 @@ public final class ClientIngress implements AutoCloseable
 
     /**
      * Begins to open a response stream to the client whose request is being handled. The channel and the stream id come
-     * from the client and are untrusted: only the channel's endpoint is used, and the stream must not be one that
-     * members listen to or that is open for other credentials. A channel is {@code aeron:udp?endpoint=host:port},
-     * {@code aeron:ipc} or a confirmed return route, as in {@link ClientChannels#responseChannel}.
+     * from the client and are untrusted. Only the channel's endpoint is used. A stream is rejected if members listen to
+     * it, or if it is open for other credentials. A channel is {@code aeron:udp?endpoint=host:port}, {@code aeron:ipc}
+     * or a confirmed return route, as in {@link ClientChannels#responseChannel}.
      *
      * @return a link that is not connected yet, or null if the channel or the stream id is rejected.
      */
@@ -183,8 +178,8 @@ public final class ClientIngress implements AutoCloseable
     }
 
     /**
-     * Called after a response was sent. Wakes the clients in this process if it went through shared memory, and
-     * otherwise the thread that runs the driver.
+     * Called after a response was sent. If it used shared memory, this wakes the clients in this process. Otherwise it
+     * wakes the thread that runs the driver.
      */
     void onSent(final boolean isLocal)
     {

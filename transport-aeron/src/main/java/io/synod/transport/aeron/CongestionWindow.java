@@ -26,9 +26,7 @@ final class CongestionWindow
     private static final int RANDOM_LOSS_PERCENT = 4;
     /** The loss rate is measured over at least this many datagrams. */
     private static final int LOSS_SPAN_DATAGRAMS = 100;
-    /**
-     * An extra delay above a threshold indicates a queue. These are the threshold's bounds, as in HyStart++ (RFC 9406).
-     */
+    /** The bounds of the threshold above which an extra delay indicates a queue, as in HyStart++ (RFC 9406). */
     private static final long MIN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(16);
     /** A window that is not used is halved at this interval, because the path may have changed. */

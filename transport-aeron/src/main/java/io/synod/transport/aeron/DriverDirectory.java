@@ -175,10 +175,7 @@ final class DriverDirectory
             (!file.isReady() || file.isFresh(DriverContexts.EXTERNAL_DRIVER_TIMEOUT_MS));
     }
 
-    /**
-     * Rejects a directory with unrelated files, because Aeron deletes the whole directory when the driver starts and
-     * stops.
-     */
+    /** Rejects a directory with unrelated files, which Aeron would delete when the driver starts or stops. */
     private static void checkMayBeDeleted(final String configured)
     {
         final Path directory = Path.of(configured).toAbsolutePath();
@@ -400,10 +397,7 @@ final class DriverDirectory
         Files.deleteIfExists(driver.resolve(CncFileDescriptor.CNC_FILE));
     }
 
-    /**
-     * Deletes {@code cnc.dat} if it is a symbolic link from {@link #restore}, because the driver does not delete
-     * dangling links.
-     */
+    /** Deletes {@code cnc.dat} if it is a link from {@link #restore}, because the driver skips dangling links. */
     void forgetLink()
     {
         if (Files.isSymbolicLink(Path.of(driver, CncFileDescriptor.CNC_FILE)))

@@ -100,9 +100,7 @@ record DriverFile(boolean isReady, long pid, long heartbeatMs)
         return isReady && heartbeatMs > 0;
     }
 
-    /**
-     * Whether the last heartbeat is recent by the wall clock: not older than two heartbeat intervals plus a tolerance.
-     */
+    /** Whether the last heartbeat is at most two heartbeat intervals plus a tolerance old, by the wall clock. */
     boolean isFresh(final long toleranceMs)
     {
         return isOpen() && Math.abs(System.currentTimeMillis() - heartbeatMs) <= FRESH_MS + toleranceMs;

@@ -77,8 +77,8 @@ final class FrameSubscription implements AutoCloseable
     }
 
     /**
-     * Passes a fragment to Aeron's assembler, unless its frame is too long. The assembler has no length limit, but
-     * drops a frame if one of its fragments is skipped.
+     * Passes a fragment to Aeron's assembler, unless its frame is too long. The assembler has no length limit of its
+     * own, so skipping a fragment is the way to make it drop the frame.
      */
     private Action onFragment(final DirectBuffer buffer, final int offset, final int length, final Header header)
     {
@@ -119,10 +119,7 @@ final class FrameSubscription implements AutoCloseable
         return isOldestFirst ? pollOldest(fragmentLimit) : subscription.controlledPoll(fragments, fragmentLimit);
     }
 
-    /**
-     * Makes {@link #poll} read a sender's stream only while all older streams are empty, so that a {@link
-     * GrowingPublication} stays in order.
-     */
+    /** Makes {@link #poll} read the oldest nonempty stream, so that a {@link GrowingPublication} stays in order. */
     FrameSubscription oldestFirst()
     {
         isOldestFirst = true;

@@ -10,8 +10,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A {@link RenewedPublication} that switches to longer terms (Aeron's fixed-size stream buffers) while short terms
- * would limit the throughput to a distant receiver, because only half a term can be in flight. Aeron cannot resize a
+ * A {@link RenewedPublication} that lengthens its terms (Aeron's fixed-size stream buffers) while they limit the
+ * throughput to a distant receiver. That can happen because only half a term can be in flight. Aeron cannot resize a
  * term, so another publication takes over once it is connected and all frames of the previous publication are
  * delivered. The receiver must read the older of the two first.
  * <p>

@@ -23,8 +23,8 @@ final class HeartbeatFlood
     }
 
     /**
-     * Counts a heartbeat, and returns whether it is part of a flood. A flood lasts to the end of the next period,
-     * because heartbeats would be reordered if they kept switching between the two streams.
+     * Counts a heartbeat, and returns whether it is part of a flood. A flood is assumed to last through the next
+     * period, because heartbeats would be reordered if they kept switching between the two streams.
      */
     boolean add(final long nowNs)
     {

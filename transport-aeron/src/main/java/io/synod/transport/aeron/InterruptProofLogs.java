@@ -21,8 +21,8 @@ import io.synod.support.Daemon;
 
 /**
  * Lets Aeron map the files of new streams on application threads, which may be interrupted at any time. An interrupt
- * closes the file channel, and Aeron would lose the stream, even a stream that another thread is opening. So an
- * interrupted mapping is retried on a separate thread, which is never interrupted.
+ * closes the file channel, so Aeron would lose the stream, even if another thread asked for that stream. An interrupted
+ * mapping is therefore retried on a separate thread, which is never interrupted.
  * <p>
  * Aeron's two hooks for this are not public. With an Aeron version that lacks them, nothing is installed, and a client
  * recovers from such an interrupt by reconnecting.
