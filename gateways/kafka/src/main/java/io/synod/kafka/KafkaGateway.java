@@ -158,7 +158,7 @@ public final class KafkaGateway implements AutoCloseable
         return apis;
     }
 
-    /** Closes all connections. The member keeps running, and other gateways take its partitions over. */
+    /** Closes all connections. The member keeps running, and other gateways take over serving the partitions. */
     @Override
     public synchronized void close()
     {

@@ -77,10 +77,7 @@ public final class KafkaGatewayConfig
         return with(copy -> copy.advertised = InetSocketAddress.createUnresolved(host, port));
     }
 
-    /**
-     * Sets whether a missing topic is created on first use, provided that the client is allowed to create it. The
-     * default is true.
-     */
+    /** Sets whether a missing topic is created on first use, if the client may create it. The default is true. */
     public KafkaGatewayConfig withAutoCreateTopics(final boolean isEnabled)
     {
         return with(copy -> copy.createsTopics = isEnabled);
@@ -103,7 +100,7 @@ public final class KafkaGatewayConfig
 
     /**
      * Sets how long a partition remembers an idle idempotent producer. The default is one day. A partition remembers up
-     * to 10,000 producers, so shorten the expiry if more than that are started within it.
+     * to 10,000 producers, so shorten the expiry if more producers start within that time.
      */
     public KafkaGatewayConfig withProducerExpiry(final Duration expiry)
     {

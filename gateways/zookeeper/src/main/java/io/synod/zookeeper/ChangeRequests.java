@@ -58,9 +58,7 @@ final class ChangeRequests
         return new Changes(ops, types.stream().mapToInt(Integer::intValue).toArray());
     }
 
-    /**
-     * Reads the header of the next part of a {@code multi}, and returns its opcode, or {@link OpCode#ERROR} at the end.
-     */
+    /** Reads the header of a {@code multi}'s next part. Returns its opcode, or {@link OpCode#ERROR} at the end. */
     static int readHead(final RecordReader in)
     {
         final int type = in.readInt();
@@ -94,8 +92,7 @@ final class ChangeRequests
             case PERSISTENT, SEQUENTIAL -> Lifetime.PERSISTENT;
             case EPHEMERAL, EPHEMERAL_SEQUENTIAL -> Lifetime.EPHEMERAL;
             case CONTAINER -> Lifetime.CONTAINER;
-            // Treat an unknown mode as a TTL node without a TTL. The tree rejects it and consumes a zxid, as ZooKeeper
-            // does.
+            // An unknown mode becomes a TTL node without a TTL. As in ZooKeeper, it is rejected but consumes a zxid.
             default -> Lifetime.TTL;
         };
         final long ttlMs = mode == TTL || mode == TTL_SEQUENTIAL ? wantedTtlMs : 0;

@@ -158,10 +158,7 @@ final class Clients implements TreeChannel.Listener
         }
     }
 
-    /**
-     * Asks the members to delete emptied containers and expired TTL nodes, if there are any at the wall-clock time
-     * {@code timeMs}.
-     */
+    /** Asks the members to delete any emptied containers and expired TTL nodes. {@code timeMs} is wall-clock time. */
     void sweep(final long timeMs)
     {
         treeChannel.catchUp();
@@ -186,10 +183,7 @@ final class Clients implements TreeChannel.Listener
         }
     }
 
-    /**
-     * Closes all connections, because steps were missed and clients may have missed events. They reconnect and set
-     * their watches again.
-     */
+    /** Closes all connections, because missed steps may mean missed events. Clients reconnect and watch again. */
     @Override
     public void onReplaced()
     {
@@ -217,10 +211,7 @@ final class Clients implements TreeChannel.Listener
         onBatchEnd();
     }
 
-    /**
-     * Resumes a connection whose socket is writable again. This is deferred, because Netty signals writability during a
-     * flush.
-     */
+    /** Resumes a connection in a later task, because Netty reports in mid-flush that a socket is writable again. */
     void resumeLater(final Connection connection)
     {
         treeChannel.execute(() ->

@@ -29,9 +29,9 @@ import io.synod.tree.TreeView;
  * requests wait until this gateway has seen its result. That result is a <em>step</em>: the update of the tree by one
  * applied command ({@link Applied}).
  * <p>
- * A started request is answered as soon as all earlier requests are, even if the client is not reading. A delayed
- * response would wrongly reflect later writes. To bound memory, the connection instead stops starting requests, which
- * then wait in its inbox and in the socket.
+ * A started request is answered as soon as all earlier requests are, even if the client is not reading. If its response
+ * were built later, it would wrongly reflect later writes. To bound memory, the connection instead stops starting
+ * requests, which then wait in its inbox and in the socket.
  */
 final class Connection
 {
@@ -39,8 +39,8 @@ final class Connection
     private static final int MAX_REQUESTS = 1_000;
     private static final int MAX_REQUEST_BYTES = 4 << 20;
     /**
-     * No request is started while this many reads wait for writes, because their responses may be large, and are all
-     * built at the same time.
+     * No request is started while this many reads wait for writes. Their responses may be large, and are all built at
+     * the same time.
      */
     static final int MAX_WAITING_READS = 32;
     /** The socket is not read while the inbox uses this much heap. */
@@ -142,10 +142,7 @@ final class Connection
         return active;
     }
 
-    /**
-     * Called once a second. Timeouts count these calls instead of reading a clock, so that a pause of this process does
-     * not time a client out.
-     */
+    /** Called once a second. Timeouts count these calls, so a pause of this process cannot time a client out. */
     void onSecond()
     {
         if (secondsLeft > 0 && --secondsLeft == 0 || handshake != null && !clients.allowsHandshake(handshake.sinceNs()))

@@ -12,7 +12,7 @@ import io.synod.tree.Identity;
 /** Authenticates ZooKeeper's {@code digest} scheme: a user name and a password. */
 final class Digests
 {
-    /** The superuser's digest; null if there is no superuser. It is a secret, so this class is no record. */
+    /** The superuser's digest, or null if there is none. A record would print this secret, so this is a class. */
     private final String superDigest;
 
     Digests(final String superDigest)

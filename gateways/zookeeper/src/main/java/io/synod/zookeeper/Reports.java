@@ -27,7 +27,7 @@ final class Reports
 
     /**
      * One report, which may have several names. The first name is used in listings, and the last is the four-letter
-     * word that must be on the allow list. The content depends on the caller's identities.
+     * word that is checked against the allow list. The content depends on the caller's identities.
      */
     private record Report(List<String> names, Function<List<Identity>, Map<String, Object>> content)
     {
@@ -231,10 +231,7 @@ final class Reports
         return view == null ? 0 : view.nodeCount();
     }
 
-    /**
-     * Counts the data watches. As in ZooKeeper, this report, {@link #watchedPaths} and {@link #watchingSessions} omit
-     * child watches.
-     */
+    /** Counts the data watches. As in ZooKeeper, none of the three watch reports includes child watches. */
     Map<String, Object> watchSummary()
     {
         final WatchTable watches = clients.watches.data;

@@ -61,9 +61,7 @@ final class ServerFacts
         return node == null ? "observer" : isAlone() ? "standalone" : leads() ? "leader" : "follower";
     }
 
-    /**
-     * The {@code mntr} figures that ZooKeeper reports only in a multi-server ensemble. Solr checks those of the leader.
-     */
+    /** The {@code mntr} figures that ZooKeeper reports only with several servers. Solr checks the leader's. */
     Map<String, Object> ensemble()
     {
         final String role = role();
@@ -92,9 +90,9 @@ final class ServerFacts
     }
 
     /**
-     * The members, one per line, in the format of {@code /zookeeper/config}. There is no election port, and no client
-     * address, because each member knows only its own gateway. Empty without a local member and, as in ZooKeeper, for a
-     * cluster of one.
+     * The members, one per line, in the format of {@code /zookeeper/config}. The election port is 0. Client addresses
+     * are omitted, because each member knows only its own gateway. Empty without a local member and, as in ZooKeeper,
+     * for a cluster of one.
      */
     String memberList()
     {

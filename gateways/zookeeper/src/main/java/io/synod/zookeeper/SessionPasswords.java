@@ -42,9 +42,7 @@ final class SessionPasswords
         return password;
     }
 
-    /**
-     * Returns what the members get in place of a password. {@code password} may be null, because clients can send null.
-     */
+    /** Returns what the members get in place of a password. A client may send null as its password. */
     static byte[] verifierOf(final byte[] password)
     {
         if (password != null && password.length == LENGTH &&

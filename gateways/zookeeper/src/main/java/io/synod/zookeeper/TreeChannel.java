@@ -42,10 +42,7 @@ final class TreeChannel implements TreeFollower
         void onCapacity();
     }
 
-    /**
-     * The connection thread is woken once this many steps are queued, because each queued step retains an old version
-     * of the tree.
-     */
+    /** This many queued steps wake the connection thread, because each retains an old version of the tree. */
     private static final int MAX_UNSEEN = 64;
     /**
      * The limit on undecided commands. The log blocks its caller at 4,096; the margin is for the few commands that
@@ -96,8 +93,8 @@ final class TreeChannel implements TreeFollower
     }
 
     /**
-     * Sends a command, and passes its step to {@code waiter}, or null if the outcome is unknown. Commands are applied
-     * in the order of the calls.
+     * Sends a command, and passes its step to {@code waiter}. The waiter gets null if the outcome is unknown. Commands
+     * are applied in the order of the calls.
      */
     void send(final Function<Origin, byte[]> command, final Consumer<Applied> waiter)
     {
@@ -185,10 +182,7 @@ final class TreeChannel implements TreeFollower
         }
     }
 
-    /**
-     * Whether a local client may be waiting for this step. Other steps wake no thread, and are processed before the
-     * next response.
-     */
+    /** Whether a local client may be waiting for this step. Other steps can wait until the next response is due. */
     private boolean isAwaited(final Optional<Applied> step)
     {
         return isWatching || step.isEmpty() || step.get().session() != null ||

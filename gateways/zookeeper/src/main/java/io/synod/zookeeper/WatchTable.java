@@ -11,10 +11,7 @@ import java.util.function.BiConsumer;
 
 import io.synod.tree.Acl;
 
-/**
- * Maps each path to its watchers, which are client connections. A watcher may watch one path in several modes, which
- * are stored as a bit mask.
- */
+/** Maps each path to the connections that watch it. Each has a bit mask of the modes in which it watches. */
 final class WatchTable
 {
     /** The watch ends with its first event. */

@@ -15,8 +15,8 @@ public interface BatchHandler<R>
     /**
      * Writes a batch. If the transaction does not commit, its records are passed again, possibly in other batches, so
      * only what is written through the connection happens exactly once. Do not run {@code COMMIT} or statements that
-     * commit implicitly. MariaDB rejects such statements here, and its DDL is among them. Do not write to
-     * non-transactional tables.
+     * commit implicitly. On MariaDB, such statements include DDL, and are rejected. Do not write to non-transactional
+     * tables.
      *
      * @param connection the open transaction, valid during this call. The sink commits it: {@code commit},
      *                   {@code rollback()} and {@code setAutoCommit(true)} throw, and {@code close} does nothing.

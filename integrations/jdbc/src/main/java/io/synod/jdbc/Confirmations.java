@@ -26,10 +26,7 @@ final class Confirmations
     private final Source<?> source;
     private final Map<Integer, LastCheck> checks = new ConcurrentHashMap<>();
 
-    /**
-     * A partition's last check. Callers that wait for the lock at the same time share one check, which limits the
-     * number of open subscriptions.
-     */
+    /** A partition's last check. Callers that wait for the lock share one check, to open fewer subscriptions. */
     private static final class LastCheck
     {
         private final ReentrantLock lock = new ReentrantLock();
@@ -83,8 +80,8 @@ final class Confirmations
     }
 
     /**
-     * A cheaper check that needs only one request to the leader, instead of a subscription. It suffices right after a
-     * successful full check.
+     * A cheaper check, which suffices right after a successful full check. It only asks the leader for the log's end,
+     * instead of subscribing.
      */
     private static boolean followsClosely(final LastCheck last, final OrderedLog log, final Offset offset)
     {

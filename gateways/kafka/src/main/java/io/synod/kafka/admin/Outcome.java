@@ -34,10 +34,7 @@ record Outcome<I, V>(I item, V value, short errorCode, String message)
     /** Longer error messages are truncated. They can quote client input, and Kafka limits strings to under 32 KiB. */
     private static final int MAX_MESSAGE_LENGTH = 1000;
 
-    /**
-     * Runs an action for each item. As in Kafka, items that share a key are not processed, and get a single error
-     * between them.
-     */
+    /** Runs an action for each item. As in Kafka, items with the same key are skipped, and share one error. */
     static <I, V> CompletableFuture<List<Outcome<I, V>>> ofEach(
         final Collection<I> items,
         final Function<I, ?> key,
@@ -67,8 +64,7 @@ record Outcome<I, V>(I item, V value, short errorCode, String message)
     private static <I, V> Outcome<I, V> of(final I item, final V value, final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
-        // Report leader errors as timeouts. Any gateway can serve admin requests, so the client has no other leader to
-        // look for.
+        // Report leader errors as timeouts: any gateway serves admin requests, so there is no leader to look for.
         final boolean isTransient = error == Errors.NOT_LEADER_OR_FOLLOWER || error == Errors.LEADER_NOT_AVAILABLE;
         final String message = KafkaErrors.messageOf(failure);
         return new Outcome<>(item, value, (isTransient ? Errors.REQUEST_TIMED_OUT : error).code(),

@@ -28,8 +28,8 @@ final class TopicConfigs
 {
     /**
      * Added to {@code retention.bytes} to get the log's maximum size. Kafka keeps at least {@code retention.bytes},
-     * whereas a log may keep up to two segments less than its maximum size. This is also the smallest maximum size that
-     * a log accepts.
+     * whereas a log may keep up to two segments less than its maximum size. The margin also equals the lowest maximum
+     * size that a log accepts.
      */
     private static final long CAP_MARGIN = 16L << 20;
     /**
@@ -138,9 +138,7 @@ final class TopicConfigs
             Integer.toString(policy.maxRecordBytes()) : config.defaultValue;
     }
 
-    /**
-     * Sets a config. Throws an exception with the code {@code INVALID_CONFIG} if the gateway cannot honor the value.
-     */
+    /** Sets a config. Throws Kafka's {@code INVALID_CONFIG} error if the gateway cannot honor the value. */
     void set(final TopicConfig config, final String text)
     {
         final String value = config.normalize(text);
@@ -192,7 +190,7 @@ final class TopicConfigs
 
     /**
      * Returns the topic's options with these configs. The retention options are replaced only if a client has changed
-     * the retention, because Kafka's configs cannot express all of them.
+     * the retention, because Kafka's configs cannot express every such option.
      */
     LogOptions toOptions()
     {

@@ -209,8 +209,7 @@ public final class TopicsApi
         final Access access = request.session().access();
         if (!access.mayProduce(name) || !access.mayConsume(name))
         {
-            // Require the same grants as from native clients, because adding partitions also writes the offsets of the
-            // topic's consumer groups.
+            // As for native clients, require these grants because adding partitions writes the groups' offsets.
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                 "the client needs the grant append,read,administer=" + name + "/");
         }

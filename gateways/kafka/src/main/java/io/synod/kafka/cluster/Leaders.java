@@ -53,10 +53,7 @@ public final class Leaders
         return brokersOf(log.name(), List.of(log)).thenApply(ids -> ids.get(0));
     }
 
-    /**
-     * Like {@link #brokerOf}, for logs with a common prefix. Contacts other members only if one of the logs has no
-     * local replica.
-     */
+    /** Like {@link #brokerOf}, for logs with one prefix. Asks other members only if a log has no replica here. */
     CompletableFuture<List<Integer>> brokersOf(final String prefix, final List<LogInfo> logs)
     {
         final CompletableFuture<List<LogDescription>> described =

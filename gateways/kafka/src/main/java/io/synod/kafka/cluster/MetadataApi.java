@@ -30,10 +30,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
-/**
- * Serves Metadata and DescribeCluster. Every gateway names itself as the controller, because any gateway can serve
- * admin requests.
- */
+/** Serves Metadata and DescribeCluster. Each gateway claims to be the controller, as all serve admin requests. */
 public final class MetadataApi
 {
     private static final int MAX_VERSION = 13;
@@ -110,7 +107,7 @@ public final class MetadataApi
             .exceptionally(ex -> new MetadataResponseTopic().setName(name).setErrorCode(errorOf(ex).code()))).toList());
     }
 
-    /** Maps transient errors to {@code LEADER_NOT_AVAILABLE}, the only one after which all clients retry. */
+    /** Maps transient errors to {@code LEADER_NOT_AVAILABLE}, the only code after which all clients retry. */
     private static Errors errorOf(final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);

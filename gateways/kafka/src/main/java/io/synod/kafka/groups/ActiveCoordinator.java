@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 final class ActiveCoordinator
 {
     /**
-     * How long the {@link Announcements} of group members remain after the term ends. They keep native consumers from
-     * joining a group until the next term has renewed them.
+     * How long the {@link Announcements} of group members remain after the term ends. They keep native consumers out of
+     * the groups while the next term starts.
      */
     private static final long HANDOVER_SECONDS = 5;
 
@@ -57,7 +57,7 @@ final class ActiveCoordinator
         });
         repeat(Duration.ofMillis(200), members::expire);
         repeat(Duration.ofSeconds(1), announcements::repair);
-        // Check whether another gateway has taken over. Serving heartbeats writes nothing, so would not reveal it.
+        // Check whether another gateway has taken over. Heartbeats write nothing, so they would not reveal that.
         repeatAsync(Duration.ofSeconds(1), term::confirm);
         repeat(Duration.ofSeconds(30), () -> stores.closeUnused(announcements.topics()));
         repeatAsync(Duration.ofMinutes(1), () -> table.deleteUnused(term.nowNs()));

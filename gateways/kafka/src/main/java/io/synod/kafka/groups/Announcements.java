@@ -45,10 +45,7 @@ final class Announcements
     private final class Announcer
     {
         final Flusher flusher = new Flusher(this::announce);
-        /**
-         * What was last written, by topic. A value is empty if the write failed and the stored value is therefore
-         * unknown.
-         */
+        /** What was last written, by topic. Empty after a failed write, which leaves the stored value unknown. */
         final Map<String, Optional<Written>> written = new TreeMap<>();
         Group group;
         long version = -1;
@@ -129,9 +126,7 @@ final class Announcements
         return members;
     }
 
-    /**
-     * Announces the group's current members. The future completes on success, on failure, or after {@link #MAX_DELAY}.
-     */
+    /** Announces the group's members. The future completes on success, on failure, or after {@link #MAX_DELAY}. */
     CompletableFuture<Void> update(final Group group)
     {
         final Announcer announcer = announcers.computeIfAbsent(group.keys, keys -> new Announcer());

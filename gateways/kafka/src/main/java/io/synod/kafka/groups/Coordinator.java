@@ -15,10 +15,7 @@ import org.apache.kafka.common.protocol.Errors;
 final class Coordinator
 {
     private static final long CHECK_MS = 200;
-    /**
-     * The pause before a new term, if the last one failed or was taken over. It slows down two gateways that both think
-     * they are chosen.
-     */
+    /** The pause after a term has failed or was taken over. It slows down two gateways that compete for the role. */
     private static final long BACKOFF_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final CoordinatorContext context;

@@ -39,10 +39,7 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
             });
     }
 
-    /**
-     * Deletes a group's offsets, and then the group. In this order, a retry after an interruption still finds the
-     * remaining offsets.
-     */
+    /** Deletes a group's offsets before the group, so that a retry still finds any remaining offsets. */
     private CompletableFuture<Void> deleteGroup(final Request<?> request, final String id)
     {
         final GroupAccess access = GroupAccess.check(request, id);

@@ -16,10 +16,7 @@ import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.protocol.Request;
 
-/**
- * Serves FindCoordinator. All groups have the same coordinator: the broker that serves the log of the {@link
- * GatewayStore}.
- */
+/** Serves FindCoordinator. One broker coordinates all groups: the one that serves the {@link GatewayStore}'s log. */
 record FindCoordinatorApi(Brokers brokers, Leaders leaders)
 {
     private static final byte GROUP = 0;

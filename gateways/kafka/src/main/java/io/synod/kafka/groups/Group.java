@@ -74,9 +74,7 @@ final class Group
         keys = new GroupKeys(GroupNames.toSynod(id));
     }
 
-    /**
-     * Restores the state of a stored group, after its members have been added. The current phase's timeout restarts.
-     */
+    /** Restores a stored group's state, after its members have been added. The current phase's timeout restarts. */
     void restore(final State storedState, final String type, final Generation stored, final long nowNs)
     {
         protocolType = type;
@@ -183,7 +181,7 @@ final class Group
         {
             return awaitGeneration(member, nowNs);
         }
-        // Do not reveal to a client that cannot skip the assignment that it is the leader. It would compute an
+        // If the client cannot skip the assignment, do not tell it that it is the leader. It would compute an
         // assignment that nobody receives.
         final JoinGroupResponseData response = generationFor(member);
         return CompletableFuture.completedFuture(canSkipAssignment ?

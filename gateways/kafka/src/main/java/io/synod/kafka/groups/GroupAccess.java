@@ -24,10 +24,7 @@ record GroupAccess(Access access, String group)
         return checked;
     }
 
-    /**
-     * Whether the client may consume the topic with this Kafka name. Returns true for an illegal name, because no such
-     * topic can exist.
-     */
+    /** Whether the client may consume the topic with this Kafka name. True for an illegal name, which no topic has. */
     boolean mayConsume(final String topic)
     {
         return TopicStores.synodName(topic).map(name -> access.mayConsume(name, group)).orElse(true);

@@ -53,10 +53,7 @@ final class Member
         deadlineNs = nowNs + TimeUnit.MILLISECONDS.toNanos(profile.sessionTimeoutMs());
     }
 
-    /**
-     * Whether the session has expired. It never expires while the member awaits a response, because the client sends no
-     * heartbeats then.
-     */
+    /** Whether the session has expired. False while the member awaits a response, as it sends no heartbeats then. */
     boolean hasExpired(final long nowNs)
     {
         return join == null && sync == null && nowNs - deadlineNs >= 0;

@@ -20,9 +20,7 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.kafka.protocol.Request;
 import io.synod.topics.format.GroupKeys;
 
-/**
- * Passes the requests of members to their {@link Group}, and delays each response until the group's state is stored.
- */
+/** Passes members' requests to their {@link Group}, and delays each response until the group's state is stored. */
 record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcements announcements)
 {
     private static final int JOIN_WITH_ISSUED_ID = 4;

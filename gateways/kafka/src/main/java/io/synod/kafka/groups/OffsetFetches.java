@@ -157,7 +157,7 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
 
     /**
      * Whether the group resumes at the oldest retained record. It does after a reset to the beginning, or if the offset
-     * belongs to a lost log that has been replaced. The client must then get that record's offset, because without a
+     * is from an earlier log of the same partition. The client must then get that record's offset, because without a
      * valid offset it would by default skip to the end.
      */
     private static boolean isAtStart(final GroupOffset offset, final int logId)

@@ -58,10 +58,7 @@ final class Roster
         return Optional.ofNullable(byInstance.get(instanceId));
     }
 
-    /**
-     * Returns the sender of a request, or throws Kafka's exception if it is unknown or fenced. The instance id may be
-     * null.
-     */
+    /** Returns a request's sender, or throws if it is unknown or fenced. The instance id may be null. */
     Member identify(final String id, final String instanceId)
     {
         final Member member = instanceId == null ? members.get(id) : byInstance.get(instanceId);

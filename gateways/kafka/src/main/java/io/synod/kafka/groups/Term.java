@@ -66,9 +66,7 @@ final class Term
         return isOver;
     }
 
-    /**
-     * Fails all waiting requests with {@code NOT_COORDINATOR}. Any other pending future of this term never completes.
-     */
+    /** Fails all waiting requests with {@code NOT_COORDINATOR}. This term's other pending futures never complete. */
     void end()
     {
         isOver = true;
@@ -96,9 +94,7 @@ final class Term
             .thenCompose(result -> continueIf(result.succeeded()));
     }
 
-    /**
-     * Checks that no later term had begun before this call. If one had, this term ends and the future never completes.
-     */
+    /** Checks that no later term began before this call. Otherwise this term ends, and the future never completes. */
     CompletableFuture<Void> confirm()
     {
         return withStore(shared -> shared.get(KEY))

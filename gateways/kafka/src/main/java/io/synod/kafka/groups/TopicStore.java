@@ -27,8 +27,8 @@ import io.synod.topics.format.StoredGroups;
  * Requests take effect in the order of the calls. Queued requests ("steps") are combined into one transaction.
  * <p>
  * Each transaction is conditional on the revision of a fence key. The coordinator first writes that key and then
- * confirms its {@link Term}. A deposed coordinator can therefore overwrite the key, but never commits a transaction
- * with the new revision. After a failure, the coordinator writes the key again, so that a transaction with an unknown
+ * confirms its {@link Term}. A deposed coordinator can still overwrite the key, but then fails to confirm its term, and
+ * so commits nothing. After a failure, the coordinator writes the key again, so that a transaction with an unknown
  * outcome cannot take effect after later requests.
  */
 final class TopicStore
@@ -77,7 +77,7 @@ final class TopicStore
     /**
      * Changes a group's keys, unless native consumers are using the group.
      *
-     * @param bytes an upper bound for the encoded size of the steps.
+     * @param bytes an upper bound for the encoded size of {@code steps}.
      * @return true if the steps ran, or false if native consumers are using the group.
      */
     CompletableFuture<Boolean> write(final GroupKeys keys, final long bytes, final List<Op> steps)

@@ -48,10 +48,7 @@ final class TopicStores
         return open(topic, 0);
     }
 
-    /**
-     * Like {@link #open(String)}, but refreshes the partition count from the catalog if the cached count does not
-     * include this partition.
-     */
+    /** Like {@link #open(String)}, but rereads the partition count if {@code partition} is beyond the cached count. */
     CompletableFuture<Optional<TopicStore>> open(final String topic, final int partition)
     {
         final Optional<TopicStore> known = known(topic).filter(store -> partition < store.partitions());

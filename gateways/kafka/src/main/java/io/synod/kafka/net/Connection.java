@@ -32,7 +32,7 @@ final class Connection extends ChannelInboundHandlerAdapter
 {
     private static final int MAX_IN_FLIGHT = 16;
     private static final long MEMORY_RETRY_MS = 5;
-    /** Idle connections are closed after this long, as in Kafka. Its clients close theirs a little earlier. */
+    /** Idle connections are closed after this long, as in Kafka. Kafka's clients close them a little earlier. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
 
     private final Channel channel;

@@ -64,10 +64,7 @@ final class Exchange
         }
     }
 
-    /**
-     * Whether this request may run concurrently with others on its connection. Only Produce requests may, so that they
-     * share fsyncs.
-     */
+    /** Whether this request may overlap others on its connection. Only Produce requests may, to share fsyncs. */
     boolean mayOverlap()
     {
         return api.key() == ApiKeys.PRODUCE;
@@ -118,8 +115,7 @@ final class Exchange
     {
         if (request instanceof MetadataRequest metadata && metadata.isAllTopics())
         {
-            // Close the connection, which makes clients retry. They would take an error response for an empty list of
-            // topics.
+            // Close the connection, so that the client retries. It would mistake an error response for "no topics".
             throw new CompletionException(failure);
         }
         final AbstractResponse error =

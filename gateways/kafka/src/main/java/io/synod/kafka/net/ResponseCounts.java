@@ -48,7 +48,7 @@ final class ResponseCounts
         }
     }
 
-    /** Counts one partition of a Fetch response. It reads only one batch header, as the gateway sends no more. */
+    /** Counts one partition of a Fetch response. The gateway sends at most one batch per partition. */
     private static void add(final Traffic traffic, final FetchResponseData.PartitionData partition)
     {
         addError(traffic, ApiKeys.FETCH, partition.errorCode());

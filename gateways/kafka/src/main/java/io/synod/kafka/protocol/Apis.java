@@ -10,10 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 
-/**
- * The table of request types that a gateway serves, with their versions and handlers. It is filled before the first
- * connection is accepted.
- */
+/** The request types that a gateway serves, with their versions and handlers. Filled before any client connects. */
 public final class Apis
 {
     /** Handles one kind of request. */

@@ -12,10 +12,7 @@ import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
 import io.synod.support.Causes;
 
-/**
- * Translates exceptions into Kafka's error codes. To report a specific code, a handler throws Kafka's {@link
- * ApiException} for that code.
- */
+/** Translates exceptions into Kafka's error codes. For a specific code, a handler throws an {@link ApiException}. */
 public final class KafkaErrors
 {
     private KafkaErrors()

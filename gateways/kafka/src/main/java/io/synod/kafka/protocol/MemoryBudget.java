@@ -12,10 +12,7 @@ public final class MemoryBudget
     private final long capacity = Math.min(MAX_CAPACITY, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
     private final AtomicLong used = new AtomicLong();
 
-    /**
-     * Takes the bytes, unless the budget is already used up. The budget can therefore be exceeded, by at most one
-     * call's bytes per thread.
-     */
+    /** Takes the bytes, unless the budget is already used up. Each thread can overshoot it by at most one call. */
     public boolean tryTake(final long bytes)
     {
         final boolean isAvailable = used.get() < capacity;

@@ -40,7 +40,7 @@ public final class Session
         access = authenticated;
     }
 
-    /** Whether the client may send any request. Until then, only ApiVersions and SASL requests are served. */
+    /** Whether the client may send all types of request. If not, only ApiVersions and SASL requests are served. */
     public boolean isAdmitted()
     {
         return !Access.NONE.equals(access);

@@ -12,10 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.http.MetricVisitor;
 import io.synod.http.MetricVisitor.Kind;
 
-/**
- * The metrics of a gateway. Their labels are Kafka's names of requests and errors, never strings that a client has
- * supplied.
- */
+/** The metrics of a gateway. Their labels are Kafka's names of requests and errors, never a client's strings. */
 public final class Traffic
 {
     private static final ApiKeys[] KEYS = ApiKeys.values();
@@ -45,9 +42,7 @@ public final class Traffic
         open.decrementAndGet();
     }
 
-    /**
-     * Counts a connection that the gateway closed because of a limit, a malformed request or the client's credentials.
-     */
+    /** Counts a connection that the gateway closed because of a limit, a malformed request or bad credentials. */
     public void onDrop()
     {
         dropped.incrementAndGet();

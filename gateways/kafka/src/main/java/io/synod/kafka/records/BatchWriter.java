@@ -75,7 +75,7 @@ final class BatchWriter
         final CompletableFuture<LogProducer> opening = Futures.attempt(() -> first.isIdempotent() ?
             log.openProducer(NAME + "/" + first.producerId(), options.withEpoch(first.epoch() + 1L)) :
             log.openProducer(NAME, options));
-        // The timeout withdraws the request, which would otherwise outlive this writer during an outage.
+        // The timeout cancels the request, which would otherwise outlive this writer during an outage.
         final Future<?> unused = opening.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).whenComplete((opened, ex) ->
         {
             if (ex != null)
@@ -171,8 +171,8 @@ final class BatchWriter
     }
 
     /**
-     * Converts Kafka's sequence number to the log producer's record number. Kafka's starts at 0 in each epoch and wraps
-     * around at 2^31, so several record numbers match. This returns the one closest to {@code nextNumber}.
+     * Converts Kafka's sequence number to the log producer's record number. The sequence starts at 0 in each epoch and
+     * wraps around at 2^31, so several record numbers match. This returns the one closest to {@code nextNumber}.
      */
     static long numberOf(final int sequence, final long nextNumber, final long lastNumberBeforeEpoch)
     {

@@ -23,15 +23,12 @@ final class Fetch
 {
     /** The maximum size of a response. Only a response's first record may exceed it. */
     private static final int MAX_BYTES = 4 << 20;
-    /**
-     * Replaces {@link #MAX_BYTES} while the memory budget for responses is used up, so that slow consumers do not block
-     * other consumers.
-     */
+    /** The maximum response size while the memory budget is used up, so that slow consumers do not block others. */
     private static final int SCARCE_BYTES = 16 << 10;
     private static final int MAX_WAIT_MS = 30_000;
     /**
-     * How long a request may wait, even beyond the client's maximum wait, for records that are known to exist, or to
-     * learn a partition's end offset.
+     * How long a request may wait for a partition's end offset, or for records that are known to exist. This applies
+     * even if the client's maximum wait is shorter.
      */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
 

@@ -140,8 +140,7 @@ public final class FetchApi implements AutoCloseable
         {
             waitNs = Math.min(waitNs, fetch.await(awaited, nowNs));
         }
-        // Check again before parking: opening a subscription may have consumed the unpark() that signaled a new
-        // request.
+        // Check again before parking: opening a subscription may have consumed a new request's unpark().
         if (!arrived.isEmpty() || isClosed)
         {
             return;

@@ -25,10 +25,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
-/**
- * Serves ListOffsets: the start of a partition, its end, or the first record at or after a given time. Any gateway can
- * respond.
- */
+/** Serves ListOffsets on any gateway: a partition's start, its end, or the first record at or after a given time. */
 public final class ListOffsetsApi implements AutoCloseable
 {
     /** Later versions add searches for the highest timestamp, and for tiered storage. */
@@ -86,10 +83,7 @@ public final class ListOffsetsApi implements AutoCloseable
         return error == Errors.REQUEST_TIMED_OUT ? Errors.LEADER_NOT_AVAILABLE : error;
     }
 
-    /**
-     * Finds the offset for a timestamp. It always requests the end of the partition first, because that request detects
-     * a dropped partition.
-     */
+    /** Finds the offset for a timestamp. Always asks for the partition's end first, to detect a dropped partition. */
     private CompletableFuture<TimeSearch.Found> find(final Partition partition, final long timestampMs)
     {
         if (timestampMs < ListOffsetsRequest.EARLIEST_TIMESTAMP)

@@ -136,16 +136,13 @@ final class PartitionFetch
         return true;
     }
 
-    /**
-     * Handles a failure. If records were already read, they are sent without an error, and the next fetch reports the
-     * failure.
-     */
+    /** Handles a failure. Any records already read are sent without an error; the next fetch reports the failure. */
     private void fail(final Fetch.Context context, final RuntimeException failure)
     {
         final Errors code = context.topics().onFailure(partition, failure);
         if (batch == null)
         {
-            // Report transient errors as NOT_LEADER_OR_FOLLOWER. Consumers treat these two codes as fatal in a fetch.
+            // Replace these two transient codes, because consumers treat them as fatal in a fetch.
             error = code == Errors.REQUEST_TIMED_OUT || code == Errors.LEADER_NOT_AVAILABLE ?
                 Errors.NOT_LEADER_OR_FOLLOWER : code;
             if (code == Errors.CORRUPT_MESSAGE)
@@ -179,8 +176,8 @@ final class PartitionFetch
     }
 
     /**
-     * Whether the request for the partition's end has completed. The response must wait for it, or its high watermark
-     * could be too low, and consumers that stop there would miss records.
+     * Whether the request for the partition's end has completed. The response must wait for that. Otherwise its high
+     * watermark could be too low, and consumers that stop there would miss records.
      */
     boolean knowsEnd()
     {

@@ -39,9 +39,7 @@ import io.synod.kafka.protocol.Traffic;
 import io.synod.logs.LocalReplica;
 import io.synod.messaging.AtomicAppender;
 
-/**
- * Serves Produce and InitProducerId. For any value of {@code acks}, a response means that a majority has the records.
- */
+/** Serves Produce and InitProducerId. Whatever {@code acks} is, a response means that a majority has the records. */
 public final class ProduceApi implements AutoCloseable
 {
     /** Later versions are not served, because they name topics by id. */
@@ -97,8 +95,8 @@ public final class ProduceApi implements AutoCloseable
     }
 
     /**
-     * The error for transactional requests. It uses an authorization code, on which clients fail immediately. With a
-     * more accurate code, they would retry for a minute or more.
+     * The error for transactional requests. It is an authorization error, on which clients fail immediately. With a
+     * more accurate error code, they would retry for a minute or more.
      */
     static ApiException noTransactions()
     {
@@ -239,7 +237,7 @@ public final class ProduceApi implements AutoCloseable
             final Errors error = KafkaErrors.of(ex);
             if (partition != null)
             {
-                // The Java producer retries UNKNOWN_PRODUCER_ID forever without the log start offset.
+                // Without the log start offset, the Java producer would retry UNKNOWN_PRODUCER_ID forever.
                 response.setLogStartOffset(
                     leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
             }

@@ -41,10 +41,7 @@ public final class Authenticator implements AutoCloseable
 {
     private static final List<String> MECHANISMS = List.of(
         ScramMechanism.SCRAM_SHA_256.mechanismName(), ScramMechanism.SCRAM_SHA_512.mechanismName(), Plain.NAME);
-    /**
-     * The maximum length of a SASL token. It is limited because Kafka's SCRAM parser needs stack space for each
-     * character.
-     */
+    /** The maximum length of a SASL token. Kafka's SCRAM parser needs stack space for each character. */
     private static final int MAX_TOKEN_LENGTH = 2 * SaslLogin.MAX_USER_LENGTH + 512;
     private static final long STACK_BYTES = 8 << 20;
     private static final long CHECK_MS = 250;

@@ -46,8 +46,8 @@ record GrantedAccess(Grants grants) implements Access
     }
 
     /**
-     * Matches a prefix grant against the group's name, because a Kafka group belongs to no single topic. Without this
-     * match, a client with any prefix grant could join the groups of every other application.
+     * Whether the client may use the group. A Kafka group belongs to no single topic, so a prefix grant must cover the
+     * group's name. Otherwise any prefix grant would give access to every other application's groups.
      */
     @Override
     public boolean mayUseGroup(final String group)

@@ -104,8 +104,7 @@ final class ImportCommand extends ToolCommand implements Callable<Integer>
                 return printError("no leader of " + config.members() + " answers; run 'synod doctor'",
                     Exit.UNREACHABLE);
             }
-            // Report before the client is closed, because after a stop signal the process may exit before the close
-            // returns.
+            // Report before closing the client: after a stop signal, the process may exit during the close.
             try
             {
                 new ImportRun(MachineLog.of(client, TreeMachine.NAME), data, this::printError, stop::isRequested).run();

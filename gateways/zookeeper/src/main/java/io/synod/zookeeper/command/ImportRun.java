@@ -145,10 +145,7 @@ final class ImportRun
         return done;
     }
 
-    /**
-     * Returns the exclusive end of the part that starts at {@code from}. A node that is larger than a part is sent
-     * alone.
-     */
+    /** Returns the exclusive end of the part that starts at {@code from}. An oversized node is a part of its own. */
     private int endOfPart(final int from)
     {
         int end = from + 1;

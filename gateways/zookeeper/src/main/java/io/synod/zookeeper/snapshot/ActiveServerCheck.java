@@ -39,10 +39,7 @@ final class ActiveServerCheck
         before = fileStates();
     }
 
-    /**
-     * Returns the {@code /proc} link of an open file in this directory; null if there is none, or {@code /proc} does
-     * not show it.
-     */
+    /** Returns the {@code /proc} link of an open file in this directory; null if {@code /proc} shows none. */
     private static Path openFile(final Path directory)
     {
         return list(PROCESSES).stream()

@@ -19,8 +19,8 @@ final class DataDirectory
     private static final int EPOCH_BITS = 32;
 
     /**
-     * A snapshot or log file, and the zxid in its name. That is the last transaction before a snapshot began, or the
-     * first transaction in a log.
+     * A snapshot or log file, and the zxid in its name. For a snapshot, that is the last transaction before the
+     * snapshot began. For a log, it is the first transaction.
      */
     private record DataFile(Path path, long zxid)
     {

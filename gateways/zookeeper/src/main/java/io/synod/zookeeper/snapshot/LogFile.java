@@ -13,8 +13,8 @@ import java.util.zip.Adler32;
  * Reads a ZooKeeper transaction log, which has this layout:
  *
  * <pre>
- *   "ZKLG", format, database
- *   for each transaction its checksum, its length, its bytes, "B"
+ *   "ZKLG", format, database id
+ *   for each transaction: checksum, length, bytes, "B"
  *   zeros, because servers preallocate their files
  * </pre>
  */

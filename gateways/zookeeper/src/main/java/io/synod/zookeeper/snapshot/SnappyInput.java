@@ -19,10 +19,7 @@ final class SnappyInput extends InputStream
     private static final int LITERAL = 0;
     private static final int NEAR = 1;
     private static final int FAR = 2;
-    /**
-     * If the size in a literal's tag is at least this value, it encodes how many following bytes hold the literal's
-     * length.
-     */
+    /** From this value up, the size in a literal's tag encodes how many following bytes hold the length. */
     private static final int LONG_LITERAL = 60;
 
     private final DataInputStream in;
@@ -81,9 +78,7 @@ final class SnappyInput extends InputStream
         }
     }
 
-    /**
-     * Decompresses a block. Each element is a literal, or a copy of earlier output that may overlap its destination.
-     */
+    /** Decompresses a block of literals and copies of earlier output. A copy's source and target may overlap. */
     private static byte[] unpack(final ByteBuffer packed) throws IOException
     {
         final long length = readVarint(packed);

@@ -26,7 +26,7 @@ import io.synod.zookeeper.snapshot.SourceTree.Node;
  * Reads a ZooKeeper snapshot. Numbers are big-endian, and strings and byte arrays have a length prefix:
  *
  * <pre>
- *   "ZKSN", format, database
+ *   "ZKSN", format, database id
  *   number of sessions, and for each its id and timeout
  *   number of ACLs, and for each its id, and its entries with their permissions, scheme and identity
  *   nodes, each after its parent: path, data, ACL id, stat; "/" is the end

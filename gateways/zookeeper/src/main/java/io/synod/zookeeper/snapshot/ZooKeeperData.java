@@ -25,8 +25,7 @@ public record ZooKeeperData(long lastZxid, long endZxid, List<ForeignNode> nodes
      * {@code dataLogDir}, which are the same unless {@code zoo.cfg} sets the latter. Harmless problems are reported to
      * {@code warnings}.
      *
-     * @throws IOException if something is missing or damaged, or a server is using the files; the message says what to
-     *     do.
+     * @throws IOException if files are missing, damaged or in use by a server; the message says what to do.
      */
     public static ZooKeeperData read(final Path directory, final Path logDirectory, final Consumer<String> warnings)
         throws IOException
