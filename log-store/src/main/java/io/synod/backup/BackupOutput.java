@@ -28,9 +28,7 @@ public interface BackupOutput extends AutoCloseable
     /** Completes the backup, and returns once it has reached its destination. */
     void finish() throws IOException;
 
-    /**
-     * Closes the output. If {@link #finish} was not called, it must leave nothing that looks like a complete backup.
-     */
+    /** Closes the output. Without a prior {@link #finish}, nothing may remain that looks like a complete backup. */
     @Override
     void close() throws IOException;
 }

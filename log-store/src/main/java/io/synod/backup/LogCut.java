@@ -20,9 +20,7 @@ final class LogCut
         this.throughSequence = throughSequence;
     }
 
-    /**
-     * Returns whether the next entry belongs in the restored log. Shortens its batch if it goes past the last command.
-     */
+    /** Returns whether this entry belongs in the restored log. Cuts its batch after {@code throughSequence}. */
     boolean take(final BackupHead head, final Entry entry)
     {
         // Keep every entry that the snapshot covers, even an entry without commands that comes after the last command.

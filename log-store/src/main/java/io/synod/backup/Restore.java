@@ -37,14 +37,14 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
 
     /**
      * The version of the restore procedure. It is mixed into {@link RestoreMark#origin}, so that members restored by
-     * different versions cannot form a cluster. Members restored by version 1 (the first release) would reject the
-     * first entry that version 2 members decide.
+     * different versions cannot form a cluster. Version 1 is that of Synod's first release. Its members would reject
+     * the first entry that version 2 members decide.
      */
     private static final int RESTORE_VERSION = 2;
 
     private static final String JOURNAL = "journal";
 
-    /** A directory that contains only this subdirectory counts as empty, because a new file system has it. */
+    /** Every new file system has this subdirectory, so a directory that contains nothing else counts as empty. */
     private static final String LOST_AND_FOUND = "lost+found";
 
     private final RestoredLog log;

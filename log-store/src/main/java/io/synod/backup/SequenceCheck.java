@@ -6,10 +6,7 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.snapshot.SnapshotHead;
 
-/**
- * Checks that a backup's entries agree with each other and with its snapshot: sequences have no gaps, and time never
- * decreases.
- */
+/** Checks that a backup's entries and snapshot agree: sequences have no gaps, and time never decreases. */
 final class SequenceCheck
 {
     private static final long UNKNOWN = 0;

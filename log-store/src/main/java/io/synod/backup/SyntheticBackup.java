@@ -30,9 +30,7 @@ public final class SyntheticBackup
     {
     }
 
-    /**
-     * Writes the backup. In its log, one client session opens, appends each command in a separate entry, and closes.
-     */
+    /** Writes the backup. In its log, one client session opens, appends each command in its own entry, and closes. */
     public static void write(final Path file, final long writtenMs, final List<byte[]> commands) throws IOException
     {
         final long timeNs = TimeUnit.MILLISECONDS.toNanos(writtenMs);

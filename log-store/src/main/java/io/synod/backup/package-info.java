@@ -4,11 +4,10 @@
  * entries.
  *
  * <pre>
- *   at a member    BackupSource: the bytes of the file, piece by piece
- *   at a client    BackupWriter ----&gt; BackupOutput: a file, written atomically, or a pipe
- *   later          BackupReader ----&gt; Restore: the directory of a new member; RestoreMark: whether it is complete
- *
- *   bytes          BackupFormat;  BackupCheck verifies them on reading and receiving
+ *   a member serves    BackupSource produces the bytes of the file, piece by piece
+ *   a client stores    BackupWriter ----&gt; BackupOutput: a file, written atomically, or a pipe
+ *   a restore reads    BackupReader ----&gt; Restore creates a member's directory; RestoreMark marks it complete
+ *   the file format    BackupFormat defines it; BackupCheck verifies it for BackupWriter and BackupReader
  * </pre>
  * May import: snapshot, journal, role, port, protocol.
  */

@@ -34,9 +34,7 @@ final class DiskMapping implements Storage.MappedFile
     /** The channel that {@link #writeThrough} uses; null until it is needed. */
     private FileChannel writeChannel;
 
-    /**
-     * A limit on open files that several journals share; null if none. It may close {@link #writeChannel} at any time.
-     */
+    /** The limit on open files that small journals share, or null. It may close {@link #writeChannel} at any time. */
     private final SharedDescriptors descriptors;
 
     private DiskMapping(final Path path, final MappedByteBuffer bytes, final SharedDescriptors descriptors)

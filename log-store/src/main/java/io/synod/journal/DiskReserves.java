@@ -30,10 +30,7 @@ public final class DiskReserves
             Math.min(most, Math.max(MIN_LENGTH, segmentLength / 2)));
     }
 
-    /**
-     * Grows one of the reserves by one step, if it is below its full size. Blocks on the disk. Returns 1 if a reserve
-     * grew, and otherwise 0.
-     */
+    /** Grows one incomplete reserve by one step, blocking on the disk. Returns 1 if one grew, and otherwise 0. */
     public int refill()
     {
         return truncation.refill() || catalog.refill() ? 1 : 0;

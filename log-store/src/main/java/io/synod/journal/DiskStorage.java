@@ -225,8 +225,8 @@ public final class DiskStorage implements Storage
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
         {
-            // A write no longer than a record header is always allowed: it may be the padding that closes a segment,
-            // without which the journal could not be truncated.
+            // A write of at most one record header is always allowed. It may be for the padding record that closes a
+            // segment, and the journal cannot be truncated without that record.
             if (reserves != null && length > RecordDescriptor.HEADER_LENGTH && !mayGrow(limit - channel.size()))
             {
                 return false;

@@ -7,12 +7,11 @@ package io.synod.journal;
  * rest. The writer (the thread that appends records) stays below {@link Segments#filledLimit}.
  *
  * <pre>
- *    header   records      tail     zeros    filledLimit    zeros that may lack blocks    64 MiB
- *      v                    v                   v                                           v
- *      [                    |                   |                                           ]
+ *   [ header | records | zeros with disk blocks | zeros that may lack blocks ]
+ *                      ^ tail                   ^ filledLimit                ^ segment length
  * </pre>
- * The second segment is created only after the first is filled. So after a crash, a segment can be sparse only if there
- * is no other. The next startup fills it again from the tail.
+ * The second segment is created only after the first is filled. So after a crash, only a journal's sole segment can
+ * lack disk blocks. The next startup fills it again from the tail.
  * <p>
  * In a {@linkplain Storage#isSmall small} journal (one of many in a process), the file ends at the filled limit
  * instead, and the writer extends it ({@link GrowingSegment}). A small journal that closes a segment early continues in

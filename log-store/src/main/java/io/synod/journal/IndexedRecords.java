@@ -7,7 +7,7 @@ import io.synod.port.JournalRecords;
 import io.synod.protocol.Entry;
 
 /**
- * The base of the writable and the read-only journal, which finds the current record of each slot. It also tracks
+ * Finds the current record of each slot, for both the writable and the read-only journal. It also tracks
  * <em>staged</em> records: those that a new leader has proposed again for old slots, but that are not current yet. They
  * all become current at once, when the leader's whole run of consecutive slots is stored. Used only by the writer
  * thread; {@link JournalReader}s on other threads see only the {@link SlotIndex}.

@@ -72,9 +72,7 @@ public final class InspectedRecord
         return RecordDescriptor.recoveryEnd(segment.buffer, offset());
     }
 
-    /**
-     * The position of the record with the body. For a {@link RecordDescriptor#RE_ACCEPT}, that is an earlier record.
-     */
+    /** The position of the record that has the body. For a {@link RecordDescriptor#RE_ACCEPT}, an earlier record. */
     public long bodyPosition()
     {
         return RecordDescriptor.bodyPosition(segment.buffer, offset());

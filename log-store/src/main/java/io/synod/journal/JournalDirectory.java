@@ -103,9 +103,9 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Deletes truncated segments that the previous run left behind. The mark file, which holds the new first position,
-     * is synced first, because that run may not have done so. Otherwise a power failure could persist the deletions but
-     * not the new first position.
+     * Deletes truncated segments that the previous run left behind. First syncs the mark file, which holds the new
+     * first position, because that run may not have synced it. Otherwise a power failure could persist the deletions
+     * but not the new first position.
      */
     private void removeTruncated(final long firstPosition)
     {

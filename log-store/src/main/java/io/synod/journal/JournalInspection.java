@@ -101,9 +101,7 @@ public final class JournalInspection implements AutoCloseable
         }
     }
 
-    /**
-     * Finds the process that has locked a journal. A named log is covered by the lock of log 0, the node's main log.
-     */
+    /** Finds the process that has locked a journal. The lock of the node's main log also covers its named logs. */
     private static OptionalLong holderOf(final Path directory)
     {
         final Path own = directory.resolve(DiskStorage.LOCK_NAME);

@@ -12,8 +12,8 @@ final class JournalTail
     static final int RESERVE_LENGTH = 4096;
 
     /**
-     * Promises leave {@code 1 / SNAPSHOT_PART} of the reserve free for snapshot records, without which a full log could
-     * not be truncated.
+     * Promises leave {@code 1 / SNAPSHOT_PART} of the reserve free for snapshot records. Truncating a full log needs
+     * such a record.
      */
     private static final int SNAPSHOT_PART = 4;
 
@@ -238,8 +238,7 @@ final class JournalTail
         }
         if (recordLength + reserve > next.length - SegmentDescriptor.HEADER_LENGTH)
         {
-            // The entry is so long that it would use the next segment's reserve. It comes from a member with longer
-            // segments.
+            // An entry from a member with longer segments is so long that it would use the next segment's reserve.
             return false;
         }
         roll(next);

@@ -11,20 +11,20 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The {@code mark} file, which records what the next startup must know about the current life of the journal. A life is
- * one run, from opening until close or crash. The file has two copies, which are written alternately, so that one copy
- * survives a crash during a write. The intact copy with the greater counter is valid.
+ * one run, from opening until close or crash. The file contains two copies of its data, at offsets 0 and 512. They are
+ * written alternately, so that one survives a crash during a write. The intact copy with the greater counter is valid.
  *
  * <pre>
  *    0               8       12      16              24              32              40      44      48    52
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
- *   | "SYNODMRK"    | format| life  | counter       | durable       | bootId        | state | level | crc | and at 512
+ *   | "SYNODMRK"    | format| life  | counter       | durable       | bootId        | state | level | crc |
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
  * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
- * it. Format 2 means that segments were removed or a peer's snapshot was installed. It adds the position of the first
- * segment before {@code crc}. Formats 3 and 4 have the same fields as format 2. Format 3 means that the journal
- * contains the entry that announces a restore from a backup. Format 4 means that it contains an entry that opens a
- * producer (a named series of sessions).
+ * the journal. Format 2 means that segments were removed or a peer's snapshot was installed. This format adds the
+ * position of the first segment before {@code crc}. Formats 3 and 4 have the same fields as format 2. Format 3 means
+ * that the journal contains the entry that announces a restore from a backup. Format 4 means that it contains an entry
+ * that opens a producer (a named series of sessions).
  * <p>
  * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
  * a crash the position may therefore be too low, but never too high.
@@ -201,10 +201,7 @@ final class Mark implements AutoCloseable
         storeAndForce();
     }
 
-    /**
-     * Raises the format before a snapshot record is appended. Older releases cannot read such a record. Writer thread
-     * only.
-     */
+    /** Raises the format before the writer thread appends a snapshot record, which older releases cannot read. */
     void onSnapshot()
     {
         isWhole = false;

@@ -3,10 +3,7 @@ package io.synod.journal;
 
 import org.agrona.collections.LongArrayList;
 
-/**
- * Tracks the padding at the ends of segments, which takes up positions but is not part of a log's size. Used only by
- * the writer thread.
- */
+/** Tracks the padding at the ends of segments, which does not count toward a log's size. Writer thread only. */
 final class Paddings
 {
     /** The position and the length of each padding, oldest first. */

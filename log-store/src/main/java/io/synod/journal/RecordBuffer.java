@@ -40,10 +40,7 @@ final class RecordBuffer implements AutoCloseable
         }
     }
 
-    /**
-     * Starts a record, and returns the offset of its body in {@link #buffer}. The previous record must have been ended
-     * or abandoned.
-     */
+    /** Starts a record, and returns its body's offset in {@link #buffer}. End or abandon the last record first. */
     int open(final int maxLength)
     {
         bodyLength = maxLength;

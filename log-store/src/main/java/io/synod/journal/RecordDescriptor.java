@@ -25,7 +25,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * </pre>
  * <ul>
  * <li>{@code length} covers the header and the body, but not the trailing zeros.
- * <li>{@code life} identifies the run of the member that wrote the record. It increases by one at each startup.
+ * <li>{@code life} is the number of times that the member had been started when it wrote the record.
  * <li>{@code knd} is the record's kind, and {@code ek} is the entry's kind.
  * <li>{@code chainFrom} is the first slot of the chain: the run of consecutive slots accepted at this ballot.
  * <li>{@code recoveryEnd} is the last old slot that the leader of this ballot proposed again after its election.

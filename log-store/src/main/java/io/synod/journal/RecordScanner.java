@@ -11,7 +11,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 /**
  * Iterates over a journal's records in files that may be damaged. A record's header is valid only if its checksum
  * matches. The checksum also covers the directory's {@link Incarnation} and the record's position. In addition, the
- * header's life (the number of the member's run that wrote it) must not be lower than the previous record's.
+ * header's life (the member's startup count when it wrote the record) must not be lower than the previous record's.
  */
 final class RecordScanner
 {
@@ -51,9 +51,7 @@ final class RecordScanner
         this.position = segments.at(firstPosition).firstRecord();
     }
 
-    /**
-     * Returns what is at the current position. First moves to the next segment if no header fits into the current one.
-     */
+    /** Returns what is at the current position. First moves to the next segment if no header fits into this one. */
     Found look()
     {
         final long limit = segments.endOf(segment());

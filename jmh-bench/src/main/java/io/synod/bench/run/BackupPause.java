@@ -11,10 +11,7 @@ import io.synod.bench.load.RunFailure;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.testkit.JavaProcess;
 
-/**
- * Measures how long a backup pauses the commits of a store under load. It runs {@code synod backup} in a new JVM, as an
- * operator would.
- */
+/** Measures how long a backup pauses the commits of a store under load. Runs {@code synod backup} in a new JVM. */
 record BackupPause(ClusterSetup setup)
 {
     private static final int ROUNDS = 3;

@@ -86,10 +86,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         }
     }
 
-    /**
-     * Measures the members' CPU time. The JIT compilers are excluded, because six members on few cores take minutes to
-     * finish compiling.
-     */
+    /** Measures the members' CPU time, without that of the JIT, which stays busy for minutes on few cores. */
     void measureCpu(final Cluster cluster) throws InterruptedException
     {
         final List<Child> members = cluster.members;

@@ -203,10 +203,7 @@ final class Cluster implements AutoCloseable
         return Stream.concat(members.stream(), others.stream()).mapToLong(Child::compilersNs).sum();
     }
 
-    /**
-     * The largest disk usage of any member, in MiB. Runs {@code du}, because Java does not report how much space a
-     * sparse file occupies.
-     */
+    /** The largest disk usage of any member, in MiB. Runs {@code du}, as Java cannot measure sparse files. */
     double diskMebibytes() throws IOException, InterruptedException
     {
         final ProcessBuilder du = new ProcessBuilder("du", "-sk");

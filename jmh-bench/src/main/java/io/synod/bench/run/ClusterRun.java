@@ -22,7 +22,7 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
-    /** Divides the warm-up limit of every load but the first, because the JIT compiles most code during the first. */
+    /** The warm-up limit is divided by this after the first load, because the JIT has then compiled most code. */
     private static final int LATER_LOAD_DIVISOR = 3;
 
     private final Cluster cluster;

@@ -62,8 +62,8 @@ final class CompareCommand extends LoadCommand
     }
 
     /**
-     * Returns 1 if the failover load can share its cluster with earlier loads. The killed leader would then have to
-     * recover gigabytes of journal before the next kill.
+     * Returns 1 if the failover load can share its cluster with earlier loads. With more kills, each killed leader
+     * would first have to recover the gigabytes of journal that those loads wrote.
      */
     @Override
     int kills()

@@ -75,8 +75,7 @@ final class ListenerCommand extends Scenario
     private void measure(final String side, final OrderedLog writer, final OrderedLog reader) throws Exception
     {
         final List<ReadProbe> probes = new ArrayList<>();
-        // The ways of reading alternate, so that a slow period of the machine affects all of them. Round 0 is the
-        // warm-up.
+        // Alternate the ways of reading, so that a slow period of the machine affects them all. Round 0 warms up.
         for (int round = 0; round <= rounds; round++)
         {
             for (final ReadProbe.Way way : ReadProbe.Way.values())

@@ -18,10 +18,7 @@ import io.synod.Appender;
 import io.synod.OrderedLog;
 import io.synod.bench.load.RunFailure;
 
-/**
- * A load that keeps a number of commands in flight on each of several logs. The calling thread drives all the logs, and
- * no log waits for another.
- */
+/** Keeps commands in flight on each of several logs. The calling thread drives all logs; none waits for another. */
 final class LogsLoad implements AutoCloseable
 {
     private static final long CONNECT_NS = TimeUnit.MINUTES.toNanos(1);

@@ -54,7 +54,7 @@ final class NetworkCases implements AutoCloseable
         rig = hosts.rig;
     }
 
-    /** Saturates the cluster. Elections and link bytes are counted until all members have the last command. */
+    /** Saturates the cluster. The counts of elections and link bytes run until all members have the last command. */
     Figures saturate(final Shape shape, final int length)
     {
         prepare(shape);
@@ -269,7 +269,7 @@ final class NetworkCases implements AutoCloseable
         return secondsSince(startNs);
     }
 
-    /** Kills the leader under a steady load. The client is then a round trip away from the new leader. */
+    /** Kills the leader under a steady load. The client stays in the old leader's region, far from the new one. */
     Figures failOver(final Shape shape)
     {
         final double[] gapsMs = new double[FAILOVERS];
@@ -340,10 +340,7 @@ final class NetworkCases implements AutoCloseable
         return cluster.launcher.members().stream().mapToLong(Child::cpuNs).sum() + client.process().cpuNs();
     }
 
-    /**
-     * Ensures that an idle, warm cluster is running with member 0 as its leader. Then applies the given delay, loss and
-     * limits to its links.
-     */
+    /** Ensures that an idle, warm cluster is running and that member 0 leads. Then applies the shape to the links. */
     private void prepare(final Shape shape)
     {
         if (cluster == null)

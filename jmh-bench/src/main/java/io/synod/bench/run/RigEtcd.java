@@ -13,10 +13,7 @@ import io.synod.bench.network.Rig;
 import io.synod.bench.network.RigWriter;
 import io.synod.testkit.ClusterLauncher;
 
-/**
- * Three etcd members with default options, and a client on the leader's host. They run on a {@link Rig}, which is an
- * emulated wide-area network.
- */
+/** Three etcd members with default options on a {@link Rig} (an emulated WAN), and a client on the leader's host. */
 final class RigEtcd implements AutoCloseable
 {
     private static final String CLIENT_PORT = "2379";

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 /** The options of all commands that start member processes. */
 class RunOptions
 {
-    /** Keeps the JVM's counters out of a mapped file, which could stall it. {@code synod node} sets this flag too. */
+    /** Disables the JVM's memory-mapped counters file, which can cause stalls. {@code synod node} does so too. */
     static final String NO_PERF_FILE = "-XX:+PerfDisableSharedMem";
 
     @Option(

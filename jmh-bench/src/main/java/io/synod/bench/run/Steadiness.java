@@ -4,14 +4,10 @@ package io.synod.bench.run;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle, and its rate is steady.
- */
+/** Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle and its rate steady. */
 final class Steadiness
 {
-    /**
-     * The number of sample intervals that are evaluated together. The rates of the first and second half are compared.
-     */
+    /** The number of recent sample intervals that are evaluated. The rates of their two halves are compared. */
     private static final int INTERVALS = 4;
     /** The share of one CPU that the compilers of all processes may use together. They never stop completely. */
     private static final double MAX_COMPILING = 0.08;

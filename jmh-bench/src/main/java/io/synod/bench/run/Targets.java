@@ -52,8 +52,7 @@ record Targets(Results results, StringBuilder rows)
                 profile.isTuned() ? Profile.TUNED : Profile.DEFAULT);
             atLeast(row, "rate relative to no credentials", synod(Metric.RATE, row) / synod(Metric.RATE, plain), 0.85);
         }
-        // With credentials, the allocation target applies only to the tuned datagram size, because encryption allocates
-        // for each datagram.
+        // Encryption allocates per datagram, so its allocation target applies only to the tuned datagram size.
         if (isShort && (profile.isTuned() || !profile.hasCredentials()))
         {
             atMost(row, "bytes that a member allocates per command", synod(Metric.ALLOCATION, row),

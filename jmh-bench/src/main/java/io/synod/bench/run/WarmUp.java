@@ -21,10 +21,7 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
     static final int FIRST_SECONDS = 10;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-    /**
-     * Like {@link #await}, but for the first load on a cluster. Also measures {@link #firstRate}, if the time limit is
-     * long enough.
-     */
+    /** Like {@link #await}, for a cluster's first load. Also measures {@link #firstRate}, if the limit allows. */
     static WarmUp awaitFirst(final Cluster cluster, final Load load, final Duration limit)
     {
         final Duration first = Duration.ofSeconds(FIRST_SECONDS);

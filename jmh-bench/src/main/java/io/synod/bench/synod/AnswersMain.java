@@ -84,8 +84,8 @@ public final class AnswersMain
     }
 
     /**
-     * Runs the measurements. The first argument is a comma-separated list of a {@link Load} and the kinds of request.
-     * The remaining arguments are a {@link RunSpec}.
+     * Runs the measurements. The first argument is a {@link Load} followed by the kinds of request, all separated by
+     * commas. The remaining arguments are a {@link RunSpec}.
      */
     public static void main(final String[] args) throws InterruptedException, ExecutionException
     {

@@ -11,10 +11,7 @@ import io.synod.bench.system.Member;
 import io.synod.node.SynodClient;
 import io.synod.store.StoreMachine;
 
-/**
- * Benchmarks Synod's key-value store through its asynchronous API. It accepts the same options as {@link
- * SynodContender}.
- */
+/** Benchmarks Synod's key-value store through its asynchronous API, with the options of {@link SynodContender}. */
 public final class StoreContender implements Contender
 {
     private final SynodContender synod = new SynodContender();

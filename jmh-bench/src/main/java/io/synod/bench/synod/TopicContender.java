@@ -49,7 +49,7 @@ public sealed class TopicContender implements Contender
         @Override
         Sender senderTo(final Topic topic) throws InterruptedException
         {
-            // Closing the client closes the producer.
+            // The producer needs no close of its own: closing the SynodClient closes it.
             final NumberedProducer<byte[]> producer = topic.openProducer("bench-" + UUID.randomUUID(), Codec.bytes());
             final AtomicLong numbers = new AtomicLong();
             return (key, value) -> producer.send(numbers.incrementAndGet(), ProducerRecord.ofBinary(key, value));

@@ -56,7 +56,7 @@ public record ClusterSetup(
         return "127.0.0.1:" + (port(memberId) + portOffset);
     }
 
-    /** The directory in which a member may write. It may not exist yet. */
+    /** The directory in which a member may write. It does not necessarily exist yet. */
     public Path directoryOf(final int memberId)
     {
         return directory.resolve(Integer.toString(memberId));

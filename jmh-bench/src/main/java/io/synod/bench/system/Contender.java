@@ -55,10 +55,7 @@ public interface Contender
     /** Describes the chosen settings in one line for the report, in the system's own notation. */
     String settings(ClusterSetup setup);
 
-    /**
-     * Starts a member in this process; ids count from 0. It need not have connected to the other members when this
-     * returns.
-     */
+    /** Starts a member in this process; ids count from 0. May return before the member has connected to others. */
     Member startMember(ClusterSetup setup, int memberId) throws Exception;
 
     /** Connects a client for one thread. Returns when commands can be offered, or fails after a minute. */

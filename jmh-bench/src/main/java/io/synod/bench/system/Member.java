@@ -18,9 +18,7 @@ public interface Member extends AutoCloseable
     @Override
     void close();
 
-    /**
-     * Runs another system's server as a child process. The server is killed when this process ends, even in a crash.
-     */
+    /** Runs another system's server as a child process. The server is killed when this process exits or crashes. */
     static Member ofProgram(final List<String> command, final Path log, final BooleanSupplier isLeader)
         throws IOException
     {

@@ -8,10 +8,7 @@ import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 
-/**
- * A ZooKeeper client connection with a session. It checks that replies come in the order of its requests, and that none
- * is an error.
- */
+/** A ZooKeeper client connection with a session. It checks that replies come in order, and that none is an error. */
 final class Connection implements AutoCloseable
 {
     static final int NODE_EXISTS = -110;

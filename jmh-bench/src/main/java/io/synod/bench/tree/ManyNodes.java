@@ -6,10 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 
-/**
- * A client that creates, watches and changes many znodes for {@code synod bench znodes}. Each parent znode has a
- * thousand children.
- */
+/** Creates, watches and changes many znodes for {@code synod bench znodes}. Each parent has a thousand children. */
 public final class ManyNodes implements AutoCloseable
 {
     private static final int BATCH = 100;
