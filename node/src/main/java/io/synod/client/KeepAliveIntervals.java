@@ -8,8 +8,8 @@ package io.synod.client;
 final class KeepAliveIntervals
 {
     /**
-     * The target for the mean time between keep-alives to one member, from all clients that share the channels
-     * together. With the default keep-alive interval, it takes effect only above 800 clients.
+     * All clients that share the channels together aim to send each member one keep-alive per this interval. With the
+     * default keep-alive interval, this slows the keep-alives only if there are more than 800 clients.
      */
     private static final long SHARED_INTERVAL_NS = 250_000L;
 
@@ -42,10 +42,7 @@ final class KeepAliveIntervals
         sessionTimeoutNs = timeoutNs;
     }
 
-    /**
-     * The time added to the keep-alive interval when many clients share the channels: up to a quarter of the session
-     * timeout.
-     */
+    /** The time added to the keep-alive interval if many clients share the channels; at most 1/4 session timeout. */
     private long addedNs()
     {
         return Math.max(0, Math.min(links.sharers() * sharedIntervalNs, sessionTimeoutNs / 4) -
@@ -59,7 +56,8 @@ final class KeepAliveIntervals
 
     /**
      * The interval between attempts to connect to a replica of a named log. It starts short, because a log that was
-     * just created opens within milliseconds. It grows longer if the client already has a leader.
+     * just created opens within milliseconds. It then grows, up to a limit that is higher if the client already has a
+     * leader.
      */
     long searchIntervalNs(final long connectingNs, final boolean hasLeader)
     {

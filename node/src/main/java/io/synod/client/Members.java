@@ -147,7 +147,7 @@ public final class Members
 
     /**
      * Sends the Connect and keep-alive messages that are due. A keep-alive renews the session, unless {@code sessionId}
-     * is 0. It also carries {@code ackedThrough}, the request up to which all are acknowledged.
+     * is 0. It also reports that all requests through {@code ackedThrough} are acknowledged.
      */
     int work(final long sessionId, final long ackedThrough)
     {
@@ -299,8 +299,8 @@ public final class Members
     }
 
     /**
-     * The leader of the highest ballot that any member has reported; {@link #NOBODY} if there is none. That leader may
-     * reject this client, and may be missing from the client's member table.
+     * The leader of the highest ballot that any member has reported; {@link #NOBODY} if there is none. That leader
+     * might reject this client, or be missing from the client's member table.
      */
     public int newestLeader()
     {
@@ -312,7 +312,7 @@ public final class Members
         return newest == Ballot.NONE ? NOBODY : Ballot.memberId(newest);
     }
 
-    /** Whether messages reach a member's node. The member may still not reply. */
+    /** Whether messages reach a member's node. The member might not reply even so. */
     public boolean isUp(final int memberId)
     {
         return find(memberId) != null && links.isUp(memberId);
@@ -381,7 +381,7 @@ public final class Members
         return behind;
     }
 
-    /** The {@link MemberSet} of members that last reported no leader. Decisions may not reach them. */
+    /** The {@link MemberSet} of members that last reported no leader. They might miss new decisions. */
     long leaderless()
     {
         long leaderless = MemberSet.EMPTY;

@@ -30,9 +30,7 @@ final class PendingCommands
     private final RequestSender sender;
     private final ReplyWindow answers;
     private final Outcomes outcomes = new Outcomes();
-    /**
-     * The view of an answer that is passed to the handler. It ends where the answer ends, and is emptied afterwards.
-     */
+    /** The view of an answer that the handler gets. It ends where the answer ends, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     /** Null unless the commands are a producer's. */
     private ProducerCore producer;
@@ -200,7 +198,7 @@ final class PendingCommands
         }
     }
 
-    /** Completes the requests that the producer's previous session has stored, but not acknowledged. */
+    /** Completes the requests that were stored in the producer's previous session, but never acknowledged. */
     void acknowledgeStored(final long firstNumber)
     {
         long number = firstNumber;
@@ -299,9 +297,7 @@ final class PendingCommands
         answers.reportLost(window.firstRequestId() - 1, handler, nowNs);
     }
 
-    /**
-     * As {@link #onAnswersLost()}, but only up to and including {@code throughRequest}, a number within the session.
-     */
+    /** As {@link #onAnswersLost()}, but only through the request with this number within the session. */
     void onAnswersLost(final long throughRequest)
     {
         answers.reportLost(Math.min(sender.requestId(throughRequest), window.firstRequestId() - 1), handler, nowNs);

@@ -9,7 +9,7 @@ import io.synod.transport.client.MachineReplies;
 /** A client's unanswered query. The object is reused when the query is complete and has left the send queue. */
 final class PendingQuery
 {
-    /** The number of nonce bits that hold the query's index, which matches an answer to its query without a search. */
+    /** The number of nonce bits that hold the query's index. With the index, an answer finds its query directly. */
     static final int INDEX_BITS = 12;
 
     /** Larger buffers are not kept for reuse. */
@@ -32,10 +32,7 @@ final class PendingQuery
         this.index = index;
     }
 
-    /**
-     * The id that the answer echoes. It is negative, because answers to commands carry a positive session id in that
-     * field.
-     */
+    /** The id that the answer echoes. It is negative, unlike the session id that a command's answer has instead. */
     long nonce()
     {
         return Long.MIN_VALUE | id << INDEX_BITS | index;

@@ -16,9 +16,9 @@ import io.synod.session.RecentSequences;
 
 /**
  * The client's state of one producer: its name, its epoch and the numbers of its commands. This state outlasts sessions
- * and connections. Each session starts with the producer's last number in the log, and no other session can append
- * under the name. So the client can detect duplicates and gaps before it sends anything. Single-threaded except where
- * noted, with no sockets and no clock.
+ * and connections. When a session opens, the client learns the producer's last number in the log, and no other session
+ * can append under the name. So the client can detect duplicates and gaps before it sends anything. Single-threaded
+ * except where noted, with no sockets and no clock.
  */
 @Internal
 public final class ProducerCore
@@ -149,7 +149,7 @@ public final class ProducerCore
      * Handles a leader's rejection of the claim, which is the request to open a session under the producer's name.
      *
      * @param code         a code of {@link Proposal}.
-     * @param currentEpoch the epoch at which the name is held, if the claimed epoch is stale.
+     * @param currentEpoch the epoch of the name's current holder, if the claimed epoch is stale.
      * @param wasReplaced  whether this client has seen the cluster be replaced.
      * @return true if the claim has changed, and must be sent as a new request.
      */

@@ -53,9 +53,7 @@ public final class QueryCore
     private long reconnected = MemberSet.EMPTY;
     private int reader = Members.NOBODY;
     private long nowNs;
-    /**
-     * The view of an answer that is passed to the handler. It ends where the answer ends, and is emptied afterwards.
-     */
+    /** The view of an answer that the handler gets. It ends where the answer ends, and is emptied after the call. */
     private final UnsafeBuffer answer = new UnsafeBuffer(0, 0);
     private AnswerHandler handler;
 
@@ -335,8 +333,7 @@ public final class QueryCore
     void onClusterReplaced()
     {
         reconnected = ALL;
-        // Fail the queries that wait for a sequence. The new cluster may lack that sequence, or use it for another
-        // command.
+        // Fail the queries that wait for a sequence, which the new cluster may lack or use for another command.
         for (final PendingQuery query : List.copyOf(queries))
         {
             if (query.isWaiting && query.leastSequence > 0)

@@ -22,9 +22,9 @@ final class ReplyLengths
     }
 
     /**
-     * Creates the estimator for commands. Its budget is half of the answer bytes that a member retains for a session,
-     * and half of those that it queues for a client. Short answers need no limit, because a member has space for one
-     * for every request that a session may have in flight.
+     * Creates the estimator for commands. A member limits the answer bytes that it retains for a session, and those
+     * that it queues for a client. The budget is half of either limit. Short answers need no limit, because a member
+     * has space for a short answer to each request in flight.
      */
     static ReplyLengths ofCommands()
     {
@@ -32,8 +32,8 @@ final class ReplyLengths
     }
 
     /**
-     * Creates the estimator for queries. Its budget fits into the part of a member's answer queue that the budget for
-     * commands leaves free. A full queue would stall the state machine.
+     * Creates the estimator for queries. Its budget and the budget for commands together fit into a member's answer
+     * queue. A full queue would stall the state machine.
      */
     static ReplyLengths ofQueries()
     {

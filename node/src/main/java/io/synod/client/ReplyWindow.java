@@ -5,9 +5,9 @@ import io.synod.AckHandler;
 import io.synod.transport.client.RequestOutbox;
 
 /**
- * Tracks which requests have received the state machine's answer, for an appender that wants every answer. A new leader
- * is asked immediately for answers that may be lost, and any leader is asked again after a timeout. Request ids are
- * continuous across sessions.
+ * Tracks which requests have received the state machine's answer, for an appender that wants every answer. It asks the
+ * leader for missing answers right after a leader change, and again after each timeout. Request ids are continuous
+ * across sessions.
  */
 final class ReplyWindow
 {
@@ -134,7 +134,7 @@ final class ReplyWindow
      * Asks the leader for answers, if the leader does not yet know that this client wants all of them, or if some are
      * overdue.
      *
-     * @param ackedThrough the request up to which all are acknowledged.
+     * @param ackedThrough all requests through this one are acknowledged.
      */
     int ask(
         final RequestOutbox leader,

@@ -6,8 +6,8 @@ import io.synod.transport.client.RequestOutbox;
 /**
  * Sends the requests in a {@link RequestWindow} to the leader in order, batches short ones, and resends those that may
  * be lost. The requests of one atomic append form a <i>group</i>. A request has an <i>id</i>, which keeps counting
- * across the client's sessions, and a <i>number</i>, which starts at 1 in each session. {@code sessionBase} is the
- * difference. Single-threaded.
+ * across the client's sessions, and a <i>number</i>, which starts at 1 in each session. The id is the number plus
+ * {@code sessionBase}. Single-threaded.
  */
 final class RequestSender
 {
@@ -174,9 +174,7 @@ final class RequestSender
         }
     }
 
-    /**
-     * Whether to send without waiting for more requests: the window holds only one, or the unsent ones fill a frame.
-     */
+    /** Whether to send without waiting for more: the window holds only one request, or unsent ones fill a frame. */
     private boolean isWorthSending()
     {
         return window.size() == 1 || members.leader() != Members.NOBODY && nextToSend < window.nextRequestId() &&

@@ -122,16 +122,14 @@ final class RequestWindow
         return groups.isEmpty() ? 1 : groups.getOrDefault(requestId, 1);
     }
 
-    /**
-     * The id at which the next group starts, at or after {@code requestId}; {@link Long#MAX_VALUE} if there is none.
-     */
+    /** The first id at or after {@code requestId} that starts a group; {@link Long#MAX_VALUE} if there is none. */
     long nextGroup(final long requestId)
     {
         final Long firstId = groups.isEmpty() ? null : groups.ceilingKey(requestId);
         return firstId == null ? Long.MAX_VALUE : firstId;
     }
 
-    /** The bytes that a request, or the group that it starts, counts against the leader's limit for one command. */
+    /** The length that the leader compares with its command limit. A group counts as one long command. */
     long weight(final long requestId)
     {
         final int size = groupSize(requestId);

@@ -12,16 +12,16 @@ import io.synod.transport.client.StartFound;
 /**
  * Asks the members where a subscription starts. Single-threaded, with no sockets and no clock.
  * <p>
- * A member that runs a release before 0.1.0 drops the request, and its schema version does not reveal its age. To
- * detect such a member, each request is followed by a status request on the same stream. A member that keeps answering
- * only the status request is too old.
+ * A member that runs a release before 0.1.0 drops the request, and its schema version does not tell it apart from a
+ * newer member. To detect such a member, each request is followed by a status request on the same stream. A member that
+ * keeps answering only the status request is too old.
  */
 @Internal
 public final class StartFinder
 {
     /**
-     * How many requests a member must ignore to be considered too old. It is more than one, because a member drops an
-     * answer for which the stream has no capacity.
+     * How many requests a member must ignore to be considered too old. It is more than one, because a newer member also
+     * drops its answer if the stream is full.
      */
     private static final int IGNORED_REQUESTS = 3;
 

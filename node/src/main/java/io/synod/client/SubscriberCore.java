@@ -35,13 +35,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long heardNs;
     private long progressNs;
     private int deliveriesLeft;
-    /**
-     * The {@link SubscriptionCredit} bytes that the current attempt has used. The member may send up to the limit
-     * below.
-     */
+    /** The {@link SubscriptionCredit} bytes used by the current attempt. The member stops at {@code byteLimit}. */
     private long spent;
     private long byteLimit;
-    /** The first sequence that a member still has, if all members have truncated the next command; otherwise 0. */
+    /** The lowest sequence that any member still has, if all members have truncated the next command; otherwise 0. */
     private long firstSequence;
     /** A member that still serves an earlier attempt, and must be sent an Unsubscribe message. */
     private int unwantedAt = Members.NOBODY;
@@ -128,7 +125,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return firstSequence != 0;
     }
 
-    /** The sequence of the first command that a member still has, if {@link #isTruncated}. */
+    /** The lowest sequence that any member still has, if {@link #isTruncated}. */
     public long firstSequence()
     {
         return firstSequence;
@@ -204,7 +201,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return isTaken;
     }
 
-    /** Whether a message belongs to the current attempt. If not, its subscription is closed on the member. */
+    /** Whether a message belongs to the current attempt. If not, schedules an Unsubscribe for its attempt. */
     private boolean checkWanted(final int memberId, final long subscription)
     {
         final boolean isNow = memberId == serving && subscription == subscriptionId;

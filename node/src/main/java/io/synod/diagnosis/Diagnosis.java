@@ -67,7 +67,7 @@ public final class Diagnosis
         return symptoms;
     }
 
-    /** Whether members are reachable, but none answers. The cluster may be healthy, and reject only this client. */
+    /** Whether members are reachable, but none answers. The cluster might only be rejecting this client. */
     private boolean isRefused()
     {
         return members.present() > 0 && members.answering() == 0;

@@ -40,10 +40,7 @@ record KeyDiagnosis(List<? extends MemberAnswer> answers)
         }
     }
 
-    /**
-     * Explains the silence of a member that uses a secret missing from its peers' key files. Returns null if no peer
-     * reports that.
-     */
+    /** Explains a member's silence if its peers report that they lack its secret. Otherwise returns null. */
     Symptom ofSilent(final MemberAnswer silent, final String who)
     {
         final int silentId = silent.address().memberId();

@@ -12,9 +12,7 @@ import io.synod.transport.client.MemberStatus;
 /** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /**
-     * A disk is reported if it will be full within this time. That is early enough to leave the fix for the next day.
-     */
+    /** A disk is reported if it will be full within this time, which lets the fix wait until the next day. */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
     /**

@@ -4,8 +4,8 @@
  * and the status page.
  *
  * <pre>
- *   ClusterSample ---&gt; Diagnosis ---&gt; ReportedMembers  MemberLists  LinkDiagnosis  MemberDiagnosis  LogDiagnosis
- *                        |       NamedLogsView   ZoneDiagnosis
+ *   ClusterSample ---&gt; Diagnosis ---&gt; its checks: ReportedMembers, MemberLists, LinkDiagnosis, MemberDiagnosis,
+ *                        |                            LogDiagnosis, NamedLogsView, ZoneDiagnosis
  *                        \---&gt; Probes: plain datagrams to the members that do not answer
  * </pre>
  *

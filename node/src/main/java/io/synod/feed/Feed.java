@@ -6,9 +6,7 @@ import io.synod.transport.client.CommandsOutbox;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SubscriptionCredit;
 
-/**
- * A client's subscription, on the member that serves it. It sends decided commands in parts, as back pressure allows.
- */
+/** The member's side of a client's subscription. It sends decided commands in parts, as back pressure allows. */
 final class Feed
 {
     final long subscriptionId;
@@ -19,7 +17,7 @@ final class Feed
     private int partOffset;
     private long reportedNs;
     private final boolean usesCredit;
-    /** The {@link SubscriptionCredit} bytes sent so far. Sending stops at the limit below, which the client grants. */
+    /** The {@link SubscriptionCredit} bytes sent so far. Sending stops at the client's {@code byteLimit}. */
     private long spent;
     private long byteLimit;
 
@@ -70,8 +68,7 @@ final class Feed
                 cursor.moveTo(entry.nextSequence());
             }
         }
-        // Send no heartbeat while out of credit. A client whose Credit message was lost then times out and subscribes
-        // again.
+        // Send no heartbeat while out of credit, so a client whose Credit message was lost times out and resubscribes.
         if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {

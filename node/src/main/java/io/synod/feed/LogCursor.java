@@ -77,10 +77,7 @@ public final class LogCursor
         return false;
     }
 
-    /**
-     * Whether the last {@link #read} found that the next command is truncated. This stays true until the cursor is
-     * moved.
-     */
+    /** Whether the last {@link #read} found the next command truncated. Stays true until the cursor is moved. */
     public boolean isTruncated()
     {
         return firstSequence > nextSequence;

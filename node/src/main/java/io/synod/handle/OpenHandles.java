@@ -51,8 +51,8 @@ public final class OpenHandles
     }
 
     /**
-     * Waits, up to the deadline, until all handles have released their resources, except a handle from whose handler
-     * this method is called.
+     * Waits until all handles have released their resources, or the deadline passes. If the caller is a handler, it
+     * does not wait for its own handle.
      */
     public void awaitReleased()
     {

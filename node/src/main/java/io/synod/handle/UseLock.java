@@ -66,9 +66,7 @@ public final class UseLock
         return false;
     }
 
-    /**
-     * Spins, and parks after a while, because the other thread may be a virtual thread that needs this one's carrier.
-     */
+    /** Spins, then parks, because the other thread may be a virtual thread that needs this one's carrier. */
     private static void pause(final long attempt)
     {
         if (attempt < SPINS)

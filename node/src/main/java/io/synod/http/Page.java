@@ -14,7 +14,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The status page. Its content security policy lists the digests of its script and style, so the browser runs no other
- * code, even if the name of a member or client contains some.
+ * code, even if a member's or client's name contains a script.
  */
 record Page(String html, String policy)
 {

@@ -15,9 +15,7 @@ import com.sun.net.httpserver.Headers;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.PageToken;
 
-/**
- * Decides who may see the cluster's status, and who may also see the names of logs, locks, leases and subscriptions.
- */
+/** Decides who may see the cluster's status, and who may see names of logs, locks, leases and subscriptions. */
 final class PageAccess
 {
     private static final String BEARER = "Bearer ";

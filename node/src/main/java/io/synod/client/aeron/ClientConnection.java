@@ -42,9 +42,7 @@ public final class ClientConnection implements AutoCloseable
      */
     private static final int MAX_REPLIES_LENGTH = 32 << 20;
 
-    /**
-     * The inbox size for a dedicated command stream. Further frames stay in the stream, which applies back pressure.
-     */
+    /** The inbox size for a dedicated command stream. Further frames wait in the stream, causing back pressure. */
     private static final int MAX_COMMANDS_LENGTH = 256 << 10;
 
     /**
@@ -332,7 +330,7 @@ public final class ClientConnection implements AutoCloseable
 
     /**
      * Registers an action that the background poller calls while the application does not poll. The action does the
-     * work of a poll without calling a handler, and returns the work count. It runs as a visit of {@code use}.
+     * work of a poll without calling a handler, and returns the work count. It runs while the poller holds {@code use}.
      */
     void pollInBackgroundWith(final UseLock use, final IntSupplier poll)
     {
@@ -358,7 +356,7 @@ public final class ClientConnection implements AutoCloseable
         return sleeper;
     }
 
-    /** Ends the wait. Another thread takes over watching the sockets, because this one returns to the application. */
+    /** Ends the wait. This thread returns to the application, so another takes over watching the sockets. */
     void endWait()
     {
         sleeper.cancel();

@@ -15,7 +15,8 @@ import io.synod.AnswerHandler;
 
 /**
  * The outcomes and answers that the {@link BackgroundPoller} has received, kept in order for the application's next
- * poll. Only the background poller allocates memory here. One thread at a time may use this class.
+ * poll. Only the background poller adds to the queue, so the application's polls do not allocate. One thread at a time
+ * may use this class.
  */
 final class DeferredCalls
 {

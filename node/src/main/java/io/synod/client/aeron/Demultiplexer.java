@@ -27,8 +27,8 @@ final class Demultiplexer
     static final int MAX_WINDOW = 1 << 20;
 
     /**
-     * The bytes that are divided among the flow control windows of all subscriptions. The total is exceeded with more
-     * than 512 subscriptions, because each still gets the minimum window.
+     * The sum of all subscriptions' flow control windows, in bytes. More than 512 subscriptions exceed it, because each
+     * still gets the minimum window.
      */
     private static final int ALL_WINDOWS = 16 << 20;
     /** The maximum number of polls per {@link #receiveShared}. Each poll reads from only one member. */

@@ -74,8 +74,8 @@ public final class LogRoute
     }
 
     /**
-     * Sets the log's id and its replicas. The replicas in the log's own latest membership report also remain in use,
-     * because the catalog may lag. Has no effect after {@link #fail}.
+     * Sets the log's id and its replicas. The catalog may lag, so the route also keeps the replicas that the log itself
+     * last reported. Has no effect after {@link #fail}.
      *
      * @param id       at least 1, and the same in each call.
      * @param replicas member ids, as in {@link MemberSet}.

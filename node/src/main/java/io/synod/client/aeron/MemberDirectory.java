@@ -11,7 +11,8 @@ import io.synod.transport.client.ClusterMembers;
 
 /**
  * The addresses of the members that a process uses, and the newest membership that members have reported. Any
- * connection may record a membership; the thread that is running the {@link SharedChannels} switches to its addresses.
+ * connection may record a membership. The thread that runs the {@link SharedChannels} then switches to the new
+ * addresses.
  */
 final class MemberDirectory
 {

@@ -87,10 +87,7 @@ public final class NamedSubscription extends WaitingSubscription
         connection.pollInBackgroundWith(use, this::pollInBackground);
     }
 
-    /**
-     * Makes a subscription at position 1 fail if command 1 is truncated, instead of starting at the oldest retained
-     * command.
-     */
+    /** Makes a subscription at position 1 fail if command 1 is truncated, instead of skipping ahead. */
     public void requireFirstCommand()
     {
         needsFirstCommand = true;
@@ -248,9 +245,8 @@ public final class NamedSubscription extends WaitingSubscription
             }
             final long next = commands.nextSequence();
             commands.close();
-            // A subscription that has handled nothing yet starts at the first retained command. Any other reads from
-            // the peers: this member may have been restored from a peer's snapshot, while their logs still have the
-            // command.
+            // A subscription that has handled nothing yet starts at the first retained command. Any other subscription
+            // switches to the peers. Their logs may still have the command if this member was restored from a snapshot.
             commands = hasDeliveredNothing ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
             isReadingFromPeers = !hasDeliveredNothing;
             return 0;
@@ -349,10 +345,7 @@ public final class NamedSubscription extends WaitingSubscription
             commands, connection, () -> onClose.accept(this));
     }
 
-    /**
-     * Saves the position, with a short timeout. If no leader responds, the subscription later resumes at the position
-     * that was saved before.
-     */
+    /** Saves the position, with a short timeout. If no leader responds, the previously saved position remains. */
     private void saveAtClose()
     {
         final long startNs = System.nanoTime();

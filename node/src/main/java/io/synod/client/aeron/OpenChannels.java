@@ -22,8 +22,8 @@ import io.synod.transport.aeron.TransportDriver;
  * An Aeron client, possibly with its media driver, and its channels. It can be closed and reopened.
  * <p>
  * One thread at a time may use it, except for {@link #link}, {@link #namedLink} and {@link #repliesStreamId}. Other
- * threads may send at any time, so this class holds the send lock whenever a stream may be closed. Opening and closing
- * run on a separate thread, because an interrupt of the caller would close the shared Aeron client.
+ * threads may send at any time, so this class holds the send lock during every call that might close a stream. Opening
+ * and closing run on a separate thread, because an interrupt of the caller would close the shared Aeron client.
  */
 final class OpenChannels
 {

@@ -52,7 +52,7 @@ public record PollingThreads(Sleepers pollers, Sleeper driverThread, boolean may
     }
 
     /**
-     * Registers a listener that is called when a connection may have work. It serves a thread that does other work
+     * Registers a listener that is called when a connection may have work. Use this for a thread that does other work
      * besides polling.
      *
      * @param listener must neither block nor throw.

@@ -179,7 +179,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     }
 
     /**
-     * Appends commands atomically. A producer's connection calls {@link ClientCore#produce}. Any other calls {@link
+     * Appends commands atomically. For a producer, this calls {@link ClientCore#produce}. Otherwise it calls {@link
      * ClientCore#offerAll}, and ignores {@code firstNumber}. A handler must not call this.
      */
     public long offerAll(final long firstNumber, final DirectBuffer commands, final int count)

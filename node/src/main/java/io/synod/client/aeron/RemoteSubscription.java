@@ -26,14 +26,14 @@ import io.synod.transport.aeron.Sleeper;
 public final class RemoteSubscription extends WaitingSubscription
 {
     /**
-     * The first sleep of a waiting thread. Sleeps double while it is idle, but stay short, because nothing wakes the
-     * thread for the transport's timers.
+     * The first sleep of a waiting thread. Each further sleep is twice as long. Sleeps stay short, because nothing
+     * wakes the thread for the transport's timers.
      */
     private static final long FIRST_NAP_NS = 1_000_000L;
     private static final long IDLE_NAP_NS = 64_000_000L;
     /** The longest sleep while connecting, or when arriving datagrams do not wake the thread. */
     private static final long SHORT_NAP_NS = 4_000_000L;
-    /** The largest work count that is taken for mere heartbeats and status messages. The driver counts bytes. */
+    /** A work count up to this is assumed to be only heartbeats and status messages. The driver counts bytes. */
     private static final int HEARTBEAT_WORK = 256;
     /** How many times a poll may refill the inbox to reach its limit, after the application has paused polling. */
     private static final int MAX_REFILLS = 256;

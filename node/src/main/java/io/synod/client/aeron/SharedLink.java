@@ -16,8 +16,8 @@ import io.synod.transport.client.RequestOrder;
 final class SharedLink implements LinkSink
 {
     /**
-     * How many times a sender tries to take the lock. That takes a few microseconds, which is longer than other threads
-     * hold the lock unless they are descheduled.
+     * How many times a sender tries to take the lock. The attempts last a few microseconds in all. Other threads
+     * release the lock sooner, unless they are descheduled.
      */
     private static final int ATTEMPTS = 64;
 

@@ -22,8 +22,8 @@ import io.synod.transport.keys.Keys;
 
 /**
  * Finds out why no member responds to a client, by sending a {@link Probe} to each. Members never reply to a client
- * with the wrong credentials, so wrong credentials are assumed if a silent host is up and does not report the port as
- * closed.
+ * with the wrong credentials. So if a silent member's host is up and does not report the port as closed, this class
+ * blames the credentials.
  *
  * @param clusterName the client's cluster name.
  * @param keyFile     the client's key file; empty if it has none.

@@ -21,8 +21,8 @@ final class WorkTurns
     private volatile long turnWorkedNs = System.nanoTime() - TURN_NS;
 
     /**
-     * Returns whether this connection should do the shared work. It should not if another connection has done the work
-     * recently, and after this connection's previous call.
+     * Returns whether this connection should do the shared work. Returns false if another connection has done the work
+     * both since this connection's previous call and within the last {@link #TURN_NS}.
      */
     boolean claim(final ClientConnection connection)
     {

@@ -55,7 +55,8 @@ public final class BackupClient implements AutoCloseable
 
     /**
      * Asks a member to record that a complete backup was written. A member of release 0.1.0 or earlier has already
-     * recorded the provisional copy. It takes this request for the start of another copy, which {@link #close} ends.
+     * recorded the provisional copy. Such a member misreads this request and starts another copy, which {@link #close}
+     * ends.
      *
      * @return false if the member has not responded.
      */

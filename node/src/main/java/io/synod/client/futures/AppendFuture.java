@@ -22,9 +22,7 @@ import io.synod.support.Uncaught;
  */
 final class AppendFuture<T> extends ExplainedFuture<T>
 {
-    /**
-     * The future that threads wait on; it has no callbacks. The first outcome wins, even one set by the application.
-     */
+    /** The future that threads wait on. It has no callbacks. The first outcome wins, even the application's own. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Semaphore permits;
 
@@ -38,7 +36,7 @@ final class AppendFuture<T> extends ExplainedFuture<T>
         this.permits = permits;
     }
 
-    /** Sets the result, or the failure unless that is null, and wakes waiting threads. Runs no callbacks. */
+    /** Sets the outcome, which is {@code value} if {@code failure} is null. Wakes waiters, but runs no callbacks. */
     void settle(final T value, final Throwable failure)
     {
         if (failure == null)

@@ -22,8 +22,8 @@ final class CallbackThreads implements Callbacks
     private static final int MAX_THREADS = 64;
 
     /**
-     * When a callback counts as slow. It is far above the scheduling delays of a busy machine, so that they do not
-     * reorder callbacks.
+     * The time after which a callback counts as slow. It is far above a busy machine's scheduling delays, which
+     * therefore do not reorder callbacks.
      */
     private static final long SLOW_CALLBACK_MS = 100;
 

@@ -27,10 +27,7 @@ final class ChildClients
     private static final long IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final Runnable wakeParent;
-    /**
-     * The children that are polled, or are about to be. Other children are not referenced from here, so a dropped log
-     * leaks no memory.
-     */
+    /** The children that are polled, or are about to be. No others are kept, so a dropped log leaks no memory. */
     private final Set<Child> listed = ConcurrentHashMap.newKeySet();
     private final Queue<Child> arriving = new ConcurrentLinkedQueue<>();
     private volatile boolean isEnded;

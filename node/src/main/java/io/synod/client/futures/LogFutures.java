@@ -92,8 +92,8 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Fails the unsent commands because the node has stopped. The polling thread may take seconds to notice that
-     * itself, if it is connecting to the media driver.
+     * Fails the unsent commands because the node has stopped. If the polling thread is connecting to the media driver,
+     * it might take seconds to notice the stop.
      */
     public void onFault(final Throwable fault)
     {
@@ -110,9 +110,7 @@ public final class LogFutures implements AutoCloseable
         return callbacks.isInside();
     }
 
-    /**
-     * Closes the connection, without waiting for callbacks. The caller must first make {@code refuseIfClosed} throw.
-     */
+    /** Closes the connection without waiting for callbacks. First make {@code refuseIfClosed} throw. */
     @Override
     public void close()
     {

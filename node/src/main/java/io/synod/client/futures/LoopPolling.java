@@ -132,7 +132,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         }
     }
 
-    /** Polls within this call, which blocks the loop, so that it accepts no new requests from its clients meanwhile. */
+    /** Polls within this call. That blocks the loop, which therefore accepts no new requests meanwhile. */
     @Override
     public void freeCapacity(final BooleanSupplier hasCapacity)
     {

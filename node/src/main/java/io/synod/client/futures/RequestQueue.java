@@ -205,9 +205,7 @@ public final class RequestQueue implements AckHandler, AnswerHandler
         }
     }
 
-    /**
-     * Fails a request. Retries if the heap is exhausted, because a stopped node's threads soon release their memory.
-     */
+    /** Fails a request. Retries if the heap is full, because a stopped node's threads soon release their memory. */
     private void fail(final Request<?> request, final RuntimeException reason)
     {
         for (int i = 0; i < MAX_TRIES && !trySettle(request, reason); i++)

@@ -82,9 +82,7 @@ final class CatalogConnection implements CatalogLink
         return log;
     }
 
-    /**
-     * Updates the route from the statuses of the main log, which are requested while the catalog has no known leader.
-     */
+    /** Updates the route from the main log's statuses. They are requested while the catalog has no known leader. */
     private synchronized void onStatuses(final Map<Integer, MemberStatus> statuses)
     {
         final MemberStatus newest =

@@ -135,7 +135,7 @@ public final class ClusterLogs implements NamedLogs
 
     private OrderedLog open(final CatalogEntry entry)
     {
-        // Replace an entry with a failed route. It belongs to a replaced cluster, because dropped logs leave the cache.
+        // Replace a cached log whose route has failed. It is from a replaced cluster, as dropped logs are evicted.
         return cache.compute(entry.name(), (name, old) ->
             old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(entry) : old).log;
     }

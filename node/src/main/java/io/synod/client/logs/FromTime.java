@@ -9,8 +9,8 @@ import io.synod.DelegatingSubscription;
 import io.synod.Subscription;
 
 /**
- * A subscription that drops the commands before a given time. Its start was looked up by that time, so normally there
- * is nothing to drop. There can be if the time is in the future, or the members that answered the lookup were lagging.
+ * A subscription that drops the commands before a given time. Its start was looked up by that time, so it drops
+ * commands only if the time is in the future, or if the members that answered the lookup were lagging.
  */
 final class FromTime extends DelegatingSubscription
 {

@@ -25,8 +25,7 @@ import io.synod.transport.keys.Party.Right;
 
 /**
  * Opens the appenders, queriers and subscriptions of one log, after checking that the process has the required rights.
- * They are closed with the client or node. This class serves the main log, and {@link NamedLogAccess} serves named
- * logs.
+ * They are closed with the client or node. This class is for the main log, {@link NamedLogAccess} for named logs.
  */
 public sealed class LogAccess permits NamedLogAccess
 {

@@ -43,9 +43,9 @@ public final class LogConnector
     static final long LINGER_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /**
-     * How long {@link Dependent}s have to finish their work before the connections close. It is shorter than the
-     * timeout of {@code AtExit}. A limit is needed because a handler may be waiting for a request that ends only when
-     * the connections close.
+     * The time that {@link Dependent}s get for finishing their work before the connections close. It is shorter than
+     * the timeout of {@code AtExit}. A limit is needed because a handler may be waiting for a request that ends only
+     * when the connections close.
      */
     private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);

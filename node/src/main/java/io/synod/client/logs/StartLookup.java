@@ -20,10 +20,7 @@ import io.synod.client.aeron.WaitCause;
 import io.synod.failure.Reason;
 import io.synod.transport.client.StartFound;
 
-/**
- * Looks up where a subscription starts. The blocking requests of one {@code subscribe} call share a connection and a
- * deadline.
- */
+/** Looks up where a subscription starts, blocking. All its requests share one connection and one deadline. */
 final class StartLookup implements AutoCloseable
 {
     private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();
