@@ -16,8 +16,7 @@ import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.status.CountersReader;
 
 /**
- * The counters and errors of a node on this machine, copied from its {@link NodeFile}. The node may be running or
- * stopped.
+ * The counters and errors of a running or stopped node on this machine, copied from its {@link NodeFile}.
  *
  * @param memberId the member's id.
  * @param pid      the node's process id.
@@ -71,8 +70,7 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
             final List<Problem> errors = new ArrayList<>();
             ErrorLogReader.read(file.errors(), (count, firstMs, lastMs, text) -> errors.add(
                 new Problem(count, Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs), text)));
-            // The counter includes only errors that ended a thread of the node. The error log also has those of the
-            // media driver.
+            // The counter has only errors that ended a thread of the node. The error log also has the media driver's.
             final long written = errors.stream().mapToLong(Problem::count).sum();
             counters.computeIfPresent("errors", (name, counted) -> Math.max(counted, written));
             return new NodeReport(
@@ -82,8 +80,8 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
     }
 
     /**
-     * Returns the start time recorded in the file, or that of the running process if it is later. A process seems to
-     * have started after its node if the wall clock has been set forward since then.
+     * Returns the start time recorded in the file, or that of the running process if it is later. The process's time is
+     * later if the wall clock has been set forward since the node started.
      */
     private static Instant startOf(final NodeFile file)
     {

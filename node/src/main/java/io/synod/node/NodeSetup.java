@@ -153,8 +153,8 @@ public final class NodeSetup
      * The member with the lowest id must be in that majority, and needs this option; it waits a few seconds for the
      * others. Members that start later, with empty directories, are admitted automatically.
      * <p>
-     * The member with the lowest id must not lose its directory until every member has joined once. If it restarts
-     * empty while the members that have joined are down, it forms a second cluster with the others.
+     * The member with the lowest id must not lose its directory until every member has joined once. Otherwise it may
+     * form a second cluster with the members that have not joined, while those that have are down.
      *
      * @param isEnough true to start with a majority.
      * @return a copy.

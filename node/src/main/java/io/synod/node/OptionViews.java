@@ -77,8 +77,8 @@ final class OptionViews
     {
         final int maxBatchLength = values.get(NodeOptions.MAX_BATCH_LENGTH);
         final int maxCommandLength = values.get(NodeOptions.MAX_COMMAND_LENGTH);
-        // Check that each length fits into a frame before Limits compares the two. The error message of Limits would
-        // advise raising the other length, which would not help.
+        // Check that each length fits into a frame before Limits compares the two. If a length is too large for a
+        // frame, Limits would wrongly advise raising the other one.
         NodeConfig.checkAnyFrame(NodeOptions.MAX_BATCH_LENGTH.name(), maxBatchLength);
         NodeConfig.checkAnyFrame(NodeOptions.MAX_COMMAND_LENGTH.name(), maxCommandLength);
         return new Limits(

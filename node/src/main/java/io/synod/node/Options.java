@@ -141,8 +141,7 @@ public final class Options
      * @param name the option's name, for error messages.
      * @param text the option's value.
      * @return the path.
-     * @throws ConfigException if the text is not a path, or this process would read it as a different path than
-     *     intended.
+     * @throws ConfigException if the text is not a path, or would be misread, as {@code ~/data} would.
      */
     public static Path path(final String name, final String text)
     {

@@ -80,7 +80,7 @@ final class PendingChange
         return result.isFinal() && confirmRefusal();
     }
 
-    /** Waits for the new leader. That needs no requests, because members announce a new leader without being asked. */
+    /** Waits for the new leader. This sends no requests, because members announce a new leader unasked. */
     private boolean awaitTransfer(final Changed reply) throws InterruptedException
     {
         return calls.awaitLeader(order.memberId(), reply.result() > 0 ? HAND_OVER_NS : 0);

@@ -25,9 +25,7 @@ public final class StatusClient implements AutoCloseable
         /** No node is running at the address, or its messages do not arrive here. */
         NOBODY,
 
-        /**
-         * A node is running but does not respond: it is waiting for the other members at first startup, or it hangs.
-         */
+        /** A node is running but does not respond: it hangs, or it waits for the other members at first startup. */
         SILENT,
 
         /** The member responded. */

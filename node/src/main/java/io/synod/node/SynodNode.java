@@ -268,8 +268,8 @@ public final class SynodNode extends MainLog
     }
 
     /**
-     * Adds a listener for leader changes. If a leader is already known, the listener is called shortly. When the node
-     * stops, it is called with no leader.
+     * Adds a listener for leader changes. If a leader is already known, the listener is soon called with that leader.
+     * When the node stops, the listener is called with no leader.
      * <p>
      * Each listener has a dedicated daemon thread, so it may block, throw, append, and close the node. If more than 64
      * changes queue up while it blocks, the oldest are dropped. Its exceptions go to the node's error log.
@@ -435,10 +435,7 @@ public final class SynodNode extends MainLog
         return Optional.ofNullable(process.driver().keyFile()).map(KeyFileState::keys);
     }
 
-    /**
-     * Returns the current members in the syntax of the option {@code members}. The value follows membership and address
-     * changes.
-     */
+    /** Returns the current members and their current addresses, in the syntax of the option {@code members}. */
     public String members()
     {
         final String members = process.member().metrics().members();

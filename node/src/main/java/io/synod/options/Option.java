@@ -44,10 +44,7 @@ public final class Option<T>
         return this;
     }
 
-    /**
-     * Declares a default that is computed from other options or from the process. {@code text} describes that default
-     * in the manual.
-     */
+    /** Declares a default computed from other options or the process. {@code text} describes it in the manual. */
     public Option<T> byDefault(final String text, final Function<OptionValues, T> value)
     {
         defaultText = text;
@@ -84,10 +81,7 @@ public final class Option<T>
         return range(newMin, newMax);
     }
 
-    /**
-     * Adds a rule to the manual, typically one that involves other options. The rule is not checked here, but by the
-     * code that uses the value.
-     */
+    /** Adds a rule to the manual, typically about other options. The code that uses the value checks the rule. */
     public Option<T> constraint(final String text)
     {
         constraint = text;

@@ -55,8 +55,8 @@ public final class OptionText
     }
 
     /**
-     * Returns the text after checking it. Rejects variables, which are not expanded, control characters, and characters
-     * that could not be decoded.
+     * Returns the text after checking it. Rejects control characters, characters that could not be decoded, and
+     * variables (which are not expanded).
      */
     public static String checked(final String name, final String text)
     {

@@ -17,9 +17,7 @@ public final class OptionValues
 {
     public static final OptionValues DEFAULTS = new OptionValues(Map.of());
 
-    /**
-     * A value that the user has set. The label is the name that was used: the option's name, or a command-line flag.
-     */
+    /** A value that the user has set. The label is the name that was used: the option's name, or a flag. */
     private record Setting(String label, Object value)
     {
     }

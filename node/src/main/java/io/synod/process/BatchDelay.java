@@ -19,9 +19,9 @@ final class BatchDelay
     static final int BUSY = 2;
 
     /**
-     * Each multiple of this many entries in flight adds {@link #GATHER_NS} to the wait. Only a long round trip or a
-     * slow disk leaves so many in flight. Without the longer wait, entries of one command each would fill the window of
-     * slots and limit the throughput.
+     * The wait grows with the number of entries in flight: this many entries add one {@link #GATHER_NS}. Only a long
+     * round trip or a slow disk leaves so many in flight. Without the longer wait, entries of one command each would
+     * fill the window of slots and limit the throughput.
      */
     static final int SLOTS_PER_GATHER = 64;
     private static final int MAX_GATHERS = 16;
@@ -36,8 +36,8 @@ final class BatchDelay
     }
 
     /**
-     * Starts the next wait if the poll found frames. An empty poll starts none, because the thread cannot sleep during
-     * a wait, and so an idle node would spin.
+     * Starts the next wait if the poll found frames. After an empty poll, a wait would make an idle node spin, because
+     * the thread cannot sleep during a wait.
      */
     void onPolled(final long nowNs, final int frames)
     {

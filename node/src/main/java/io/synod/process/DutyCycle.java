@@ -55,10 +55,7 @@ final class DutyCycle implements Agent
     private boolean isActive;
     /** Whether the clients were not polled in the last step, so that their commands accumulate. */
     private boolean isGathering;
-    /**
-     * The number of fragments that the last step received from peers. They count as work, but receiving them leaves
-     * nothing to send.
-     */
+    /** The number of fragments from peers in the last step. They count as work, but leave nothing to send. */
     private int peerFragments;
 
     DutyCycle(
@@ -98,9 +95,7 @@ final class DutyCycle implements Agent
         }
     }
 
-    /**
-     * Returns the number of steps so far, which stops growing if the replica thread stalls. Any thread may call this.
-     */
+    /** The number of steps so far, which stops growing if the replica thread stalls. Any thread may call this. */
     long steps()
     {
         return steps.getAcquire();

@@ -13,8 +13,8 @@ import org.agrona.concurrent.status.AtomicCounter;
 import io.synod.support.Daemon;
 
 /**
- * Records the first fault of a node's threads, which stops all of them. It logs the fault, and runs the registered
- * actions.
+ * Records the first fault in any of a node's threads. That fault stops all threads. This class logs it, and runs the
+ * registered actions.
  * <p>
  * The fault may be that memory has run out, or that the error log cannot be written. So the failing thread records the
  * fault without allocating. A thread that was started in advance then starts the actions and, if logging failed, logs

@@ -25,8 +25,8 @@ final class LinkWatch
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     /**
-     * The greatest age at which a peer's probe still shows that its datagrams arrive. A peer that does not hear this
-     * member probes it once per interval, so an older probe may predate the failure.
+     * A peer's probe that is younger than this shows that the peer's datagrams still arrive. A peer that does not hear
+     * this member probes it once per interval, so an older probe may predate the failure.
      */
     private static final long RECENT_NS = INTERVAL_NS * 3 / 2;
     private static final int TIMEOUT_MS = 300;
@@ -97,10 +97,7 @@ final class LinkWatch
             isSure ? "datagrams to member " + lost + " are lost, but datagrams from there arrive" : null);
     }
 
-    /**
-     * Raises an alarm if the host of any of these unresponsive peers sends datagrams with a secret that this member
-     * lacks.
-     */
+    /** Raises an alarm if the host of one of these silent peers uses a secret that this member lacks. */
     private void reportUnknownSecrets(final long peers)
     {
         final StringJoiner cause = new StringJoiner(", ", "", ", which this member's key file does not have");

@@ -118,8 +118,7 @@ public final class MetricsFile implements AutoCloseable
         try
         {
             final String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"), ISO_8859_1);
-            // Count the fields after the command's name, which may contain blanks and parentheses: see starttime in
-            // proc(5).
+            // This is starttime in proc(5). Skip the command's name first, as it may contain blanks and parentheses.
             return Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
         }
         catch (final IOException ex)

@@ -16,9 +16,9 @@ import io.synod.support.Daemon;
 
 /**
  * Copies a node's metrics from memory to the {@link MetricsFile} ten times a second, with write calls on a dedicated
- * thread. The file is not mapped, because the first store after each writeback could block on the disk in the middle of
- * Java code. A thread blocked there cannot reach a safepoint, so a stalled disk would freeze the whole process at the
- * next garbage collection.
+ * thread. The file is not mapped, because the first store into the mapping after each writeback could block on the
+ * disk, in the middle of Java code. A thread blocked there cannot reach a safepoint, so a stalled disk would freeze the
+ * whole process at the next garbage collection.
  */
 final class MetricsWriter implements AutoCloseable
 {

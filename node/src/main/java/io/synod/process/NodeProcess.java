@@ -79,9 +79,7 @@ public final class NodeProcess implements AutoCloseable
     private static final long REPLICA_NAP_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int NAPS_PER_HEARTBEAT = 10;
 
-    /**
-     * The replica thread's longest sleep while the node only exchanges heartbeats. They may be delayed by this much.
-     */
+    /** The replica thread's longest sleep while the node exchanges only heartbeats. They may be this much late. */
     private static final long REPLICA_REST_NS = TimeUnit.MILLISECONDS.toNanos(15);
     private static final int RESTS_PER_HEARTBEAT = 4;
 
@@ -103,10 +101,7 @@ public final class NodeProcess implements AutoCloseable
     private final NodeObserver observer;
     private final StallWatch stalls;
     private NodeLog log;
-    /**
-     * The threads' runners, in closing order. The syncer is last, so that everything the others wrote is synced to
-     * disk.
-     */
+    /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
     private final List<AgentRunner> runners = new ArrayList<>();
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     /** Why the files could not be closed cleanly; null if they could. */
@@ -271,7 +266,7 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.checkRights(memberConfig.directory());
         if (!Files.exists(memberConfig.directory()))
         {
-            // Check the address before creating the directory, so that a failed startup leaves nothing at a path that
+            // Check the address before creating the directory, so that a failed startup leaves nothing behind. The path
             // may be meant for a restore.
             StartChecks.checkAddress(memberConfig);
         }

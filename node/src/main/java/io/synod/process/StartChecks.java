@@ -45,9 +45,7 @@ final class StartChecks
                 " may not write to its parent; create it for this user, or choose another directory" : problem));
     }
 
-    /**
-     * Rejects a directory that belongs to another user, because the access errors would later look like a disk failure.
-     */
+    /** Rejects a directory that belongs to another user, as access errors would later look like a disk failure. */
     static void checkRights(final Path dataDirectory)
     {
         if (!Files.exists(dataDirectory))
@@ -55,8 +53,7 @@ final class StartChecks
             return;
         }
         refuseUnlessUsable(dataDirectory, dataDirectory);
-        // Check only the journal, not everything in the directory: lost+found in the root of a file system belongs to
-        // the root user.
+        // Check only the journal. The directory may also contain lost+found, which belongs to the root user.
         final Path journal = dataDirectory.resolve("journal");
         if (!Files.isDirectory(journal))
         {

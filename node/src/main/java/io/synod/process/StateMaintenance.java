@@ -38,8 +38,7 @@ public final class StateMaintenance implements Runnable
         final byte[] command = last.isDone() ? limit.ownCommand() : null;
         if (command != null)
         {
-            // Uses a new thread, because a submission can block while there is no leader, and the calling thread must
-            // not block.
+            // Use a new thread: a submission can block while there is no leader, and the caller must not block.
             last = CompletableFuture.runAsync(() -> submit(command), task -> Daemon.start("synod-state-upkeep", task));
         }
     }
@@ -52,8 +51,7 @@ public final class StateMaintenance implements Runnable
         }
         catch (final InterruptedException | IllegalStateException | CompletionException ex)
         {
-            // The node is closing, or the command is lost. The StateLimit asks for the command again if it is still
-            // needed.
+            // The node is closing, or the command is lost. The StateLimit asks for it again if it is still needed.
         }
     }
 }

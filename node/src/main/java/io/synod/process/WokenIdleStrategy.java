@@ -36,7 +36,7 @@ final class WokenIdleStrategy implements IdleStrategy
 
     /**
      * Creates a strategy for one thread, which other threads wake through the sleeper. If the configured strategy would
-     * sleep anyway, the thread skips it and sleeps on the sleeper.
+     * sleep anyway, it is not used: the thread sleeps on the sleeper at once.
      */
     static IdleStrategy of(final IdleStrategy configured, final Sleeper sleeper)
     {

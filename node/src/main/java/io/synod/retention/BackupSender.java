@@ -80,8 +80,8 @@ public final class BackupSender implements AutoCloseable
     }
 
     /**
-     * Starts a backup once {@code leastSlot} is decided, unless this backup is already in progress. Rejects the request
-     * if another client is getting a backup.
+     * Starts a backup once {@code leastSlot} is decided. Ignores a repeated request. Rejects the request if another
+     * client is getting a backup.
      */
     public void start(
         final long connectionId,
@@ -178,7 +178,7 @@ public final class BackupSender implements AutoCloseable
             sent++;
             if (source.isComplete())
             {
-                // Finish now: a client that has everything disconnects before the rate would allow another part.
+                // Finish at once: the client has everything, and would disconnect before the next part is due.
                 completed += request.backupId > RequestInbox.PROVISIONAL_BACKUPS ? 0 : 1;
                 end();
                 return sent;

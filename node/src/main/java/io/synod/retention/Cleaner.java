@@ -173,10 +173,7 @@ final class Cleaner extends RetentionPart
         return true;
     }
 
-    /**
-     * Erases truncated files, normally at most once per {@link #DELAY_NS}, so that a busy log can still recycle most of
-     * them.
-     */
+    /** Erases truncated files, normally at most once per {@link #DELAY_NS}, so a busy log recycles most of them. */
     private boolean erase()
     {
         if (untilErasureNs() > 0)
@@ -220,8 +217,8 @@ final class Cleaner extends RetentionPart
     }
 
     /**
-     * Returns how long the replica may sleep until commands expire. If they have expired but are still needed, there is
-     * no deadline, because releasing them wakes the replica.
+     * Returns how long the replica may sleep until commands expire. Expired commands that are still needed set no
+     * deadline, because their release wakes the replica.
      */
     private long restUntilExpiryNs()
     {

@@ -79,7 +79,7 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
 
     /**
      * The size that the log reaches before it is truncated, if snapshots succeed. It includes half a snapshot interval,
-     * because only whole files are deleted. That margin is too small if the files are longer.
+     * because only whole files are deleted. That margin is too small if a file is longer than half an interval.
      */
     long greatestLength(final long appendedPerSecond)
     {

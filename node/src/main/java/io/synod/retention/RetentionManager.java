@@ -85,7 +85,7 @@ public final class RetentionManager extends RetentionPart
     /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
-        // A log with a state machine is truncated without waiting for two snapshots only if its limits have changed.
+        // With a state machine, truncation waits for two snapshots, unless the limits have changed.
         final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
         config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
         truncation.retain(config, maxBytes);

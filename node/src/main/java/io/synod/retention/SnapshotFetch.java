@@ -26,9 +26,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** The length of a window, which is the part of a snapshot that one request asks for. */
     static final int WINDOW_LENGTH = 512 << 10;
 
-    /**
-     * The minimum time between two requests. It limits the rate to 50 MB/s, so that other traffic is not slowed down.
-     */
+    /** The minimum time between two requests. It limits the rate to 50 MB/s, to leave room for other traffic. */
     private static final long WINDOW_NS = 10_000_000L;
 
     /** The maximum number of windows in flight, which is enough for 50 MB/s at a round trip of 150 ms. */
@@ -83,7 +81,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         isCopyDue = true;
     }
 
-    /** Sets whether a snapshot may replace the whole log. It must not on a member configured to retain all of it. */
+    /** Sets whether a snapshot may replace the whole log. False on a member configured to retain the whole log. */
     void allowReplacingLog(final boolean isAllowed)
     {
         isLogReplaceable = isAllowed;
@@ -196,8 +194,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     }
 
     /**
-     * Returns the number of windows that fill the round trip to a peer. A peer with an older release supports only one,
-     * and gets one because its round trip is not measured.
+     * Returns the number of windows that fill the round trip to a peer. A peer with an older release supports only one
+     * window. Its round trip is not measured, so the result for it is 1.
      */
     private int windowsFor(final int sender)
     {
@@ -262,7 +260,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
             mailbox.requests.add(new SnapshotMailbox.Request(from, neededSlot, digest, offset));
             if (isAlways)
             {
-                // If no snapshot here covers what the peer has truncated, take a new one for it.
+                // Take a new snapshot if none covers the needed slot. If the leader asks, only if there is none at all.
                 onWanted.accept(Ballot.memberId(replica.leaderBallot()) == from ? Slot.NONE : neededSlot);
             }
         }

@@ -26,8 +26,6 @@ public interface SnapshotSource
     /** Called when a snapshot from {@link #poll} has been written. Any thread may call this. */
     void onWritten();
 
-    /**
-     * Makes the state machine restore the newest snapshot, which is at this slot, because the log before it is gone.
-     */
+    /** Makes the state machine restore the newest snapshot, which is at this slot. The log before it is gone. */
     void restore(long slot);
 }

@@ -84,7 +84,7 @@ final class SnapshotTaker extends RetentionPart
 
     /**
      * Requests a follower's snapshot if this member leads and taking one would block its state machine. Returns false
-     * if it has to take its own snapshot, which is also the case if the previous copy has not arrived.
+     * if this member must take its own snapshot. It also must if the previous copy has not arrived.
      */
     private boolean copy()
     {

@@ -10,10 +10,7 @@ public interface SnapshotWork extends Runnable
     /** Whether the state machine applies no commands until this work is done. */
     boolean blocksMachine();
 
-    /**
-     * Returns a number that grows while the state machine writes its state, and is negative before and after that. Any
-     * thread may call this.
-     */
+    /** A number that grows while the state machine writes its state; otherwise negative. Any thread may call this. */
     long progress();
 
     /** Releases the work's resources, instead of running it. */

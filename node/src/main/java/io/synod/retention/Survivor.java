@@ -79,7 +79,7 @@ public final class Survivor implements AutoCloseable
 
     /**
      * Like {@link #open}, but for a replica that belongs to the node in this process, so the directory may be in use.
-     * If the replica is running, the result becomes outdated.
+     * If the replica is running, the result misses its later changes.
      */
     public static Survivor openOwn(final Path dataDirectory) throws IOException
     {
@@ -199,10 +199,7 @@ public final class Survivor implements AutoCloseable
         }
     }
 
-    /**
-     * Returns how far the readable log reaches. Unlike {@link #acceptedThrough()}, this leaves out the entries after
-     * damage or a gap.
-     */
+    /** How far the readable log reaches. Unlike {@link #acceptedThrough()}, this stops at damage or a gap. */
     public Reach reach()
     {
         return new Reach(certainSlot, lastBallot, lastSlot);

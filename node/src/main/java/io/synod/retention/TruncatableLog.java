@@ -25,10 +25,7 @@ public interface TruncatableLog
     /** Like {@link #tailPosition}, but excludes the bytes that are skipped when a file is closed early. */
     long appendedBytes();
 
-    /**
-     * The position from which to keep the journal so that this many bytes of records remain; negative if the journal
-     * has fewer.
-     */
+    /** The position after which the journal has this many bytes of records; negative if it has fewer in total. */
     long positionKeeping(long bytes);
 
     /** The position of a slot's record; 0 if there is none. */
@@ -61,10 +58,7 @@ public interface TruncatableLog
     /** Begins to close the file currently being written, if it has records of truncated slots. */
     void closeFileWithDroppedRecords();
 
-    /**
-     * Erases the records of truncated files from wherever they remain: files kept for recycling, and the write-ahead
-     * file.
-     */
+    /** Erases what remains of truncated files' records, in files kept for recycling and in the write-ahead file. */
     void eraseTruncated();
 
     /** Whether {@link #truncate} would remove anything, which requires a whole file that is old enough. */

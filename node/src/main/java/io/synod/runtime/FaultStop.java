@@ -15,9 +15,9 @@ import org.agrona.concurrent.NoOpIdleStrategy;
  * continue after a half-finished iteration. This class also stops the agent after a fault on another thread of the
  * node, because a member whose disk has failed must not keep leading.
  * <p>
- * This must work without free memory, so the handler is notified before anything is allocated. AgentRunner only ever
- * sees a preallocated exception, after which it always closes the agent. It would not close the agent after an {@link
- * Error}. The idle strategy may throw an Error too, so this class calls that strategy in the runner's place.
+ * This must work without free memory, so the fault handler is notified before anything is allocated. AgentRunner would
+ * not close the agent after an {@link Error}, so this class throws only a preallocated exception. The idle strategy may
+ * throw an Error too, so it is called by this class, not by the runner.
  */
 public final class FaultStop implements Agent
 {

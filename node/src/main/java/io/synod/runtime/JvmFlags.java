@@ -39,8 +39,8 @@ public final class JvmFlags
 
     /**
      * Logs the error that {@link #check} would throw. This is called early, because a state machine that creates a
-     * buffer fails in its constructor, before the node starts. It does not throw, because a builder that only validates
-     * options does not need the flag.
+     * buffer would fail in its constructor, before the node's own check. This method does not throw, because a builder
+     * that only validates options does not need the flag.
      */
     public static void logIfMissing()
     {

@@ -33,10 +33,7 @@ public final class LibraryVersions
     {
     }
 
-    /**
-     * Throws a {@link ConfigException} that names each library that is unsupported, with the version found and the
-     * version needed.
-     */
+    /** Throws a {@link ConfigException} that names each unsupported library, with the found and needed versions. */
     public static void check()
     {
         final List<String> problems = new ArrayList<>();
@@ -68,20 +65,14 @@ public final class LibraryVersions
         }
     }
 
-    /**
-     * Tests for a method that Aeron 1.52.0 removes. This is the fallback for a shaded jar, which does not state the
-     * version of Aeron.
-     */
+    /** Tests for a method that Aeron 1.52.0 removes. A fallback for shaded jars, which hide Aeron's version. */
     private static boolean hasAsyncExecutor()
     {
         return Arrays.stream(MediaDriver.Context.class.getMethods())
             .anyMatch(method -> ASYNC_EXECUTOR.equals(method.getName()));
     }
 
-    /**
-     * Returns a library's version, or null if it is unknown, as in a shaded jar, whose manifest describes the
-     * application.
-     */
+    /** Returns a library's version; null if unknown, as in a shaded jar, whose manifest describes the application. */
     private static String versionOf(final Class<?> type, final String title)
     {
         if (type.getModule().isNamed())

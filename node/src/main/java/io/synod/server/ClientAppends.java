@@ -128,8 +128,8 @@ final class ClientAppends
     }
 
     /**
-     * Offers a command. If the leader rejects the command, it offers a substitute that records the rejection in the
-     * log, so that a later leader cannot execute the command.
+     * Offers a command. If the leader rejects it, a substitute is offered instead. The substitute records the rejection
+     * in the log, so that a later leader cannot execute the command.
      */
     private long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
@@ -166,8 +166,8 @@ final class ClientAppends
         }
         else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
         {
-            // Send the member's state if the journal is full. Even a gap in request ids may come from an earlier
-            // request that did not fit into the journal.
+            // Send the member's state if the journal is full. That includes REQUEST_GAP, because the missing request
+            // may not have fit into the journal.
             connection.isStateDue |= replica.isJournalFull();
             connection.isExpectedDue = true;
             watch.onHeard(sessionId, nowNs);

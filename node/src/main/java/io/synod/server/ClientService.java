@@ -175,8 +175,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onKeepAlive(final long connectionId, final long sessionId, final long ackedThrough)
     {
-        // Keep the session alive even if the connection is unknown here, so that it survives while the client
-        // reconnects.
+        // Keep the session alive even if the connection is unknown here, because the client may be reconnecting.
         watch.onHeard(sessionId, nowNs);
         final Connection connection = connections.heard(connectionId);
         if (connection != null)
@@ -203,9 +202,7 @@ public final class ClientService implements RequestInbox
         connections.wake(connection);
     }
 
-    /**
-     * Sends the member's state instead of a reply. The state names the leader, and the client then asks that member.
-     */
+    /** Sends the member's state instead of a reply. The state names the leader, which the client then asks. */
     private static boolean sendState(final Connection connection)
     {
         connection.isStateDue = true;

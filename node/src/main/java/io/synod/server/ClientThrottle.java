@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 final class ClientThrottle
 {
     /**
-     * After a pause, a client may send this much time's worth of commands at once. Some burst is needed, because
+     * After a pause, a client may send at once what its limit allows in this time. Some burst is needed, because
      * commands arrive in frames and are read at intervals.
      */
     private static final long BURST_NS = 100_000_000L;

@@ -173,8 +173,8 @@ final class ConnectionTable
 
     /**
      * Binds a connection to a session, and routes the session's state machine replies to it. Replies are not rerouted
-     * if the session is closed. A closed session has no owner, so any client can name it, and would receive the replies
-     * to its last commands if they are still outstanding.
+     * if the session is closed. A closed session has no owner, so any client could name it and receive its outstanding
+     * replies.
      */
     void use(final Connection connection, final long sessionId, final DueReplies replies)
     {

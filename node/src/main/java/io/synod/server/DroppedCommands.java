@@ -11,8 +11,8 @@ final class DroppedCommands
     private static final long FIRST_DELAY_NS = 1_000_000L;
     private static final long MAX_DELAY_NS = 256_000_000L;
     /**
-     * How long to wait for the first dropped command to be resent, before later commands are accepted again. A client
-     * never resends a command that an earlier leader has acknowledged.
+     * If the first dropped command is not resent within this time, later commands are accepted again. The timeout is
+     * needed because a client never resends a command that an earlier leader has acknowledged.
      */
     private static final long RESEND_TIMEOUT_NS = 500_000_000L;
 
@@ -60,10 +60,7 @@ final class DroppedCommands
         return first != 0 && !wasAskedFor;
     }
 
-    /**
-     * Asks the client to resend, once another slot is decided, which frees space in the leader's window, or else after
-     * a delay.
-     */
+    /** Asks the client to resend after a delay, or as soon as a decided slot frees space in the leader's window. */
     int askIfDue(final Connection connection, final long presentDecidedThrough, final long nowNs)
     {
         final boolean isDue = presentDecidedThrough != decidedThrough || nowNs - sinceNs >= delayNs;

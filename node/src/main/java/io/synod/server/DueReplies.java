@@ -16,10 +16,7 @@ import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
 
-/**
- * Sends the responses that are due to a client, all derived from the decided log. Under back pressure they are sent in
- * a later iteration.
- */
+/** Sends a client's due responses, all derived from the decided log. Under back pressure they are sent later. */
 final class DueReplies
 {
     private final Replica replica;

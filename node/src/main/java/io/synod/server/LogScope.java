@@ -8,14 +8,12 @@ import io.synod.transport.keys.Party.Right;
 /** Which log a {@link RightsCheck} guards, and what a client's credentials allow there. */
 public final class LogScope
 {
-    /**
-     * The main log (log 0). Every client may connect to it and ask for its status, because it has the list of nodes.
-     */
+    /** The main log (log 0). Every client may connect to it and ask for its status, which lists the nodes. */
     public static final LogScope DEFAULT = new LogScope("");
 
     /**
      * The catalog. Every client of named logs may send it queries and commands, and its state machine checks the
-     * client's grants. Reading or administering the catalog's log itself requires that right on all logs.
+     * client's grants. To read or administer the catalog's log itself, a client needs the same right on all logs.
      */
     public static final LogScope CATALOG = new LogScope("");
 

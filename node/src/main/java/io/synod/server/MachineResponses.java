@@ -96,8 +96,7 @@ public final class MachineResponses
             services.onAnswerTooLong();
         }
         final long code = requestId == AnswerPart.QUERY ? MachineReplies.FAILED : MachineReplies.NO_MACHINE;
-        // Send nothing to a client of protocol version 0, which has no message for the code and does not wait for
-        // answers.
+        // Send nothing to a client of protocol version 0: it cannot decode the code, and waits for no answers.
         return connection.version == 0 ||
             connections.answer(connection, source, AnswerPart.QUERY, code, buffer, offset, 0);
     }

@@ -21,8 +21,8 @@ public interface MemberServices
     void fill(MemberStatus status);
 
     /**
-     * Whether any member runs a release that rejects entries with subscription positions. Two such members would block
-     * the log permanently.
+     * Whether any member runs a release that rejects entries with subscription positions. With two such members, one
+     * such entry would block the log permanently.
      */
     default boolean hasOlderMember()
     {
@@ -65,10 +65,7 @@ public interface MemberServices
         // There is no audit log.
     }
 
-    /**
-     * The current membership, or null if it has not changed since the cluster was formed. Each change creates a new
-     * object.
-     */
+    /** The current membership; null if unchanged since the cluster formed. Each change creates a new object. */
     default ClusterMembers members()
     {
         return null;

@@ -4,10 +4,7 @@ package io.synod.server;
 import org.agrona.collections.MutableInteger;
 import org.agrona.collections.Object2ObjectHashMap;
 
-/**
- * The client counts that all logs of a node share, because client limits apply per node. Only the replica thread uses
- * it.
- */
+/** Counts the clients of all logs together, because client limits apply per node. For the replica thread only. */
 public final class NodeClients
 {
     /** The number of connections above the limit that get a rejection; further ones get no response. */

@@ -30,7 +30,7 @@ public interface ResponseLinks
         return new NodeClients();
     }
 
-    /** Sets what runs when the log closes, just before all its response channels do. */
+    /** Sets an action that runs when the log closes, just before its response channels are closed. */
     default void onClose(final Runnable action)
     {
         // By default the channels stay open when the log closes, so the action never runs.

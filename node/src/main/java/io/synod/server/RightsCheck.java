@@ -25,8 +25,8 @@ import io.synod.transport.keys.Party.Right;
 public final class RightsCheck implements RequestInbox
 {
     /**
-     * Stands for the owner of a session whose opening this member does not yet know to be decided. No client may use
-     * such a session on this member.
+     * The placeholder for a session's owner until this member knows that the session's opening is decided. Until then,
+     * no client may use the session on this member.
      */
     public static final long UNDECIDED = -1;
 

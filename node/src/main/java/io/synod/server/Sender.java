@@ -96,8 +96,8 @@ public final class Sender
 
     /**
      * The caller, as a named log's state machine sees it. A client with grants for consumer groups is confined to those
-     * groups, unless it also has rights on the whole log. A query then needs {@code read}. A command needs {@code
-     * append} and {@code read}, because a group's commands have conditions, which read stored data.
+     * groups, unless it also has rights on the whole log. For a query, that means {@code read}. For a command, it means
+     * {@code append} and {@code read}, because a group's commands have conditions, which read stored data.
      */
     Caller callerOn(final String log, final boolean isCommand)
     {
@@ -109,10 +109,7 @@ public final class Sender
             namedCallers[indexOf(mayAppend, mayRead, grants.allow(Right.ADMINISTER, log))];
     }
 
-    /**
-     * A test for the names of the logs that this client may write to indirectly, when the state machine of one log
-     * passes its command on to others.
-     */
+    /** Tests by name whether this client may write to a log indirectly, through another log's state machine. */
     Predicate<String> targets()
     {
         return targets;
@@ -167,10 +164,7 @@ public final class Sender
         return recorded == owner || recorded == (owner & LOWER_HALF) || recorded == 0;
     }
 
-    /**
-     * The identity under which the sender owns named subscriptions. It is the sender's name, so ownership outlasts a
-     * change of rights.
-     */
+    /** The identity under which the sender owns named subscriptions: its name, which outlasts a change of rights. */
     public Claimant claimant(final LogScope scope)
     {
         return new Claimant(party.isMember() ? Claimant.CLUSTER : party.name(), scope.allows(party, Right.ADMINISTER));

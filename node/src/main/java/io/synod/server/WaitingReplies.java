@@ -19,10 +19,7 @@ import io.synod.transport.client.ReplyOutbox;
  */
 final class WaitingReplies
 {
-    /**
-     * The queue's limit. It holds about a thousand short results, which is how many requests a client may have in
-     * flight by default.
-     */
+    /** The queue's limit: about a thousand short results, as many as a client may have in flight by default. */
     static final int MAX_BYTES = 1 << 24;
 
     /** A pseudo sequence, which means that the answers up to this request are no longer retained. */
@@ -61,10 +58,7 @@ final class WaitingReplies
         return ring.isEmpty();
     }
 
-    /**
-     * Whether the queue is full. This becomes true when a result does not fit, and stays true until the queue is at
-     * most half full.
-     */
+    /** Whether the queue is full: true from when a result does not fit until the queue is at most half full. */
     boolean isFull()
     {
         return isFull;

@@ -15,8 +15,8 @@ import io.synod.support.FieldWriter;
 
 /**
  * The admission check of an {@link AtomicAppender}'s log. It rejects batches while the outbox of undelivered commands
- * is too large, and batches for a target log that the client may not write to. The leader replaces such a batch with a
- * rejection before it is in the log, so replicas with another heap size or release still agree.
+ * is too large, and batches for a target log that the client may not write to. The leader appends a rejection in place
+ * of such a batch, so replicas with another heap size or release still agree.
  */
 final class AppenderLimit extends ShareLimit
 {

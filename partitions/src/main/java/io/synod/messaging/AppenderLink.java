@@ -16,7 +16,7 @@ import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 
 /**
- * Sends a client's requests to an {@link AtomicAppender}'s log. It keeps working after a restore, which keeps the log's
+ * Sends a client's requests to an {@link AtomicAppender}'s log. The link survives a restore, because the log keeps its
  * id. It fails if the log was dropped and created again, because the new log's offsets would silently start at 0.
  */
 final class AppenderLink

@@ -34,8 +34,8 @@ import io.synod.messaging.codec.FieldReader;
  *     .add(invoice.log(), invoice.command())
  *     .moveOffset("orders/" + order.partition(), stored, order.logPosition())).join();
  * }</pre>
- * Here {@code stored} is the consumer's position as the appender has it. The consumer reads it with {@link #position},
- * and seeks to it, whenever it gains a partition or an append returns false.
+ * Here {@code stored} is the consumer's position as stored by the appender. Whenever the consumer gains a partition or
+ * an append returns false, the consumer reads that position with {@link #position}, and seeks to it.
  * <p>
  * An appender is a named log. A batch is committed once it is in that log, whose leader then delivers the commands,
  * even if the client or a member crashes. Readers never see an aborted command, but may see one log's command before
@@ -48,8 +48,8 @@ import io.synod.messaging.codec.FieldReader;
  * <b>Rights.</b> A client needs {@code append} and {@code read} for the appender's log, and for each target of
  * its batches. Otherwise the batch fails with {@link Reason#NOT_PERMITTED}, and nothing has changed.
  * <p>
- * This class is thread-safe, and need not be closed. It continues after a restore from a backup, but not after its log
- * was dropped. Members need the artifact {@code synod-partitions}.
+ * This class is thread-safe, and need not be closed. It keeps working after a restore from a backup, but not after its
+ * log was dropped. Members need the artifact {@code synod-partitions}.
  */
 public final class AtomicAppender
 {

@@ -182,9 +182,7 @@ public final class AtomicBatch
             .toBytes();
     }
 
-    /**
-     * Decodes a batch. Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot have written.
-     */
+    /** Decodes a batch. Throws {@link IllegalArgumentException} for anything that {@link #toBytes} cannot write. */
     static AtomicBatch read(final FieldReader in)
     {
         FieldReader.require(in.readByte() == AppenderMachine.APPEND, "the command is not an atomic batch");

@@ -62,8 +62,7 @@ final class CourierExecutor implements Executor
         }
         catch (final RuntimeException | Error ex)
         {
-            // Rethrow on the executor, which reports it. This may be a future's callback, which would swallow the
-            // exception.
+            // Rethrow on the executor, which reports it. If this is a future's callback, the future would swallow it.
             context.executor().execute(() ->
             {
                 throw new IllegalStateException("the courier of log " + context.logName() + " has failed", ex);

@@ -19,28 +19,23 @@ import io.synod.support.FieldWriter;
 
 /**
  * The part of a {@link Courier} that sends one outbox queue to its target log, in batches. The link first asks the
- * target what it has received. That query also keeps commands out of a log whose state machine does not understand
- * them. After any failure, the link starts again at the next tick.
+ * target what it has received. If the target's state machine does not understand that query, the link sends it no
+ * commands. After any failure, the link starts again at the next tick.
  * <p>
  * Couriers have all rights, so the courier of an {@link AtomicAppender} sends only to logs that the catalog lists as
- * its targets. Messages for a dropped log are discarded by acknowledging them, which has the same effect in every
- * release.
+ * its targets. Messages for a dropped log are discarded by acknowledging them, because every release applies
+ * acknowledgements in the same way.
  */
 final class CourierLink
 {
     private static final int BATCH_LENGTH = 32 << 10;
     /** The maximum number of batches in flight. It is small, so that batches grow under load. */
     private static final int MAX_IN_FLIGHT = 2;
-    /**
-     * The maximum number in flight for an atomic appender. Its commands are sent singly, so that each gets its own
-     * sequence.
-     */
+    /** The limit for an atomic appender, whose commands are sent singly so that each gets its own sequence. */
     private static final int MAX_SINGLES_IN_FLIGHT = 512;
     private static final long ALARM_TICKS = 5_000 / Courier.TICK_MS;
     private static final long LOOKUP_TICKS = 10_000 / Courier.TICK_MS;
-    /**
-     * The delay before the messages for a dropped target are discarded. An operator can recreate the target meanwhile.
-     */
+    /** The delay before a dropped target's messages are discarded. An operator can recreate the target meanwhile. */
     private static final long DISCARD_TICKS = 300_000 / Courier.TICK_MS;
     private static final int MAX_PAUSE_TICKS = 40;
 
@@ -178,8 +173,7 @@ final class CourierLink
     {
         final byte[] query =
             Envelope.begin(Envelope.RECEIVED).writeInt(context.logId()).writeText(context.logName()).toBytes();
-        // Open the log on the background thread. Opening may start the client, which must not block a state machine's
-        // thread.
+        // Open the log on the background thread: opening may start the client, and must not block a state machine.
         request(() -> CompletableFuture.completedFuture(queue.target)
             .thenComposeAsync(context.logs()::logAsync, context.executor()).thenCompose(this::checked)
             .thenCompose(log -> log.queryAsync(query, Consistency.LINEARIZABLE)

@@ -22,9 +22,8 @@ import io.synod.recovery.copy.OfflineContext;
 
 /**
  * Finds the {@link MessageLink}s between the surviving copies of logs, during recovery from the loss of a majority. It
- * makes three passes. It scans each receiver for the message numbers that it has received. It replays each sender, to
- * find its outbox and the messages that a receiver lacks. Finally, it scans again each receiver that is ahead of its
- * sender.
+ * makes three passes. The first finds the message numbers that each receiver has. The second replays each sender, to
+ * find its outbox and the messages that a receiver lacks. The third rescans each receiver that is ahead of its sender.
  *
  * @hidden
  */
@@ -87,7 +86,7 @@ public final class MessageLinks
         });
     }
 
-    /** Appends a command to a copy that delivers a message to its state machine, outside the sender's numbering. */
+    /** Makes a copy deliver a message to its state machine, by appending a command. The message gets no number. */
     public static void inject(final LogCopy target, final String sender, final byte[] message)
     {
         target.append(Envelope.begin(Envelope.INJECT).writeText(sender).writeBytes(message).toBytes());

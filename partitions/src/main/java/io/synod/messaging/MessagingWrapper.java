@@ -88,10 +88,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
         return Envelope.begin(Envelope.RESULT).writeLong(step.getAsLong());
     }
 
-    /**
-     * Decodes a whole command, and returns the action that applies it. Decoding comes first, so that a malformed
-     * command changes nothing.
-     */
+    /** Returns the action that applies a command. Decodes all of it first, so that a malformed one changes nothing. */
     private LongSupplier decode(final FieldReader in, final long timeNs)
     {
         final int kind = in.readByte();
@@ -146,7 +143,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
 
     private long deliver(final Batch batch, final long timeNs)
     {
-        // Messages that the sender records as acknowledged count as received. The sender's number is the higher one
+        // Messages that the sender records as acknowledged count as received. The acknowledged number is the higher one
         // only if the first messages went to an earlier log of this name, which was dropped.
         long last = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
         long number = batch.firstNumber();
