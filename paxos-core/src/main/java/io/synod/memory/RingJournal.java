@@ -39,7 +39,7 @@ public final class RingJournal implements Journal
     /** The records, {@code WORDS} longs each, indexed by the low bits of the record number. */
     private final long[] words;
 
-    /** Each slot's record number: of its current record in {@code placed}, and of its staged one in {@code staged}. */
+    /** The record numbers by slot: {@code placed} has the current records, and {@code staged} the staged ones. */
     private final long[] placed;
     private final long[] staged;
 

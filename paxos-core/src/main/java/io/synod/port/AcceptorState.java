@@ -5,8 +5,8 @@ import io.synod.protocol.LogExtent;
 
 /**
  * A checkpoint of the acceptor's state, equivalent to replaying all earlier journal records. The journal can be
- * truncated up to such a checkpoint. None is written while slots are staged, that is, stored for a new leader but not
- * yet accepted. Instances are reusable.
+ * truncated up to such a checkpoint. No checkpoint is written while slots are staged, that is, stored for a new leader
+ * but not yet accepted. Instances are reusable.
  */
 public final class AcceptorState extends LogExtent
 {

@@ -57,15 +57,10 @@ public interface Journal extends JournalRecords
      */
     long closeBody(long chainFrom, long recoveryEnd, Entry entry);
 
-    /**
-     * Appends an accepted entry with its body. For {@code chainFrom} and {@code recoveryEnd}, see {@link
-     * Outbox#sendAccept}.
-     */
+    /** Appends an accepted entry with its body. The other parameters are as for {@link Outbox#sendAccept}. */
     long appendAccept(long chainFrom, long recoveryEnd, Entry entry);
 
-    /**
-     * Like {@link #appendAccept}, but without the body: records that a slot's value was accepted at a higher ballot.
-     */
+    /** Like {@link #appendAccept}, without the body: records that a slot's value was accepted at a higher ballot. */
     long appendReAccept(long ballot, long chainFrom, long recoveryEnd, long slot);
 
     /** Appends an entry that a peer knows to be decided, with the ballot at which the peer had accepted it. */
@@ -77,15 +72,12 @@ public interface Journal extends JournalRecords
     long appendDecidedMark(long decidedThrough);
 
     /**
-     * Appends a checkpoint of the acceptor, so that earlier records can be deleted later. It also serves as a
+     * Appends a checkpoint of the acceptor, which allows the deletion of earlier records. It also serves as a
      * {@linkplain #appendDecidedMark decided mark}.
      */
     long appendState(AcceptorState state);
 
-    /**
-     * Whether the journal's newest segment file has no checkpoint of the acceptor yet. Stays true until {@link
-     * #appendState}.
-     */
+    /** Whether the newest segment file still lacks a checkpoint of the acceptor, which {@link #appendState} writes. */
     boolean isStateDue();
 
     /**

@@ -19,10 +19,7 @@ public interface JournalRecords
      */
     void stage(long slot);
 
-    /**
-     * Makes the staged records in {@code [fromSlot, throughSlot]} current, if any, and discards all other staged
-     * records.
-     */
+    /** Makes any staged records in {@code [fromSlot, throughSlot]} current, and discards all other staged records. */
     void adopt(long fromSlot, long throughSlot);
 
     void dropStaged();
@@ -45,9 +42,7 @@ public interface JournalRecords
     /** Reads a slot's staged entry, whose body is valid until the next read or append. */
     boolean readStaged(long slot, Entry into);
 
-    /**
-     * Reads only the header of a slot's current entry, even if the body is damaged. Returns false if the slot is empty.
-     */
+    /** Reads only the header of a slot's current entry, even if the body is damaged. False if the slot is empty. */
     boolean readHeader(long slot, Entry into);
 
     /** Whether the body of a slot's current entry is damaged. */

@@ -4,8 +4,8 @@
  * and {@link io.synod.port.Outbox} to send; neither may call back. The transport calls {@link io.synod.port.Inbox}.
  *
  * <pre>
- *   Replica --- append, read ---&gt; Journal  --- durable position (an input, later) ---&gt; Replica
- *           --- sendX ----------&gt; Outbox   --- bytes --- onX of another member ------&gt; Replica
+ *   Replica --- append, read ---&gt; Journal  --- later: onDurable ------&gt; the same Replica
+ *           --- sendX ----------&gt; Outbox   --- network, Inbox.onX ----&gt; another member's Replica
  * </pre>
  *
  * May import: protocol.

@@ -40,10 +40,7 @@ public final class ProducerDescriptor
     public static final int MAX_RUNS = 16;
     public static final long MAX_EXPIRY_NS = 366 * 24 * 3600 * 1_000_000_000L;
 
-    /**
-     * The highest epoch or first command number that a client may choose. It is low enough that counting cannot
-     * overflow.
-     */
+    /** The highest epoch or first command number that a client may choose. Counting on from it cannot overflow. */
     public static final long MAX_START = 1L << 61;
 
     /** The highest valid epoch or command number. */

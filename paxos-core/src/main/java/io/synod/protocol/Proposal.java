@@ -28,10 +28,7 @@ public final class Proposal
     /** The request id is too high: an earlier request of the session has not arrived. */
     public static final long REQUEST_GAP = -6;
 
-    /**
-     * The request is in the log, but its sequence is forgotten, because too many later requests of its session have
-     * followed.
-     */
+    /** The request is in the log, but its sequence is forgotten, because its session has too many later requests. */
     public static final long REQUEST_FORGOTTEN = -7;
 
     /** Leadership is being transferred. Ask the next leader. */

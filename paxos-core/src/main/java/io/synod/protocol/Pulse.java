@@ -20,10 +20,7 @@ public final class Pulse
     private long linkId;
     private long revocations;
 
-    /**
-     * Sets the link id. It stays the same while the sender hears the receiver's pulses, and changes after each
-     * interruption.
-     */
+    /** Sets the link id. It is constant while the sender hears the receiver's pulses, and changes after each gap. */
     public Pulse linkId(final long newLinkId)
     {
         linkId = newLinkId;
@@ -35,7 +32,7 @@ public final class Pulse
         return linkId;
     }
 
-    /** Sets the total number of revocations. The caller then adds the latest revocations with {@link #revoke}. */
+    /** Sets the count of revocations. Each later call of {@link #revoke} adds one to it. */
     public Pulse revocations(final long count)
     {
         revocations = count;

@@ -26,10 +26,7 @@ public final class SlotSearch
         this.condition = condition;
     }
 
-    /**
-     * Returns the last slot in {@code [fromSlot, throughSlot]} that satisfies the condition, or {@code fromSlot - 1} if
-     * none does.
-     */
+    /** Returns the last slot in {@code [fromSlot, throughSlot]} that meets the condition, or {@code fromSlot - 1}. */
     public long last(final long fromSlot, final long throughSlot)
     {
         final boolean isFoundValid = found >= fromSlot && found <= throughSlot && condition.holdsFor(found);

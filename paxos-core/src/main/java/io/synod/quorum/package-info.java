@@ -3,8 +3,8 @@
  * Memberships, quorum sizes, and the acknowledgements that count toward a quorum.
  *
  * <pre>
- *   Membership  who votes, who learns        Quorum  q1 + q2 &gt; n
- *   AckTable    watermark per member   ---&gt;  quorumThrough()
+ *   Membership  the voters and learners, and a Quorum: the number of voters that each Paxos phase needs
+ *   AckTable    the last slot that each voter has acknowledged, and from these the last slot that a quorum has
  * </pre>
  *
  * May import: protocol.

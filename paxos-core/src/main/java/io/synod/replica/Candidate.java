@@ -19,9 +19,9 @@ final class Candidate extends ReplicaPart
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * How often the fetch of one slot from a reachable peer may be lost. Up to this limit, the campaign's timeout is
-     * multiplied by {@code MAX_FETCH_TIMEOUTS}. One fetch may take longer than the normal timeout, and a new campaign
-     * would have to fetch all entry bodies again.
+     * How many fetches of one slot from a reachable peer may be lost before the campaign gets its normal timeout back.
+     * Until then, the timeout is multiplied by {@code MAX_FETCH_TIMEOUTS}, because one fetch may exceed the normal
+     * timeout, and a new campaign would have to fetch all entry bodies again.
      */
     private static final int TOLERATED_LOSSES = 3;
     private static final int MAX_FETCH_TIMEOUTS = 8;
@@ -32,9 +32,7 @@ final class Candidate extends ReplicaPart
     /** The highest ballot seen so far. The next campaign uses a higher one. */
     private long seenBallot = Ballot.NONE;
 
-    /**
-     * The end (exclusive) of the slots that the last fetch requested. {@code lastHolder} is the peer that was asked.
-     */
+    /** The end (exclusive) of the slots that the last fetch requested from the peer {@code lastHolder}. */
     private long fetchLimit;
     private int lastHolder;
     private long missedSlot;
@@ -106,8 +104,8 @@ final class Candidate extends ReplicaPart
     }
 
     /**
-     * Extends the fetch timeout, if the accept is from the peer that was asked. That peer is a former leader, whose
-     * response may be queued behind further accepts.
+     * Extends the fetch timeout if the accept is from the peer that this member is fetching from. That peer is a former
+     * leader, whose response may be queued behind further accepts.
      */
     void onAnyAccept(final int from)
     {

@@ -48,10 +48,7 @@ final class DecidedMarks
         markedThrough = learner.decidedThrough();
     }
 
-    /**
-     * Called when a journal record has marked the log as decided through {@code slot}. {@code position} is the end of
-     * that record.
-     */
+    /** Called when the journal record that ends at {@code position} marks the log decided through {@code slot}. */
     void onDecided(final long slot, final long position)
     {
         if (markedThrough < group.fromSlot() && slot >= group.fromSlot())

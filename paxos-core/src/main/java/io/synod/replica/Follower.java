@@ -23,14 +23,11 @@ final class Follower extends ReplicaPart
     private final EarlyEntries early = new EarlyEntries();
 
     /**
-     * The ballot whose leader is due a {@code gap} message, which names the slot that this member expects next; {@code
-     * NONE} if no such message is due.
+     * The ballot whose leader must be sent a {@code gap} message, which names the slot that this member expects next.
+     * It is {@code NONE} if no such message is due.
      */
     private long gapBallot = Ballot.NONE;
-    /**
-     * Whether an entry was out of order since the last {@code gap} message. If not, the next such message only reports
-     * progress.
-     */
+    /** Whether an entry was out of order since the last {@code gap} message. If not, the next reports no loss. */
     private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
@@ -76,8 +73,8 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Extends the fetch timeout if the accept is from the peer that was asked, even at an outdated ballot. That peer's
-     * response may be queued behind further accepts.
+     * Extends the fetch timeout if the accept is from the peer that this member is fetching from, even at an outdated
+     * ballot. That peer's response may be queued behind further accepts.
      */
     void onAnyAccept(final int from)
     {
@@ -219,8 +216,7 @@ final class Follower extends ReplicaPart
             acceptor.chainBallot() < acceptor.promisedBallot();
         if (isPromised && links.reportsLeaderAlive(from))
         {
-            // A candidate reports "leader alive" while it campaigns. One that has given up, and is only catching up,
-            // does not.
+            // A candidate reports "leader alive" while it campaigns, but not once it has given up and only catches up.
             deferTo(from);
         }
     }
@@ -255,10 +251,7 @@ final class Follower extends ReplicaPart
         return log.hasHole() && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
     }
 
-    /**
-     * Fetches missing decided slots, unless the journal is full. A member that cannot store the slots would fetch them
-     * forever.
-     */
+    /** Fetches missing decided slots, unless the journal is full: the same slots would then be fetched forever. */
     int fetchMissing()
     {
         if (space.isLacking())

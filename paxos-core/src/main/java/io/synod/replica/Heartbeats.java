@@ -106,7 +106,8 @@ final class Heartbeats extends ReplicaPart
             {
                 return 0;
             }
-            // The peer's node is alive, but its replica is not running, or messages were lost.
+            // A heartbeat is still needed if the peer's node is alive but its replica is not running, or if messages
+            // were lost.
             restNs = isNeeded ? config.timing().leaderTimeoutNs() : restNs;
         }
         return restNs;
@@ -143,8 +144,7 @@ final class Heartbeats extends ReplicaPart
         if (nowNs >= nextNs || memberRole.role() != lastRole || isDeferring != wasDeferring || hasLostLeader &&
             !hadLostLeader)
         {
-            // Report changes immediately: a member campaigns only when enough others report that they have lost the
-            // leader.
+            // Report changes at once: a member campaigns only when enough others report the loss of the leader.
             lastRole = memberRole.role();
             wasDeferring = isDeferring;
             nextNs = nowNs + intervalNs;
@@ -170,10 +170,7 @@ final class Heartbeats extends ReplicaPart
         return left + (due == MemberSet.EMPTY ? 0 : send());
     }
 
-    /**
-     * Answers at once when the leader starts a new round to confirm its leadership, because reads are waiting for the
-     * answer.
-     */
+    /** Answers at once when the leader starts a round to confirm its leadership, because reads are waiting. */
     private void answerRound()
     {
         final long followed = elector.followedBallot();

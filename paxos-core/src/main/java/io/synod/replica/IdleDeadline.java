@@ -67,7 +67,7 @@ final class IdleDeadline extends ReplicaPart
         return heartbeats.isCampaignLimitReached() ? config.timing().leaderTimeoutNs() / 2 : 0;
     }
 
-    /** Whether a peer still leads at a ballot below the promise. Each of its pulses is nacked until it steps down. */
+    /** Whether a peer still leads at a ballot below this member's promise. Its pulses are nacked until it stops. */
     private boolean hearsOutdatedLeader()
     {
         final long peers = MemberSet.without(links.heard(step.nowNs()), memberId);

@@ -173,10 +173,7 @@ final class Leader extends ReplicaPart
         return result == Proposal.JOURNAL_FULL ? refusalForNoSpace() : result;
     }
 
-    /**
-     * Returns the code for a lack of journal space: {@code WINDOW_FULL} while the lack may be temporary, and {@code
-     * JOURNAL_FULL} after that.
-     */
+    /** Returns {@code WINDOW_FULL} while a lack of journal space may be temporary, and then {@code JOURNAL_FULL}. */
     private long refusalForNoSpace()
     {
         return isJournalFull() ? Proposal.JOURNAL_FULL : Proposal.WINDOW_FULL;

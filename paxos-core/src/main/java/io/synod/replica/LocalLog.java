@@ -107,10 +107,7 @@ final class LocalLog
         return true;
     }
 
-    /**
-     * Handles a repeated prepare. After a restart, the promise may be only in the journal, and unknown to the {@link
-     * DurabilityGate}.
-     */
+    /** Handles a repeated prepare. After a restart, the {@link DurabilityGate} may not know of the stored promise. */
     void repeatPromise(final long ballot, final long fromSlot)
     {
         gate.repeatPromise(ballot, fromSlot, journal.tailPosition());
@@ -241,10 +238,7 @@ final class LocalLog
         return learner.decidedThrough();
     }
 
-    /**
-     * Completes a pending copy of the log's state before a snapshot replaces that state, because a caller is waiting
-     * for the copy.
-     */
+    /** Completes any pending copy before a snapshot replaces the log's state, because a caller waits for the copy. */
     private void finishCopy()
     {
         while (workCopy() > 0)

@@ -91,9 +91,7 @@ final class MemberRole extends ReplicaPart
         }
     }
 
-    /**
-     * Ends any leadership or campaign at a lower ballot. Called before this member promises or accepts {@code ballot}.
-     */
+    /** Ends any leadership or campaign below {@code ballot}. Called before this member promises or accepts at it. */
     void onHigherBallot(final long ballot)
     {
         candidate.noteBallot(ballot);

@@ -48,9 +48,9 @@ record MembershipRules(ReplicaConfig config, Group group, Step step, Links links
     }
 
     /**
-     * Whether the change could strand a voter that has not learned of the previous change, by removing a member that
-     * could still inform it. Such a voter knows only the earlier members. If all of them leave, it has no member to
-     * ask, and its vote is lost.
+     * Whether the change could strand a voter that has not learned of the previous change. Such a voter knows only the
+     * members from before that change. If all of them leave, no member can inform it, and its vote is lost. So a member
+     * that could still inform it must not be removed.
      */
     private boolean isLeftBehind(final Membership next, final long[] digests, final boolean isDemotionFinal)
     {

@@ -243,10 +243,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
         return true;
     }
 
-    /**
-     * Returns true if the sender may not prepare or propose at a ballot. Only the voter whose id is part of the ballot
-     * may do so.
-     */
+    /** Returns true if the sender may not prepare or propose at a ballot. Only the voter that owns the ballot may. */
     private boolean ignoresProposer(final int from, final long ballot)
     {
         if (ignoresStranger(from))

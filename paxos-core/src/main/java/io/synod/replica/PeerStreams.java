@@ -10,10 +10,7 @@ import io.synod.role.Campaign;
 import io.synod.role.PeerCursor;
 import io.synod.role.Pipeline;
 
-/**
- * A leader's replication <em>streams</em>: the slots that it sends to each peer in order, with one cursor for each peer
- * in the current membership.
- */
+/** A leader's <em>streams</em>: the slots that it sends to each peer in order. Each current peer has a cursor. */
 final class PeerStreams extends ReplicaPart
 {
     private static final PeerCursor[] NONE = {};

@@ -83,8 +83,8 @@ final class PositionRules
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
         if (slot > 0)
         {
-            // Propose the owner again, if there is capacity. A member that started from an earlier release's snapshot
-            // does not know the owner.
+            // Repeat the owner if there is capacity, for members that started from an earlier release's snapshot, which
+            // has no owners.
             proposeOwner(i, positions.owner(i));
         }
         return slot;

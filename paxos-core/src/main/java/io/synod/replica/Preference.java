@@ -70,8 +70,7 @@ final class Preference extends ReplicaPart
         }
         reviewIgnored();
         final int best = best();
-        // The slots proposed before the last review must be decided, and stored by the peer. Otherwise a transfer would
-        // time out.
+        // The slots proposed before the last review must be decided, and stored by the peer, or a transfer times out.
         final boolean keepsUp = best != MemberSet.NOBODY && best == favorite &&
             Math.min(streams.storedThrough(best), pipeline.decidedThrough()) >= reviewedSlot;
         goodReviews = keepsUp ? goodReviews + 1 : 0;
@@ -122,8 +121,8 @@ final class Preference extends ReplicaPart
     }
 
     /**
-     * Returns the preferred successor, if any. If a peer is ignored because an operator chose this leader, so are all
-     * peers with the same or a worse priority.
+     * Returns the preferred successor, if any. A peer may be ignored because an operator chose this leader. All peers
+     * with the same or a worse priority than that peer are then ignored too.
      */
     private int best()
     {

@@ -6,8 +6,8 @@ import io.synod.quorum.Group;
 import io.synod.role.Links;
 
 /**
- * Decides when a removed member may shut down. It keeps participating until the others know of its removal. Its own
- * vote may have decided the removal, and if it stopped earlier, the others could wait for that vote forever.
+ * Decides when a removed member may shut down. The member keeps participating until the others know of its removal. Its
+ * own vote may have decided the removal, and if it stopped earlier, the others could wait for that vote forever.
  */
 final class RemovalShutdown
 {

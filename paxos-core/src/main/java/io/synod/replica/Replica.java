@@ -118,9 +118,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Sets whether the application could serve clients if this member led; initially true. While it is false, a leader
-     * does not hand over to this member just because it has a better priority. Elections and other transfers are not
-     * affected.
+     * Sets whether the application could serve clients if this member led; initially true. While it is false, this
+     * member's better priority does not make a leader hand over to it. Elections and other transfers are not affected.
      */
     public void applicationReady(final boolean isReady)
     {
@@ -128,8 +127,8 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Makes the leader check a voter's demotion to learner as strictly as its removal. This is for logs whose learners
-     * the node may shut down without asking the log.
+     * Makes the leader check a voter's demotion to learner as strictly as its removal. Use it if the node may shut down
+     * the log's learners before this log has decided their removal.
      */
     public void treatDemotionsAsRemovals()
     {

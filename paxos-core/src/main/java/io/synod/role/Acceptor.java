@@ -181,8 +181,8 @@ public final class Acceptor implements RecordHandler
     /**
      * Stores a decided entry from a peer, for the slot after this member's last decided one. The entry replaces any
      * value accepted at an older ballot, and raises the promise to its ballot, so that no older leader can undo the
-     * decision. If this member already has the value at a lower ballot, it stores the entry again. A peer that later
-     * fetches the entry from here then also promises the higher ballot.
+     * decision. If this member already has the value at a lower ballot, it stores the entry again, so that a peer that
+     * later fetches it from here also promises the higher ballot.
      */
     public long takeDecided(final Entry entry)
     {

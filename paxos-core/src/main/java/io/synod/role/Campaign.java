@@ -37,10 +37,7 @@ public final class Campaign
     private static final int LIMIT = Ballot.MAX_MEMBER_ID + 1;
     private static final long NEVER = Long.MIN_VALUE / 2;
 
-    /**
-     * The most slots that a promise may cover; further parts are ignored. This many entry headers need a gigabyte of
-     * memory.
-     */
+    /** The most slots that a promise may cover; further parts are ignored. This many headers take 1 GB of heap. */
     private static final int MAX_RECOVERED_SLOTS = 1 << 24;
 
     private final Group group;
@@ -95,10 +92,7 @@ public final class Campaign
         stage = Stage.IDLE;
     }
 
-    /**
-     * Handles a part of a promise for this campaign's ballot. Parts must arrive in order; a lost one is requested
-     * again.
-     */
+    /** Handles a part of a promise for this ballot. Parts must arrive in order; a lost one is requested again. */
     public void onPromise(final int from, final PromisePart part, final long nowNs)
     {
         final boolean continues = part.fromSlot() <= wantedFrom[from] && part.slotLimit() >= wantedFrom[from];
@@ -216,11 +210,10 @@ public final class Campaign
     }
 
     /**
-     * Whether the next recovered slot is known to be decided, and must be stored as decided. This is true for the slots
-     * through a membership entry that other entries follow. A leader proposes nothing after a membership entry until
-     * that entry is decided. The new membership decides the later entries, so this campaign's promises are not
-     * conclusive for them. The campaign therefore ends once the membership entry is stored, and the next one runs in
-     * the new membership.
+     * Whether the next recovered slot is known to be decided, and must be stored as decided. A leader proposes nothing
+     * after a membership entry until that entry is decided. So if other entries follow one, all slots through it are
+     * decided. The new membership decides the later entries, so this campaign's promises are not conclusive for them.
+     * The campaign therefore ends once the membership entry is stored, and the next one runs in the new membership.
      */
     public boolean isNextCertain()
     {

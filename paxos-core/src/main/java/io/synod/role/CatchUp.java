@@ -136,10 +136,7 @@ public final class CatchUp
         }
     }
 
-    /**
-     * Cancels the outstanding fetch. Called when this member starts a campaign, because a candidate would drop the rest
-     * of the response.
-     */
+    /** Cancels the outstanding fetch when a campaign starts, because a candidate would drop the remaining entries. */
     public void abandon(final long decidedThrough, final long nowNs)
     {
         if (timer.cancelRest(outbox, decidedThrough + 1, responseLimit, MemberSet.NOBODY, nowNs))

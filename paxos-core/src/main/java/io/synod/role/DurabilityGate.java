@@ -80,10 +80,7 @@ public final class DurabilityGate
         return tail - head >= maxCapacity;
     }
 
-    /**
-     * Defers the acknowledgement of all slots up to {@code through}, until the record that ends at {@code position} is
-     * durable.
-     */
+    /** Defers acknowledging the slots up to {@code through} until the journal is durable up to {@code position}. */
     public void deferAccepted(final long position, final long ballot, final long through)
     {
         Verify.that(!isFull(), "the gate has room");
@@ -125,10 +122,7 @@ public final class DurabilityGate
         promises.start(ballot, fromSlot);
     }
 
-    /**
-     * Called when a fetched entry was stored. A promise may report the entry, so promises must wait until the entry is
-     * durable.
-     */
+    /** Called when a fetched entry was stored. Promises may report it, so they must wait until it is durable. */
     public void onFilled(final long position)
     {
         promisePosition = Math.max(promisePosition, position);

@@ -45,8 +45,8 @@ public final class Elector
     private long lostSinceNs = NOT_DUE;
     private long deferredUntilNs = Long.MIN_VALUE / 2;
     /**
-     * The candidates for whose sake this member delays its own campaign. {@code deferredRoundTripNs} is the round trip
-     * to them, which is included in {@link #deferredUntilNs}.
+     * The candidates for which this member delays its own campaign. {@code deferredRoundTripNs} is the longest round
+     * trip to them, which is included in {@link #deferredUntilNs}.
      */
     private long deferredTo;
     private long deferredRoundTripNs;
@@ -79,10 +79,7 @@ public final class Elector
         this.jitter = jitter;
     }
 
-    /**
-     * Follows a ballot if it is higher than the current one. Called for a leader's messages, and when this member is
-     * elected.
-     */
+    /** Follows a ballot if it exceeds the current one. Called for a leader's messages, and when this member wins. */
     public void follow(final long ballot)
     {
         if (ballot > followedBallot)
@@ -194,8 +191,8 @@ public final class Elector
 
     /**
      * Returns the voters that count toward this member's quorum connectivity: those with good links to it. Voters with
-     * full journals do not count if a peer is better placed to lead, because it hears a phase-2 quorum of voters that
-     * have space.
+     * full journals do not count if too few others remain and a peer hears a phase-2 quorum of voters that have space.
+     * That peer is then better placed to lead.
      */
     private long useful(final long nowNs)
     {
@@ -304,7 +301,7 @@ public final class Elector
             withSpace & links.quorumConnected() : MemberSet.EMPTY;
     }
 
-    /** Whether this member's journal is full, so that it could take no commands, and another voter could lead. */
+    /** Whether this member's journal is too full to take commands, while another voter could lead. */
     private boolean shouldLetOthersLead(final long nowNs)
     {
         return space.isFull() && successors(nowNs) != MemberSet.EMPTY;

@@ -25,10 +25,7 @@ public final class FetchTimer
     private int peer = MemberSet.NOBODY;
     private long progressNs = Long.MIN_VALUE / 2;
     private long acceptNs = Long.MIN_VALUE / 2;
-    /**
-     * The number of fetches lost since the last entry arrived. {@code expiries} counts how often the timeout has
-     * doubled.
-     */
+    /** The number of fetches lost since the last entry arrived. The timeout has doubled {@code expiries} times. */
     private int losses;
     private int expiries;
     private boolean isDropped;
@@ -112,9 +109,9 @@ public final class FetchTimer
     }
 
     /**
-     * Cancels the rest of the last fetch, unless the following fetch goes to the same peer ({@code next}). The old
-     * response may merely be late, and without the cancellation its entries would arrive twice. To cancel, this sends a
-     * one-slot fetch, which replaces the earlier one at the peer. Returns whether that fetch was sent.
+     * Cancels the rest of the last fetch, unless it went to {@code next}, the peer that gets the following fetch. The
+     * old response may merely be late, and without the cancellation its entries would arrive twice. To cancel, this
+     * sends a one-slot fetch, which replaces the earlier one at the peer. Returns whether that fetch was sent.
      */
     public boolean cancelRest(
         final Outbox outbox, final long fromSlot, final long slotLimit, final int next, final long nowNs)

@@ -88,8 +88,8 @@ public final class FillSource
     }
 
     /**
-     * Returns the peers that need a heartbeat now. It announces that a long entry is on its way, so that their fetch
-     * does not time out.
+     * Returns the peers that need a heartbeat now. The heartbeat announces that a long entry is on its way, so that
+     * their fetch does not time out.
      */
     public long takeUninformed()
     {

@@ -21,10 +21,7 @@ public final class LinkTimes
     /** The greatest length of a "short" entry. Sending it takes less than a heartbeat interval, even at 1 Mbit/s. */
     public static final int SHORT_LENGTH = 4096;
 
-    /**
-     * The transmission time per byte at 1 Mbit/s, the slowest link that the design assumes. Slower links rely on
-     * backoff.
-     */
+    /** The time per byte at 1 Mbit/s, the slowest link that the design assumes. Slower links rely on backoff. */
     public static final long NS_PER_BYTE = 8_000;
 
     /** The maximum number of times that a timeout doubles. */

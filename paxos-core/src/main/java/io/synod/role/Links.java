@@ -216,9 +216,7 @@ public final class Links
         return decidedThroughs[peer];
     }
 
-    /**
-     * The {@linkplain ReadRounds read round} in a leader's last heartbeat; 0 if that heartbeat was not for this ballot.
-     */
+    /** The {@linkplain ReadRounds read round} in a leader's last heartbeat; 0 if that was for another ballot. */
     public long readRound(final int leader, final long ballot)
     {
         return leaderBallots[leader] == ballot ? readRounds[leader] : 0;
@@ -242,10 +240,7 @@ public final class Links
         return confirming;
     }
 
-    /**
-     * How long a peer would delay decisions once elected, to let a {@link ReadLease} expire; 0 if it has not reported
-     * this.
-     */
+    /** How long a peer would delay decisions once elected, to let a {@link ReadLease} expire; 0 if unknown. */
     public long decisionDelayNs(final int peer)
     {
         return digests[peer] == group.digest(peer) ? decisionDelayNs[peer] : 0;

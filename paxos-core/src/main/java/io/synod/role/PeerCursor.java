@@ -54,8 +54,8 @@ public final class PeerCursor
     private int gapCount;
     private long rewoundNs;
     /**
-     * Whether only one accept may be in flight. That is the case after a timeout, until the peer responds, so that a
-     * dead link costs little.
+     * Whether only one accept may be in flight. It is true from a timeout until the peer responds, so that a dead link
+     * costs little.
      */
     private boolean isProbing;
     /**
@@ -70,8 +70,8 @@ public final class PeerCursor
      */
     private boolean isInDoubt;
     /**
-     * Whether the link was down. The peer may then acknowledge slots that it already had or has fetched, and still lack
-     * the rest.
+     * Whether the link was down. Acknowledgements then do not show that the data in flight has arrived: the peer may
+     * acknowledge slots that it already had or has fetched, and still lack the rest.
      */
     private boolean wasDown;
     /**
@@ -170,7 +170,7 @@ public final class PeerCursor
 
     /**
      * Sends as many entries as the window allows. {@code campaign} is the one that this leader won. It shows which
-     * recovered values the peer already has, and needs no body for.
+     * recovered values the peer already has, so that their bodies need not be sent.
      */
     public int send(final Pipeline pipeline, final Campaign campaign, final long nowNs)
     {
@@ -287,10 +287,7 @@ public final class PeerCursor
         }
     }
 
-    /**
-     * The first unacknowledged slot. Retransmission starts here, because the peer can lose unacknowledged slots in a
-     * crash.
-     */
+    /** The first unacknowledged slot. Retransmission starts here, because the peer may lose such slots in a crash. */
     private long firstUnacked()
     {
         return Math.max(ackedThrough + 1, chainFrom);

@@ -16,9 +16,8 @@ import io.synod.protocol.PromisePart;
 public final class PromiseStream
 {
     /**
-     * The maximum number of slots that one part covers. It bounds the time to produce a part. The limit on headers does
-     * not, because empty slots add no headers, and a lagging member may have a long run of empty slots before its
-     * newest entries.
+     * The maximum number of slots that one part covers, which bounds the time to produce a part. The limit on headers
+     * does not suffice: empty slots add no headers, and a lagging member may have a long run of them.
      */
     private static final int MAX_PART_SLOTS = 1 << 16;
 

@@ -207,10 +207,7 @@ public final class Pulses
         return renewals[peer];
     }
 
-    /**
-     * Returns a random positive id, which in practice is far from all ids that this node has used in this or an earlier
-     * process.
-     */
+    /** Returns a random positive id, in practice far from all that this node has used, even before a restart. */
     long newId()
     {
         return 1 + ids.below(ID_LIMIT);

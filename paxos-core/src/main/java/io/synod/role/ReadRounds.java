@@ -72,8 +72,7 @@ public final class ReadRounds
         final boolean isCovered = lease.covers(ballot, nowNs);
         if (isCovered)
         {
-            // The lease confirms the reads that began before the previous call, because `nowNs` was read after they
-            // arrived.
+            // The lease confirms the reads that began before the previous call, as they are older than `nowNs`.
             confirmed = current;
         }
         if (answered < asked)

@@ -24,10 +24,7 @@ final class StagedChain
         this.journal = journal;
     }
 
-    /**
-     * Stages the journal record that was last appended or replayed. Starts over if its slot does not continue the
-     * staged ones.
-     */
+    /** Stages the record last appended or replayed. Starts over if its slot does not continue the staged ones. */
     void add(final long newBallot, final long slot)
     {
         if (newBallot != ballot || slot != through + 1)

@@ -64,10 +64,7 @@ public final class StandingLinks
         to(from).onHeartbeat(heartbeat);
     }
 
-    /**
-     * Called when a peer has announced that its pulses no longer repeat its last heartbeat. The replica must then run
-     * soon.
-     */
+    /** Called when a peer's pulses no longer repeat its last heartbeat. The caller must then run the replica soon. */
     public void onRevoked(final int peer)
     {
         if (knows(peer))

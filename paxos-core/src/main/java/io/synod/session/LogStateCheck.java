@@ -41,10 +41,7 @@ public final class LogStateCheck
         return areProducers(copy, at, sessionIds);
     }
 
-    /**
-     * Checks the producers that follow the sessions. A producer's session must be open, and belong to no other
-     * producer.
-     */
+    /** Checks the producers that follow the sessions. A producer's session must be open, and must not be shared. */
     private static boolean areProducers(final DirectBuffer copy, final long offset, final LongHashSet sessionIds)
     {
         long at = offset;

@@ -6,15 +6,11 @@ package io.synod.session;
  * fence the producer of a later request.
  *
  * @param instance a random number that identifies the client object that makes the claim.
- * @param startAfter if the log does not know the name, the producer's commands are numbered from {@code startAfter +
- *     1}.
+ * @param startAfter the number that precedes the producer's first command, if the log does not know the name.
  */
 public record ProducerClaim(String name, Mode mode, long epoch, long instance, long startAfter, long expiryNs)
 {
-    /**
-     * Which current holder of the name a claim may replace, besides the claiming instance itself. The ordinals are sent
-     * in messages.
-     */
+    /** Which holder of the name a claim may replace, besides its own instance. The ordinals are sent in messages. */
     public enum Mode
     {
         /** A producer with a lower epoch. */

@@ -168,8 +168,8 @@ public final class ProducerTable
     }
 
     /**
-     * Called when the session in bucket {@code bucket} closes. Advances its producer's last command number by the
-     * session's requests, and records their sequences.
+     * Called when the session in this bucket of {@code sessions} closes. Adds the session's request count to its
+     * producer's last command number, and records the requests' sequences.
      */
     void onClosing(final SessionTable sessions, final int bucket, final long timeNs)
     {

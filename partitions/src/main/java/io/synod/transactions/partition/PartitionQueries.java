@@ -28,9 +28,7 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
     /** Writers wait while a page is read, so snapshot reads, which may be long scans, use smaller pages. */
     private static final int SNAPSHOT_PAGE_KEYS = 512;
     private static final int MAX_DESCRIBED = 100;
-    /**
-     * The age at which a lock counts as stuck. Locks are held far more briefly while all their partitions have leaders.
-     */
+    /** The age at which a lock counts as stuck. Locks are much shorter-lived while all partitions have leaders. */
     private static final long STUCK_NS = 1_000_000_000L;
 
     /** The keys of one reply, and the part of the wanted span that they cover. */
@@ -52,10 +50,7 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
             this.isReverse = isReverse;
         }
 
-        /**
-         * Adds a key; {@code value} is null if the key does not exist in the snapshot. Returns false once the page is
-         * full.
-         */
+        /** Adds a key, and returns false once the page is full. {@code value} is null if the snapshot lacks the key. */
         private boolean add(final byte[] key, final KeyValue value, final int mostVisited)
         {
             if (value != null)
@@ -131,8 +126,8 @@ record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
 
     /**
      * Checks the reads of a read-only transaction without locking. The checks of several partitions happen at different
-     * times, so each must show that its keys stayed unchanged since the read. It is not enough that they have changed
-     * back.
+     * times, so each must show that its keys stayed unchanged since the read. A key that has changed and then changed
+     * back does not count as unchanged.
      */
     Verdict check(final boolean isOnlyPart, final TxnPart part)
     {

@@ -27,7 +27,7 @@ final class Prepared
     final Set<Integer> awaited = new LinkedHashSet<>();
     /**
      * The partition's log position and revision when the transaction was prepared. Only the {@link CommitTrail} uses
-     * them, and snapshots omit them.
+     * them, and the state machine's snapshots omit them.
      */
     long preparedAt;
     long revisionBefore;

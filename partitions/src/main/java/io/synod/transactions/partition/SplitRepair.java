@@ -88,8 +88,8 @@ final class SplitRepair
      */
     private void handOver(final PartitionCopy source, final PartitionCopy target)
     {
-        // Search the messages of all partitions. The target's predecessor may not be the real sender: a later split may
-        // have created it, and passed it the reference to the target.
+        // Search the messages of all partitions, because `source` may not be the real sender. It is only the target's
+        // predecessor in key order, and a later split of the sender may have created it.
         final MessageLink link = store.values().stream().map(partition -> partition.links.get(target.number))
             .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
             .findFirst().orElse(null);
@@ -99,8 +99,7 @@ final class SplitRepair
             final int kind = in.readByte();
             if (kind == Wire.KEYS || kind == Wire.HAND_OVER)
             {
-                // Resend the offer that opens the split, in case the target has lost it too. A target ignores a second
-                // offer.
+                // Resend the split's offer, in case the target has lost it too. A target ignores a second offer.
                 MessageLinks.inject(target.log, link.sender().name(), Wire.begin(Wire.OFFER).toBytes());
                 MessageLinks.inject(target.log, link.sender().name(), message);
             }

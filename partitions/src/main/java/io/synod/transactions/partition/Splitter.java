@@ -20,7 +20,7 @@ import io.synod.transactions.protocol.Wire;
  * <pre>
  *   OFFERED   the target has been asked; nothing is locked yet
  *   DRAINING  new transactions on the keys are refused, and the prepared ones finish
- *   COPYING   one message with keys at a time; after the last, the source gives up the span and hands it over
+ *   COPYING   the keys are sent, one message at a time; after the last, the source hands the key range over
  * </pre>
  */
 final class Splitter

@@ -4,7 +4,8 @@
  *
  * <pre>
  *   PartitionMachine --&gt; Coordinator --&gt; Participant --&gt; LockTable, ClaimTable, PartitionKeys
- *                    --&gt; Splitter        OutcomeTable
+ *                                       --&gt; OutcomeTable
+ *                    --&gt; Splitter
  *                    --&gt; PartitionQueries, PartitionLimit --&gt; KeyHistory, CommitTrail
  *   StoreRepair --&gt; SplitRepair, TransactionRepair --&gt; PartitionCopy, RecoveryOrder
  * </pre>

@@ -23,10 +23,7 @@ public final class Footprint
     private final List<Span> reads;
     private final List<Span> writes;
     private final List<Span> adds;
-    /**
-     * A 64-bit Bloom filter for each list, which rules out most conflicts quickly. A key sets one bit, and a range sets
-     * all bits.
-     */
+    /** A 64-bit Bloom filter per list, to rule out most conflicts quickly. A key sets one bit; a range sets all. */
     private final long readBits;
     private final long writeBits;
     private final long addBits;
@@ -88,9 +85,7 @@ public final class Footprint
         return merged;
     }
 
-    /**
-     * Returns whether the footprints share a key. A key does not count if both only read it, or both only add to it.
-     */
+    /** Returns whether the footprints share a key, other than one that both only read or both only add to. */
     public boolean conflictsWith(final Footprint other)
     {
         if (addsConflictWith(other) || other.addsConflictWith(this))

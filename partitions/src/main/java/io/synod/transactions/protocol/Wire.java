@@ -47,12 +47,9 @@ public final class Wire
     public static final int HEAP_FULL = 0x65;
     /** Command: text. Takes the place of a command that the client is not allowed to send. */
     public static final int FORBIDDEN = 0x66;
-    /**
-     * Query: span, maximum number of keys. Returns the keys, and a {@link ReadMark} for the part of the span that they
-     * cover.
-     */
+    /** Query: span, maximum number of keys. Returns the keys, and a {@link ReadMark} for the range that they cover. */
     public static final int READ = 0x70;
-    /** Query: whether the transaction has only one part, part. Validates a read-only transaction without locks. */
+    /** Query: whether this is the only part, the {@link TxnPart}. Validates a read-only transaction without locks. */
     public static final int CHECK = 0x71;
     /** Query: id. Waits for the decision. */
     public static final int OUTCOME = 0x72;
@@ -64,7 +61,7 @@ public final class Wire
     public static final int READ_BACK = 0x75;
     /** Query: span, maximum number of keys, whether descending, {@link ReadPoint}. A {@link #READ} that never waits. */
     public static final int READ_AT = 0x76;
-    /** Query: the sequence after which to list commits, or -1 for no transactions. Returns a {@link Progress}. */
+    /** Query: the sequence after which to list commits, or -1 for an empty list. Returns a {@link Progress}. */
     public static final int PROGRESS = 0x77;
 
     /** Message: id, ticket, part. */
