@@ -10,7 +10,7 @@ import io.synod.quorum.Membership;
  * The disk settings of a simulated run, chosen at random from its seed.
  *
  * @param segmentLength    bytes per journal file.
- * @param durability the journals' durability. With {@code WRITTEN}, processes crash, but power never fails.
+ * @param durability       the journals' durability. With {@code WRITTEN}, processes crash, but power never fails.
  * @param rotten           bit set of the members whose disks corrupt durable data. The others still form a quorum.
  * @param rots             number of such corruptions.
  * @param keptLength       bytes of the log that are retained; {@code Long.MAX_VALUE} if it is never truncated.

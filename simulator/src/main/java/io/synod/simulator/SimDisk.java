@@ -243,10 +243,7 @@ final class SimDisk extends SimPart
         member.onSynced();
     }
 
-    /**
-     * Reports the first {@code records} records to the checker as durable, except those that end after {@code
-     * position}.
-     */
+    /** Tells the checker that the first {@code records} are durable, except any that end after {@code position}. */
     private void markDurable(final int records, final long position)
     {
         while (durableRecords < records && ends.getLong(durableRecords) <= position)
@@ -331,10 +328,7 @@ final class SimDisk extends SimPart
         isFull = false;
     }
 
-    /**
-     * The in-memory reference journal. It has every record that no crash has lost, including those that the real
-     * journal has truncated.
-     */
+    /** The in-memory reference journal. It loses records only in a crash, never by truncation. */
     MemoryJournal memory()
     {
         return memory;

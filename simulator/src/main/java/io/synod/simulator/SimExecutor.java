@@ -50,10 +50,7 @@ public final class SimExecutor extends AbstractExecutorService implements Schedu
         return new SimFuture<>(this);
     }
 
-    /**
-     * Called when a future of this executor completes. An AssertionError fails the run, even if the future is never
-     * read.
-     */
+    /** Called when a future completes. An AssertionError fails the run, even if nobody reads the future. */
     void onOutcome(final Throwable thrown)
     {
         final Throwable reason = thrown instanceof CompletionException ? thrown.getCause() : thrown;

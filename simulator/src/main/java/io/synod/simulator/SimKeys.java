@@ -16,10 +16,7 @@ import io.synod.transport.keys.Sessions;
  */
 final class SimKeys extends SimPart
 {
-    /**
-     * Stands in for an Aeron status message, which shows a sender that its session is alive. It is shorter than any
-     * frame.
-     */
+    /** Stands in for an Aeron status message, which shows a sender that its session is alive. Every frame is longer. */
     private static final byte[] STATUS = {0};
     private static final double REPLY_CHANCE = 0.5;
     private static final double TAMPER_CHANCE = 0.05;

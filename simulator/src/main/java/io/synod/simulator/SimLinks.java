@@ -18,8 +18,8 @@ import io.synod.transport.client.RequestOutbox;
 final class SimLinks implements MemberLinks
 {
     /**
-     * The batch limit in bytes, enough for a few commands. Only one client in four batches, because unbatched commands
-     * create more undecided slots in which members can differ.
+     * The batch limit in bytes, enough for a few commands. Only one client in four uses batching, because unbatched
+     * commands create more undecided slots in which members can differ.
      */
     private static final int BATCH_LENGTH = 128;
 

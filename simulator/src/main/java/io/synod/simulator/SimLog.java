@@ -121,8 +121,8 @@ final class SimLog implements ProgramLog, ClientListener
     }
 
     /**
-     * Returns whether a request may be sent. Fails its future if the log is closed. Otherwise, if the process is dead,
-     * the future never completes.
+     * Returns whether a request may be sent. If the log is closed, fails the future. If the log is open but the process
+     * is dead, the future never completes.
      */
     private boolean admit(final SimFuture<?> future)
     {

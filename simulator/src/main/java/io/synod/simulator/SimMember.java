@@ -326,9 +326,7 @@ final class SimMember extends SimPart
         return workCount + served + kept;
     }
 
-    /**
-     * Makes this member perform a few reads. Used on nodes with several logs, where members do not read continuously.
-     */
+    /** Makes this member perform a few reads. For nodes with several logs, where members do not read continuously. */
     void read()
     {
         input(() -> isReading = true);
@@ -482,7 +480,7 @@ final class SimMember extends SimPart
         resume();
     }
 
-    /** Enables log truncation by setting the retention, and restarts the member unless it was already set. */
+    /** Enables log truncation, and restarts the member. Does nothing if truncation is already enabled. */
     void setRetention()
     {
         if (snapshots.setRetention())
@@ -513,7 +511,7 @@ final class SimMember extends SimPart
         return isAlive && replica.role() == Role.LEADER;
     }
 
-    /** Whether this member, if it leads, is in touch with enough voters to decide. */
+    /** Whether this member's leader, possibly the member itself, is alive and reaches enough voters to decide. */
     boolean isLeaderAlive()
     {
         return replica.view().isLeaderAlive();

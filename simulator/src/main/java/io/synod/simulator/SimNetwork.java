@@ -215,7 +215,7 @@ final class SimNetwork extends SimPart
         }
         else if (random.chance(heavyTail))
         {
-            // The delay ends with the fault phase, so that a late heartbeat cannot make a dead member appear alive.
+            // Do not delay past the fault phase, or a late heartbeat could make a dead member appear alive.
             final long leftNs = Math.max(0, options.safetyNs() - events.nowNs());
             delayNs += Math.min(leftNs, random.exponential(2 * options.timing().leaderTimeoutNs()));
         }

@@ -19,7 +19,7 @@ final class SimNodes
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
 
-    /** Starts the nodes. Without a write-ahead file, each member syncs its journal, and can crash, separately. */
+    /** Starts the nodes. Without a write-ahead file, each member syncs its own journal and can crash alone. */
     SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)
     {
         this.events = events;

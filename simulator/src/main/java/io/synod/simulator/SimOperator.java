@@ -37,9 +37,7 @@ final class SimOperator
         return isAtWork;
     }
 
-    /**
-     * Whether the operator is still requesting an admission or a promotion. The leader may never allow the promotion.
-     */
+    /** Whether the operator still requests an admission or a promotion. A promotion might never be granted. */
     boolean isAsking()
     {
         return (waiting | wanted & cluster.chosen.membership().learners()) != MemberSet.EMPTY;

@@ -14,11 +14,11 @@ import io.synod.role.Timing;
  * times are in nanoseconds of virtual time.
  *
  * @param safetyNs      length of the phase with faults.
- * @param delayNs mean of the random part of a message's delay.
+ * @param delayNs       mean of the random part of a message's delay.
  * @param heavyTail     probability that a message is late by up to several leader timeouts.
  * @param campaigns     number of forced campaigns, whether or not there is a leader.
  * @param maxClockRate  clocks run between {@code 1/maxClockRate} and {@code maxClockRate} of the true rate.
- * @param crashInside probability that a crash happens inside a step instead of between two steps.
+ * @param crashInside   probability that a crash happens inside a step instead of between two steps.
  * @param hasTimeServer whether wall clocks are synchronized, so that replicated time advances under a new leader.
  */
 @Internal
@@ -139,10 +139,10 @@ public record SimOptions(
     }
 
     /**
-     * The duration of the leader's read lease; 0 if each read needs a quorum round. Every eighth seed has a lease,
-     * unless it has no link changes, without which no read could be stale. In half of these seeds the lease is longer
-     * than a real node allows, so that a new leader is often elected before it expires. In the other half it is so
-     * short that the quorum often confirms it too late.
+     * The duration of the leader's read lease; 0 if each read needs a quorum round. Every eighth seed has a lease, but
+     * only if links are cut, as otherwise no read could be stale. In half of these seeds the lease is longer than a
+     * real node allows, so that a new leader is often elected before the lease expires. In the other half the lease is
+     * so short that the quorum often confirms it too late.
      */
     public long leaseNs()
     {

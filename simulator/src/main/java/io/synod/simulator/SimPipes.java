@@ -54,7 +54,7 @@ final class SimPipes extends SimPart
         private final BulkPacer pacer = new BulkPacer();
         private final long oneWayNs;
         private final long nsPerByte;
-        /** When the last frame in the stream leaves the sender. It reaches the receiver at {@link #arrivesNs}. */
+        /** When the stream's last frame leaves the sender. That frame reaches the receiver at {@link #arrivesNs}. */
         private long sentNs;
         private long arrivesNs;
         private boolean hasCarriedAccepts;

@@ -3,7 +3,7 @@ package io.synod.simulator;
 
 import java.util.List;
 
-/** The base of simulated clients: polls the production client code at random intervals, unless it is paused. */
+/** The base of simulated clients. It polls the production client code at random intervals, except in a pause. */
 abstract class SimPolled extends SimPart implements SimParticipant
 {
     final SimClients clients;

@@ -5,9 +5,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.SubscriptionDescriptor;
 
-/**
- * Moves and removes the saved positions of named subscriptions, as any client could, by calling the leader directly.
- */
+/** Moves and removes the saved positions of named subscriptions, by calling the leader directly. */
 final class SimPositions extends SimRoutine
 {
     private static final int NAMES = 3;

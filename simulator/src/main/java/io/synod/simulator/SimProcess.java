@@ -121,10 +121,7 @@ public final class SimProcess implements SimExecutor.Owner
         program.trace("has a task that throws " + thrown);
     }
 
-    /**
-     * Runs an action after a delay on the process's clock. If the process is paused by then, the action runs when it
-     * resumes.
-     */
+    /** Runs an action after a delay on the process's clock. If the process is paused then, the action waits. */
     @Override
     public void after(final long delayNs, final Runnable action)
     {

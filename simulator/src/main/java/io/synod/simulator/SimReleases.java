@@ -30,10 +30,7 @@ final class SimReleases extends SimRoutine
         member.input(() -> release(member, member.replica().decidedSequence() - unread));
     }
 
-    /**
-     * Releases the commands through {@code sequence}. Earlier releases stay valid, even if the application's position
-     * is lower after a restart.
-     */
+    /** Releases the commands through {@code sequence}. A lower sequence, as after a restart, revokes no release. */
     private void release(final SimMember member, final long sequence)
     {
         if (sequence > 0)

@@ -34,8 +34,8 @@ public final class SimRun
     private final SimCluster cluster;
     private final SimRandom random;
     /**
-     * Whether the election took longer than expected, because candidates with random backoffs sometimes collide. Such
-     * runs are only counted, but an election that takes twice as long fails the run.
+     * Whether the election took longer than expected. That happens when candidates collide despite their random
+     * backoffs, so such runs are only counted. An election that takes about twice as long fails the run.
      */
     private boolean isLeaderLate;
 
@@ -233,10 +233,7 @@ public final class SimRun
         return Math.max(0, last - alive.stream().mapToLong(Replica::decidedThrough).min().orElse(last));
     }
 
-    /**
-     * Waits for convergence. Any progress restarts the timeout, because a member may need a long time to fill a large
-     * gap.
-     */
+    /** Waits for convergence. Any progress restarts the timeout, because filling a large gap can take long. */
     void converge(final long core, final long healedNs)
     {
         long limitNs = healedNs + LEADER_TIMEOUTS_TO_CONVERGE * options.timing().leaderTimeoutNs();

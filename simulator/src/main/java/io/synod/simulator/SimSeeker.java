@@ -73,8 +73,8 @@ final class SimSeeker extends SimPolled
         links.pollReplies();
         if (finder.isDone())
         {
-            // The result is null if the member seemed too old to know this request. Links that lose single messages can
-            // give that impression.
+            // The result is null if the member seemed to run a release too old for this request. Links that lose single
+            // messages can give that impression.
             if (finder.result() != null)
             {
                 check(finder.result());

@@ -121,8 +121,8 @@ final class SimSession implements AckHandler
     }
 
     /**
-     * Offers a command. Without {@code wantsAnswer}, it needs only an acknowledgement. Returns false without a session
-     * or capacity.
+     * Offers a command. Returns false if there is no session, or no capacity. If {@code wantsAnswer} is false, the
+     * command needs only an acknowledgement.
      */
     boolean offer(final int number, final byte[] command, final boolean wantsAnswer)
     {

@@ -192,7 +192,7 @@ final class SimSnapshots extends SimPart
         });
     }
 
-    /** Sets the retention, which takes effect at the next start. Returns false if it was already set. */
+    /** Enables log truncation from the next start on. Returns false if it was already enabled. */
     boolean setRetention()
     {
         final boolean isNew = !isTruncating;
@@ -200,7 +200,7 @@ final class SimSnapshots extends SimPart
         return isNew;
     }
 
-    /** Lets the log be truncated up to this sequence, as far as this member's application is concerned. */
+    /** Records that this member's application no longer needs the commands through this sequence. */
     void release(final long throughSequence)
     {
         retention.release(throughSequence);
@@ -236,7 +236,7 @@ final class SimSnapshots extends SimPart
         return retention.work(nowNs) + transfer.work(nowNs) + (isAltered() ? workAsSyncer() : 0);
     }
 
-    /** Does the work of the syncer thread, which keeps running while the replica sleeps and wakes it after any work. */
+    /** Does the work of the syncer thread, which runs even while the replica sleeps. Any work wakes the replica. */
     private int workAsSyncer()
     {
         return journal.mapped.syncer().makeSegment(events.nowNs());
@@ -327,8 +327,8 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // Count the journal's padding as log data unless the retention limits were altered. The fixed seeds of some
-            // tests depend on that.
+            // Unless the limits were altered, count bytes by position, which includes the journal's padding. The fixed
+            // seeds of some tests depend on that.
             return isAltered() ? journal.mapped.positionKeeping(bytes) : tailPosition() - bytes;
         }
 

@@ -24,9 +24,9 @@ import io.synod.simulator.check.Violation;
 
 /**
  * Simulates a cluster of whole nodes. Each node runs a member of the main log, a replica of the catalog (the log that
- * lists the named logs), an agent that acts on the catalog, and the named logs placed on the node. All of these share
- * the node's scheduler, heartbeats and disk, and crash together. Callers add the clients and the state machines, and
- * choose when faults happen.
+ * lists the named logs), an agent that opens and deletes replicas, and the named logs placed on the node. All of these
+ * share the node's scheduler, heartbeats and disk, and crash together. Callers add the clients and the state machines,
+ * and choose when faults happen.
  */
 @Internal
 public final class WholeNodes
@@ -52,12 +52,12 @@ public final class WholeNodes
     private final SimOptions options;
     private final Function<LogInfo, MachineSource> sources;
     private final Consumer<String> lines;
-    /** The current cluster of each log, by id. A log gets a new cluster when it is formed again or recovered. */
+    /** The current cluster of each log, by id. A log gets a new cluster when it is bootstrapped again or recovered. */
     private final Map<Integer, SimCluster> logs = new TreeMap<>();
     private int incarnations;
 
     /**
-     * Starts the nodes. They form the main log at once, and the catalog soon after.
+     * Starts the nodes. They bootstrap the main log at once, and the catalog soon after.
      *
      * @param sources gives the state machines of a named log.
      * @param lines   receives the trace of all logs; may be null.
@@ -134,7 +134,7 @@ public final class WholeNodes
         return log;
     }
 
-    /** Returns the current cluster of a log; null until the log has been formed. */
+    /** Returns the current cluster of a log; null until the log has been bootstrapped. */
     SimCluster log(final int logId)
     {
         return logs.get(logId);
@@ -218,8 +218,7 @@ public final class WholeNodes
     }
 
     /**
-     * Heals the nodes, and runs until every log has its planned replicas and leader, and the main log's clients are
-     * served.
+     * Heals the nodes, and runs until every log has its planned replicas and leader, and all clients are served.
      *
      * @param pendingOfClients returns what the caller's clients still wait for, or null.
      */

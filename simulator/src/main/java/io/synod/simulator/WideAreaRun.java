@@ -216,8 +216,8 @@ public final class WideAreaRun
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
-        // Allow for clients resending their unacknowledged commands. They do so to each new leader, and also while they
-        // have not yet measured the delay.
+        // Allow for clients resending their unacknowledged commands. They resend to each new leader, and also until
+        // they have measured the delay.
         final long windows = (long)options.clients().appenders() * options.clients().window() *
             options.limits().maxCommandLength() * (1 + cluster.trace.elections());
         final boolean areLong = options.limits().maxCommandLength() >= 30_000;

@@ -45,7 +45,7 @@ public record BranchKeys(String application)
         return ROOT + application + "/id";
     }
 
-    /** The key that stores the highest creation revision of any finished branch record that was purged. */
+    /** The key that stores the highest creation revision among the finished branch records purged so far. */
     public String purged()
     {
         return table() + "purged";

@@ -36,7 +36,7 @@ public record BranchRecord(
     {
         COMMIT,
         ROLLBACK,
-        /** An operator must decide, because a restore may have lost the decision, or because it is in another store. */
+        /** An operator must decide: the decision may have been lost in a restore, or is in another store. */
         UNKNOWN
     }
 
@@ -89,10 +89,7 @@ public record BranchRecord(
         return !resource.isEmpty();
     }
 
-    /**
-     * Encodes the record. {@code database} is appended to the Xid field, because release 0.1.0 preserves that field
-     * unchanged.
-     */
+    /** Encodes the record. {@code database} goes into the Xid field, which release 0.1.0 preserves unchanged. */
     public byte[] toBytes()
     {
         return String.join("\n", FORMAT, verdict.name(), state.name(), resource,

@@ -21,10 +21,7 @@ import io.synod.store.Op;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 
-/**
- * An application's live processes and the records of its XA transaction branches, as read from the store at one
- * revision.
- */
+/** One revision of an application's XA data in the store: its live processes and its branch records. */
 public final class BranchTable
 {
     /** The results of {@link #reason} for branches that need attention. */
@@ -114,20 +111,14 @@ public final class BranchTable
         return Condition.isUnchanged(key, value == null ? 0 : value.revision());
     }
 
-    /**
-     * Returns a store transaction that writes a record, unless another process has changed it since this table was
-     * read.
-     */
+    /** Returns a store transaction that writes a record, unless the stored one changed after this table was read. */
     public Txn replace(final BranchRecord record)
     {
         final String key = keys.of(record);
         return Txn.when(isUnchanged(key)).then(Op.put(key, record.toBytes()));
     }
 
-    /**
-     * Returns a store transaction that deletes an existing record, unless another process has changed it since this
-     * table was read.
-     */
+    /** Returns a store transaction that deletes an existing record, unless it changed after this table was read. */
     public Txn remove(final String id)
     {
         final String key = keys.of(record(id));

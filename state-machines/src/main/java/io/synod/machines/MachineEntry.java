@@ -139,8 +139,8 @@ final class MachineEntry
     }
 
     /**
-     * Throws if the machine does not implement {@code restore}. Its snapshots would let the log be truncated, but could
-     * never be loaded.
+     * Throws if the machine does not implement {@code restore}. The snapshots of such a machine would let the log be
+     * truncated, but could never be loaded.
      */
     void checkRestores()
     {
@@ -181,9 +181,7 @@ final class MachineEntry
         isChangedSince = (flags & CHANGED_SINCE) != 0;
     }
 
-    /**
-     * Handles a snapshot that has no part for this machine, because the member that wrote it did not run this machine.
-     */
+    /** Handles a snapshot that has no part for this machine, because it comes from a member without the machine. */
     void restoreNothing(final long lastRestoredNs) throws IOException
     {
         if (isUsed)

@@ -136,7 +136,7 @@ public final class MainMachine implements ReplicatedStateMachine
         return main.digest() + others.digest();
     }
 
-    /** While the named state machines are empty, returns the main state machine's snapshot unchanged. */
+    /** Returns just the main machine's snapshot, until a named machine gets a command or a backup is restored. */
     @Override
     public Snapshot snapshot()
     {

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
 
-/**
- * Reads one state machine's part of a snapshot, as {@link PartOutput} wrote it. The stream ends where the part ends.
- */
+/** Reads one state machine's part of a snapshot, as {@link PartOutput} wrote it. The stream ends with the part. */
 final class PartInput extends InputStream
 {
     /** The smallest read buffer that the JDK's streams use. */
@@ -76,8 +74,9 @@ final class PartInput extends InputStream
     }
 
     /**
-     * Skips to the end, and returns whether the machine left data unread. A machine that reads through a buffer may
-     * leave less than one buffer unread, as {@link java.util.zip.GZIPInputStream} does with its checksum.
+     * Skips to the end, and returns whether the machine left data unread. If the machine reads through a buffer, less
+     * than one buffer of unread data is tolerated. For example, {@link java.util.zip.GZIPInputStream} can leave its
+     * checksum unread.
      */
     boolean skipRest() throws IOException
     {

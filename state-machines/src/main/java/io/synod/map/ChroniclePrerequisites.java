@@ -7,9 +7,7 @@ import java.util.List;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 
-/**
- * Checks Chronicle Map's prerequisites, because Chronicle Map reports a missing prerequisite with a misleading error.
- */
+/** Checks Chronicle Map's prerequisites, because its own errors about missing ones are misleading. */
 final class ChroniclePrerequisites
 {
     private static final String MAP = "net.openhft.chronicle.map.ChronicleMap";

@@ -151,9 +151,7 @@ public final class MapMachine implements ReplicatedStateMachine, AutoCloseable
         return Message.ofNumbers(Message.DONE, found);
     }
 
-    /**
-     * Whether a change fits the limit. A change in which no entry grows always fits, so that a full map can be emptied.
-     */
+    /** Whether a change fits the limit. It always does if no entry grows, so that a full map can be emptied. */
     private boolean fits(final List<byte[]> fields)
     {
         long upperBound = 0;

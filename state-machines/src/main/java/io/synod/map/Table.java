@@ -27,9 +27,7 @@ final class Table implements AutoCloseable
     private static final int SEGMENT_SHARE = 2 << 20;
     private static final int MIN_SEGMENTS = 4;
     private static final int MAX_SEGMENTS = 1 << 16;
-    /**
-     * The length of a tier in bytes: enough for the longest key and two longest values. The OS commits only used pages.
-     */
+    /** A tier's length in bytes: enough for the longest key and two longest values. Unused pages cost no memory. */
     private static final int TIER_LENGTH = 9 << 18;
     private static final int TIER_ENTRIES = 2 << 10;
     private static final int CHUNK_LENGTH = 32;
@@ -166,8 +164,8 @@ final class Table implements AutoCloseable
     }
 
     /**
-     * Returns the next segment of the snapshot, unordered and as it was when the snapshot began, or null after the last
-     * one. Drops that segment's old values.
+     * Returns the entries that the next segment had when the snapshot began, unordered; null after the last segment.
+     * Drops that segment's old values.
      */
     synchronized List<Map.Entry<byte[], byte[]>> thaw()
     {

@@ -133,7 +133,7 @@ public class Acquirable extends StoreUser
 
     void begin(final CompletableFuture<HeldLock> held, final boolean mayWait)
     {
-        // Retry through an outage only if the caller may wait, which tryAcquire() may not.
+        // Retry through an outage, unless the caller is tryAcquire(), which must not wait.
         Outcomes.then(mayWait ? Outcomes.untilKnown(store::sharedLease) : store.sharedLease(),
             lease -> join(lease, held, mayWait), held::completeExceptionally);
     }

@@ -82,8 +82,8 @@ public final class Candidate implements AutoCloseable
 
     /**
      * Whether the store's log is permanently gone. A few {@code CLUSTER_REPLACED} failures in a row are tolerated.
-     * After a restore from a backup, the main log fails only the requests in flight that way, whereas a named log fails
-     * all later requests too.
+     * After a restore from a backup, the main log reports that failure only for requests in flight. A named log reports
+     * it for all later requests too.
      */
     private synchronized boolean isLogGone(final Throwable thrown)
     {

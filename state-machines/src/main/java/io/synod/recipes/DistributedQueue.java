@@ -80,8 +80,8 @@ public final class DistributedQueue
     /**
      * Removes the first element, and waits for one up to a timeout.
      *
-     * @param timeout zero to check for an element without waiting for one. If a reply is still outstanding when it
-     *                expires, the call waits up to another second for it.
+     * @param timeout zero to check for an element without waiting for one. If the timeout expires during a request
+     *                to the cluster, the call waits up to another second for the reply.
      * @return empty on timeout.
      * @throws InterruptedException    as {@link #take()}.
      * @throws UnknownOutcomeException as {@link #take()}, and if the reply does not come within that second.
@@ -116,8 +116,8 @@ public final class DistributedQueue
     /**
      * As {@link #claim()}, but waits only up to a timeout.
      *
-     * @param timeout zero to check for an element without waiting for one. If a reply is still outstanding when it
-     *                expires, the call waits up to another second for it.
+     * @param timeout zero to check for an element without waiting for one. If the timeout expires during a request
+     *                to the cluster, the call waits up to another second for the reply.
      * @return empty on timeout.
      * @throws InterruptedException as {@link #claim()}.
      */

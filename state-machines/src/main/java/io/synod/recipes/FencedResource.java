@@ -31,7 +31,7 @@ public final class FencedResource
      * @param fencingToken the token of the lock that the caller holds.
      * @param <T>          type of the result.
      * @return the result of the action.
-     * @throws StaleTokenException if another process has acquired the lock since. The action was not run.
+     * @throws StaleTokenException if this resource has already seen a higher token. The action was not run.
      */
     public synchronized <T> T use(final long fencingToken, final Supplier<T> work)
     {
@@ -43,7 +43,7 @@ public final class FencedResource
     /**
      * As {@link #use}, for an action without a result.
      *
-     * @throws StaleTokenException if another process has acquired the lock since. The action was not run.
+     * @throws StaleTokenException if this resource has already seen a higher token. The action was not run.
      */
     public synchronized void run(final long fencingToken, final Runnable work)
     {
@@ -55,7 +55,7 @@ public final class FencedResource
     /**
      * Checks a token without running an action, for resources that do their own locking.
      *
-     * @throws StaleTokenException if another process has acquired the lock since.
+     * @throws StaleTokenException if this resource has already seen a higher token.
      */
     public synchronized void check(final long fencingToken)
     {

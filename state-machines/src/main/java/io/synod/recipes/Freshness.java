@@ -8,10 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.store.Store;
 import io.synod.store.StoreStatus;
 
-/**
- * Tracks when a local copy of store keys ({@link LiveKeys}) was last known to be up to date, by polling the store's
- * revision.
- */
+/** Tracks when a {@link LiveKeys} copy was last known to be up to date, by polling the store's revision. */
 final class Freshness implements AutoCloseable
 {
     static final long CHECK_MS = 2_000;
@@ -105,9 +102,7 @@ final class Freshness implements AutoCloseable
         onAnswer.run();
     }
 
-    /**
-     * Marks the copy as up to date as of the last poll, if the copy has reached the revision that the poll returned.
-     */
+    /** Marks the copy as up to date as of the last poll, if it has reached the revision that the poll returned. */
     private void confirm()
     {
         if (askedRevision != 0 && keys.revision() >= askedRevision)

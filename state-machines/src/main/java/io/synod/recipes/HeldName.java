@@ -5,10 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.store.Op;
 
-/**
- * A unique name that this process owns until it closes this object or loses the name. Returned by {@link
- * UniqueNames#hold}.
- */
+/** A name from {@link UniqueNames#hold}. This process owns it until it closes this object or loses the name. */
 public final class HeldName implements AutoCloseable
 {
     private final String name;
@@ -33,10 +30,7 @@ public final class HeldName implements AutoCloseable
         return leasedKey.isHeld();
     }
 
-    /**
-     * Completes as soon as the name is released, or lost because the cluster could not be reached. Callbacks must not
-     * block.
-     */
+    /** Completes as soon as the name is released, or lost in an outage. Callbacks must not block. */
     public CompletableFuture<Void> lost()
     {
         return leasedKey.over;

@@ -28,9 +28,7 @@ final class LeasedKey
     private final CompletableFuture<Boolean> released = new CompletableFuture<>();
     private final AtomicBoolean isReleasing = new AtomicBoolean();
     private final Runnable onLost = this::onLost;
-    /**
-     * Completes when the pending writes of {@link #keep} are done. A release waits for them. Guarded by this object.
-     */
+    /** Completes when the pending writes of {@link #keep} are done. A release waits for it. Guarded by this object. */
     private CompletableFuture<?> putBack = CompletableFuture.completedFuture(null);
 
     /** The key must already have been put, although its lease may have ended since. */
@@ -48,19 +46,14 @@ final class LeasedKey
         return !over.isDone() && lease.isHeld();
     }
 
-    /**
-     * From now on, puts the key again whenever another client deletes it, for as long as this process holds the key.
-     */
+    /** While this process holds the key, puts it again whenever another client deletes it. */
     void keep()
     {
         final LiveKeys live = LiveKeys.of(store, KeyRange.of(key), this::onChanges);
         Outcomes.then(over, (nothing, thrown) -> live.close());
     }
 
-    /**
-     * Puts the key again if it was deleted. An empty list of changes counts as a deletion, because the key may be
-     * missing.
-     */
+    /** Puts the key again if it was deleted, or if there are no changes: a full read may then have found no key. */
     private synchronized void onChanges(final List<Change> changes)
     {
         final boolean isSeen = !changes.isEmpty() && !changes.get(changes.size() - 1).isDeleted();

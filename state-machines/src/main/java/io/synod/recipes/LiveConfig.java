@@ -47,7 +47,7 @@ public final class LiveConfig extends StoreUser implements AutoCloseable
     private final ConfigFile file;
     private final LiveKeys keys;
     private final Freshness freshness;
-    /** The listeners. Guarded by the list's own monitor, which is also held while they are called. */
+    /** Guarded by the list's own monitor, which is also held while the listeners are called. */
     private final List<Consumer<Map<String, String>>> listeners = new ArrayList<>();
     /** The values for listeners and the file; null until they are known. Replaced, never modified. */
     private volatile Map<String, String> texts;

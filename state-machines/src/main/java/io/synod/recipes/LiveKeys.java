@@ -96,8 +96,8 @@ public final class LiveKeys implements AutoCloseable
 
     /**
      * Reads all keys, and then watches them. Retries a failed read, unless the log is gone or two reads in a row fail
-     * with {@code CLUSTER_REPLACED}. After a restore from a backup, the main log fails only one read that way, whereas
-     * a named log fails every read.
+     * with {@code CLUSTER_REPLACED}. After a restore from a backup, the main log reports that failure only once, but a
+     * named log reports it for every read.
      */
     private void start(final boolean wasReplaced)
     {
@@ -196,10 +196,7 @@ public final class LiveKeys implements AutoCloseable
         }
     }
 
-    /**
-     * Applies the changes, and returns them with their previous values. Returns an empty list if they were already
-     * applied.
-     */
+    /** Applies the changes, and returns them with their previous values. Omits those that were already applied. */
     private synchronized List<Change> apply(final List<Change> received)
     {
         final List<Change> changes = new ArrayList<>();

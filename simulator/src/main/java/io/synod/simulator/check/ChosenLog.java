@@ -171,8 +171,8 @@ public final class ChosenLog
     }
 
     /**
-     * Checks that a new leader has recovered every value chosen at a lower ballot. The slots that the leader proposes
-     * at its ballot begin at {@code firstUndecided}, and {@code recoveryEnd} is its last recovered slot.
+     * Checks that a new leader has recovered every value chosen at a lower ballot. The leader proposes the slots from
+     * {@code firstUndecided} through {@code recoveryEnd} again at its own ballot.
      */
     public void onLead(final long ballot, final long firstUndecided, final long recoveryEnd)
     {
@@ -256,9 +256,7 @@ public final class ChosenLog
             chosenOrigin.get(slot));
     }
 
-    /**
-     * Copies the chosen values of another log, in preparation for a {@link #restore}. The other log is not affected.
-     */
+    /** Copies the chosen values of another log, in preparation for a {@link #restore}. */
     public void copy(final ChosenLog other)
     {
         chosenOrigin.putAll(other.chosenOrigin);

@@ -42,8 +42,7 @@ public final class MemberChecker
     /**
      * Creates a checker for a member that has not started yet. {@code incarnation} is the number of earlier members
      * with this id. {@code digest} identifies this incarnation, and 0 matches any. All members share {@code
-     * runOfBallot}, which maps each ballot to the run of the member that used it. A run lasts from a start to the next
-     * crash.
+     * runOfBallot}, which maps each ballot to the run that used it. A run is one member's life from a start to a crash.
      */
     public MemberChecker(
         final int memberId,
@@ -181,9 +180,7 @@ public final class MemberChecker
         Violation.check(!chosen.names(memberId, digest), "I17", "stops though it is a member", memberId);
     }
 
-    /**
-     * Called when the member sends a prepare or an accept, or leads. Its own promise for the ballot must be durable.
-     */
+    /** Called when the member leads, or sends a prepare or an accept. Its promise for the ballot must be durable. */
     public void usesBallot(final long ballot)
     {
         Violation.check(mirror.promisedBallot() >= ballot, "I6", "a ballot used before its own promise is durable",

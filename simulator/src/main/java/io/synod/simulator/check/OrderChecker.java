@@ -91,9 +91,7 @@ public final class OrderChecker
         }
     }
 
-    /**
-     * Copies the decided records of another log, in preparation for a {@link #restore}. The other log is not affected.
-     */
+    /** Copies the decided records of another log, in preparation for a {@link #restore}. */
     public void copy(final OrderChecker other)
     {
         decided.addAll(other.decided);
@@ -165,10 +163,7 @@ public final class OrderChecker
         return positions;
     }
 
-    /**
-     * Checks that all members have the same session digest at {@code slot}. Returns whether this member is the first to
-     * report one.
-     */
+    /** Checks that all members have the same session digest at a slot. Returns true for the first to report one. */
     public boolean onDigest(final int memberId, final long slot, final long digest)
     {
         final Long before = digests.putIfAbsent(slot, digest);

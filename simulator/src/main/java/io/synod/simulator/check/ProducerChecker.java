@@ -179,10 +179,7 @@ public final class ProducerChecker
         Violation.check(isFenced, "I22", "a producer is fenced, but nobody has replaced it", instance, epoch);
     }
 
-    /**
-     * Called when the log reports that it does not know a producer's numbers. Checks that the name has expired at some
-     * point.
-     */
+    /** Called when the log reports that it has forgotten a producer. Checks that the name expired at some point. */
     public void onForgotten(final String name)
     {
         Violation.check(names.get(name).hasEverExpired, "I22", "a name is forgotten before it expires");

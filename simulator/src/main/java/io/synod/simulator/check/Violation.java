@@ -8,9 +8,7 @@ public final class Violation extends RuntimeException
 
     private final String invariant;
 
-    /**
-     * Creates a violation. {@code invariant} is a name from section 9 of {@code docs/internals/protocol-invariants.md}.
-     */
+    /** {@code invariant} is a name from section 9 of {@code docs/internals/protocol-invariants.md}. */
     public Violation(final String invariant, final String message)
     {
         super(invariant + ": " + message);
