@@ -13,8 +13,8 @@ import picocli.CommandLine.Unmatched;
 import io.synod.protocol.ConfigException;
 
 /**
- * A placeholder for a command that is not in synod.jar. A gateway is an example, because its libraries are several
- * times larger than that jar. The {@code synod} script runs the real command instead. Without the script, this
+ * A placeholder for a command that is not in synod.jar. For example, gateways are left out, because their libraries are
+ * several times larger than that jar. The {@code synod} script runs the real command instead. Without the script, this
  * placeholder runs, and reports how to start the real command.
  */
 @Command

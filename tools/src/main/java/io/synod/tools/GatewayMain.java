@@ -33,7 +33,7 @@ public final class GatewayMain
             return;
         }
         final String[] rest = withoutName(name, args);
-        // Only a server survives SIGHUP. Subcommands such as import exit when their terminal is closed.
+        // Only the server should survive SIGHUP. Subcommands such as import must exit when their terminal is closed.
         if (rest.length == 0 || rest[0].startsWith("-"))
         {
             Hangup.defer();

@@ -55,7 +55,7 @@ abstract class JournalTool extends ToolCommand
         }
     }
 
-    /** Prints the damage in a journal that was scanned to its end, if there is any. Returns the exit code. */
+    /** Prints any damage that a complete scan of the journal has found. Returns the exit code. */
     static int printVerdict(final JournalInspection journal, final PrintWriter out)
     {
         int exitCode = Exit.OK;

@@ -30,9 +30,7 @@ import io.synod.tools.bank.TransactionSeeds;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.nodes.NodeSeeds;
 
-/**
- * Runs simulated clusters in virtual time, and checks the protocol's invariants. A seed determines each run's faults.
- */
+/** Simulates clusters in virtual time, and checks the protocol's invariants. A seed determines a run's faults. */
 @Command(
     name = "simulate",
     description = {

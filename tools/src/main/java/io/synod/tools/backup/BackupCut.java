@@ -29,9 +29,7 @@ record BackupCut(Map<Integer, Long> ends, String failure)
 {
     static final BackupCut UNNEEDED = new BackupCut(Map.of(), null);
 
-    /**
-     * Takes a {@link ConsistentCut} of the logs, which must all have leaders. No cut is needed if none sends messages.
-     */
+    /** Takes a {@link ConsistentCut} of the logs, unless none sends messages. They must all have leaders. */
     static BackupCut take(final List<SourceLog> logs, final long timeoutNs) throws IOException, InterruptedException
     {
         final List<FutureLog> senders =

@@ -53,9 +53,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         CONSISTENT,
         /** There is no consistent cut, so a transaction may be partly applied, and a message lost or repeated. */
         NONE,
-        /**
-         * There is no consistent cut, because {@code synod recover} wrote the backup. It has reported the consequences.
-         */
+        /** {@code synod recover} wrote the backup without a consistent cut, and has reported the consequences. */
         RECOVERED
     }
 
@@ -95,7 +93,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
     }
 
-    /** Whether no log is missing and there is a cut. Restoring an incomplete backup needs the operator's consent. */
+    /** Whether no log is missing and the cut is not {@code NONE}. If not, a restore needs the operator's consent. */
     public boolean isComplete()
     {
         return missing.isEmpty() && cut != Cut.NONE;

@@ -115,8 +115,8 @@ final class ClusterBackup implements AutoCloseable
         }
         for (int i = 0; i < logs.size(); i++)
         {
-            // Refresh the log's end, so that the copy reaches the cut. It must also reach any position in this log,
-            // such as a consumer offset, that is stored in a log that was already copied.
+            // Refresh the log's end, so that the copy reaches the cut. A log that was already copied may store a
+            // position in this log, such as a consumer offset. The copy must reach that position too.
             copy(logs.get(i), survey.refresh(logs.get(i), logs.subList(i + 1, logs.size())), output);
         }
         if (copied.isEmpty())
@@ -234,7 +234,7 @@ final class ClusterBackup implements AutoCloseable
             log.id(), isAtCut ? end : Restore.ALL, copy.summary().digest(), log.name(), log.options()));
     }
 
-    /** Lists a log that was not copied as missing, unless it was dropped and exchanges no messages with other logs. */
+    /** Reports an uncopied log as missing, unless it was dropped and exchanges no messages with other logs. */
     private void onNotCopied(final SourceLog log, final String refusal) throws IOException, InterruptedException
     {
         if (log.id() != 0 && !SourceLog.exchangesMessages(log.options()) && survey.refresh(log, List.of()).isDropped())

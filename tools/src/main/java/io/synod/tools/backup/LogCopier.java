@@ -20,7 +20,7 @@ import io.synod.protocol.MemberSet;
  */
 record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
 {
-    /** How often each member is asked. At first it may be busy, or may truncate its log just as the copy begins. */
+    /** How many times each member is asked. The first time, it may be busy or may just be truncating its log. */
     private static final int ROUNDS = 2;
 
     /**

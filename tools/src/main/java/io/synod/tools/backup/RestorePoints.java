@@ -42,9 +42,7 @@ public record RestorePoints(StoredBackup backup)
         }
     }
 
-    /**
-     * The last command that a restore can keep. The log's file may also contain commands from after the consistent cut.
-     */
+    /** The last command that a restore can keep. The log's file may continue beyond the consistent cut. */
     private long last(final BackupSet.Log log) throws IOException
     {
         return Math.min(log.through(), backup.verify(log).lastSequence());

@@ -72,10 +72,7 @@ record SourceLog(
         return id == 0 || options.machine().isPresent();
     }
 
-    /**
-     * Reads the last sequence, linearizably. The result is empty if {@code isOver} becomes true before a leader
-     * responds.
-     */
+    /** Reads the last sequence linearizably; empty if {@code isOver} becomes true before a leader responds. */
     CompletableFuture<OptionalLong> end(final BooleanSupplier isOver)
     {
         final AtomicLong next = new AtomicLong();

@@ -24,7 +24,7 @@ import io.synod.transactions.TransactionOutcome;
  */
 final class BankSimulation
 {
-    /** The number of extra keys with large values, which make a partition split need several messages. */
+    /** The number of extra keys with large values. With them, splitting a partition takes several messages. */
     private static final int BALLAST_KEYS = 4;
     private static final int BALLAST_LENGTH = 33 << 10;
 
@@ -33,8 +33,8 @@ final class BankSimulation
     private final int ballastLength;
 
     /**
-     * Creates the workload. If the simulation includes consensus, the ballast keys get short values, because long
-     * commands would make the journals too large to be truncated.
+     * Creates the workload. If the simulation includes consensus, the ballast keys get short values. Long commands
+     * would make the simulator use large journals, which a run would not get to truncate.
      */
     BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
@@ -72,8 +72,8 @@ final class BankSimulation
     }
 
     /**
-     * Adds up the accounts in a transaction that throws if the total is wrong. The store may report that exception only
-     * if the reads were consistent.
+     * Adds up the accounts in a transaction that throws if the total is wrong. The store must not pass that exception
+     * on if the transaction's reads were inconsistent.
      */
     private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
     {

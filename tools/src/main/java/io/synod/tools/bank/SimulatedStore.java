@@ -71,9 +71,7 @@ final class SimulatedStore
             CompletableFuture.completedFuture(TransactionOutcome.ABORTED) : CompletableFuture.failedFuture(cause);
     }
 
-    /**
-     * Whether the failure reports a missing partition. A restore drops the partitions that are newer than the backup.
-     */
+    /** Whether the failure reports a missing partition. A restore drops partitions newer than the backup. */
     static boolean isDropped(final Throwable thrown)
     {
         return Causes.hasReason(thrown, Reason.NO_SUCH_LOG);

@@ -41,9 +41,7 @@ public final class SnapshotSeeds
         return run(seed, null);
     }
 
-    /**
-     * Runs one seed. Every fourth seed also simulates consensus. The trace goes to {@code lines}, unless that is null.
-     */
+    /** Runs one seed. Every fourth seed also simulates consensus. A non-null {@code lines} gets the trace. */
     public static TransactionSeeds.Result run(final long seed, final Consumer<String> lines)
     {
         final LogsSimulation simulation = seed % 4 == 0 ? simulation() : simulation().withoutConsensus();
@@ -101,9 +99,7 @@ public final class SnapshotSeeds
         return host.shared(AtomicLong.class, AtomicLong::new);
     }
 
-    /**
-     * Checks a snapshot. Tolerates timeouts, and also a truncated history, which can follow a clock jump or a restart.
-     */
+    /** Checks a snapshot. Tolerates timeouts, and the truncated history that can follow a clock jump or restart. */
     private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
     {
         final long least = acknowledged(host).get();

@@ -41,7 +41,7 @@ public final class CommandText
         }
     }
 
-    /** Replaces each byte that cannot be printed by {@code \xNN}, and doubles each backslash. */
+    /** Replaces each unprintable byte with {@code \xNN}, and doubles each backslash. */
     public static String escaped(final byte... bytes)
     {
         final String text = textOf(bytes);

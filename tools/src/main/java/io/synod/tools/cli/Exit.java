@@ -22,8 +22,8 @@ public final class Exit
     public static final int INCOMPLETE = 5;
 
     /**
-     * The member may start at a later attempt: its address or directory is in use, or a host name does not resolve yet.
-     * Used only with {@code --service}. systemd and sendmail call this code {@code TEMPFAIL}.
+     * The member cannot start, but a later attempt may succeed. Its address or directory is in use, or a host name does
+     * not resolve yet. Used only with {@code --service}. systemd and sendmail call this code {@code TEMPFAIL}.
      */
     public static final int LATER = 75;
 

@@ -19,7 +19,7 @@ public final class LineFeed
 
     /**
      * The lines that wait to be polled; guarded by {@code this}. The queue holds at most {@link #MAX_LINES} lines and
-     * {@link #MAX_BYTES} bytes. A longer line is accepted only into an empty queue.
+     * {@link #MAX_BYTES} bytes. A line above that size is accepted only into an empty queue.
      */
     private final Queue<byte[]> lines = new ArrayDeque<>();
     private long bytes;

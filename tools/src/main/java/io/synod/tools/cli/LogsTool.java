@@ -31,9 +31,7 @@ public abstract class LogsTool extends ClientCommand
 
     private SynodClient connected;
 
-    /**
-     * Runs the command, and returns its exit code. An {@link IllegalArgumentException} is reported as a usage error.
-     */
+    /** Runs the command, and returns its exit code. An {@link IllegalArgumentException} is a usage error. */
     public abstract int run(NamedLogs logs) throws InterruptedException;
 
     @Override

@@ -24,8 +24,8 @@ import io.synod.protocol.ConfigException;
 public final class Mistakes implements IExecutionExceptionHandler, IParameterExceptionHandler
 {
     /**
-     * Runs a command. Also turns an Error into an exit code: picocli would rethrow it, and threads that the command has
-     * started would then keep the process alive.
+     * Runs a command. Also turns an {@link Error} into an exit code. Otherwise picocli would rethrow it, and threads
+     * that the command has started would then keep the process alive.
      */
     public static int execute(final CommandLine commandLine, final String... args)
     {
@@ -119,9 +119,9 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * Stops a member when its process is asked to exit, by calling {@code stop}, which returns the exit code. If {@code
-     * stop} throws, this prints a one-line error. That happens if the journal cannot be synced, because the directory
-     * was deleted or the disk has failed.
+     * Calls {@code stop} to stop a member whose process is exiting, and returns its exit code. If {@code stop} throws,
+     * this prints a one-line error. That happens if the journal cannot be synced, because the directory was deleted or
+     * the disk has failed.
      */
     public static int stop(final IntSupplier stop, final CommandLine commandLine)
     {
@@ -151,9 +151,7 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
             (cause == null || cause.getMessage() == null ? "" : ": " + cause.getMessage());
     }
 
-    /**
-     * Describes an error, ignoring its cause. If the exception's message is only a file name, this adds an explanation.
-     */
+    /** Describes an error without its cause. Adds an explanation if the message is only a file name. */
     public static String describe(final IOException problem)
     {
         if (problem instanceof AccessDeniedException)

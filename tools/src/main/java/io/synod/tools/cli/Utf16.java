@@ -38,8 +38,8 @@ final class Utf16
         {
             return next == 0 && isText(line, false);
         }
-        // The byte after the LF, which is zero in UTF-16LE, is unknown. So rely on Latin text, in which every second
-        // byte is zero.
+        // UTF-16LE would have a zero after the LF, but that byte has not arrived. So recognize only Latin text, in
+        // which every second byte is zero.
         return line.length >= 4 && (isLatin(line, false) || (!hasLineFeed && isLatin(line, true)));
     }
 

@@ -27,7 +27,7 @@ import io.synod.tools.cli.ToolCommand;
 /**
  * The base of {@code synod etcd} and {@code synod zookeeper}, with the flags that they share. Each runs its gateway in
  * a {@link Server}, in one of three modes. The gateway runs next to a member in the same process, or as a client of
- * remote members. If no cluster is specified, it runs on a temporary single-member cluster.
+ * remote members. If no cluster is specified, it runs on a single-member <em>trial</em> cluster.
  * <p>
  * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
  */
@@ -108,9 +108,7 @@ public abstract class GatewayCommand extends ToolCommand implements ServiceComma
         out().println(name() + ": " + line);
     }
 
-    /**
-     * Chooses among the three modes (member, client, single-member trial cluster), and prints the command's messages.
-     */
+    /** Chooses the mode (member, client or single-member trial cluster), and prints the command's messages. */
     private final class GatewayFront implements Server.Front
     {
         private volatile Path temporary;

@@ -49,9 +49,7 @@ public final class GatewayFlags
         return with(values, GatewayOptions.ETCD_CORS, "--cors", origins);
     }
 
-    /**
-     * Overrides an option with a flag's value. Changes nothing if the value is null, because the flag was not given.
-     */
+    /** Overrides an option with a flag's value. Null means that the flag was not given, and changes nothing. */
     public static <T> OptionValues with(
         final OptionValues values, final io.synod.options.Option<T> option, final String flag, final T value)
     {

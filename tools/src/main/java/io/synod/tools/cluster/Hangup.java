@@ -12,8 +12,8 @@ import io.synod.support.Daemon;
  * the JVM would exit.
  * <p>
  * SIGHUP still kills a JVM that has not installed the handler yet. The systemd unit {@code synod.service} therefore
- * delays reloads until the thread {@value #THREAD} exists. The launcher script cannot simply ignore the signal, because
- * the JVM refuses to handle a signal that was ignored when it started.
+ * delays reloads until the thread {@value #THREAD} exists. The launcher script cannot close this gap by ignoring the
+ * signal, because the JVM refuses to handle a signal that was ignored when it started.
  */
 public final class Hangup
 {

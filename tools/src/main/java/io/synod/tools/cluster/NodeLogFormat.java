@@ -24,10 +24,7 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private static final DateTimeFormatter TIME =
         DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /**
-     * The node's logger. This field keeps it reachable, or the JDK could garbage-collect the logger, and its filter
-     * with it.
-     */
+    /** Keeps the node's logger reachable. Otherwise it could be garbage-collected, along with its filter. */
     private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
     /**
@@ -39,9 +36,7 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
         NODE_LOGGER.setFilter(this::print);
     }
 
-    /**
-     * Prints a message from the server command rather than from the node. The {@code logLevel} option does not apply.
-     */
+    /** Prints a message from the server command, not the node. The {@code logLevel} option does not apply. */
     void info(final String text)
     {
         print(clock.instant(), Level.INFO, subject + ": " + text);

@@ -48,9 +48,7 @@ final class Server
             log.printListening(kind, endpoint);
         }
 
-        /**
-         * Whether the member is a single-member cluster for trying out a gateway. Its startup line is then not logged.
-         */
+        /** Whether this is a single-member cluster for trying out a gateway. It logs no startup line. */
         default boolean isTrial()
         {
             return false;
@@ -193,8 +191,7 @@ final class Server
         }
         catch (final ConfigException ex)
         {
-            // The check also fails if the server is stopping or the member has failed. That cause is then reported
-            // instead.
+            // If the check failed because of a shutdown or a member's fault, that cause is reported instead.
             if (!isStopping && fault() == null)
             {
                 throw ex;

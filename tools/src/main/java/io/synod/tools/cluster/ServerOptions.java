@@ -69,8 +69,8 @@ public record ServerOptions(
         }
         catch (final ConfigException tooLong)
         {
-            // The higher limits may conflict with another option, so load the options without them. An error with any
-            // other cause is thrown again.
+            // The higher limits may conflict with another option, so load the options without them. If the error had
+            // another cause, this load throws it again.
             final NodeSetup setup = NodeSetup.load(member);
             return new ServerOptions(setup, null, gateways, kinds, member.containsKey(COMMAND_LENGTH) ? null :
                 "requests to the gateways are limited to " + setup.config().limits().maxCommandLength() + " bytes " +
@@ -104,9 +104,7 @@ public record ServerOptions(
         return OptionValues.parse(GatewayOptions.takeFrom(properties), GatewayOptions.all());
     }
 
-    /**
-     * Rejects unknown options. The member would reject them too, but its suggestions would omit the gateways' options.
-     */
+    /** Rejects unknown options. The member would too, but it would not suggest the gateways' options. */
     private static void rejectUnknown(final Properties given)
     {
         final List<String> known = new ArrayList<>(NodeSetup.optionNames());

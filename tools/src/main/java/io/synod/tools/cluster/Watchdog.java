@@ -28,7 +28,7 @@ public final class Watchdog
         watch(fault, GRACE_NS, () -> Runtime.getRuntime().halt(Exit.FAULT));
     }
 
-    /** Waits for a fault, and halts after the grace period. The thread allocates nothing, and depends on no other. */
+    /** Waits for a fault, and halts after the grace period. The thread allocates nothing, and needs no other thread. */
     static void watch(final Supplier<Throwable> fault, final long graceNs, final Runnable halt)
     {
         Daemon.start("synod-watchdog", () ->

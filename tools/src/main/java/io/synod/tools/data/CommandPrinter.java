@@ -18,10 +18,7 @@ interface CommandPrinter extends CommandHandler
                 CommandText.escaped(CommandText.bytes(buffer, offset, length)));
     }
 
-    /**
-     * Prints one JSON object per line. A command that is not UTF-8 gets the field {@code base64} instead of {@code
-     * text}.
-     */
+    /** Prints one JSON object per line. A non-UTF-8 command has the field {@code base64}, not {@code text}. */
     static CommandPrinter json(final PrintWriter out)
     {
         final JsonLines lines = new JsonLines(out);

@@ -96,8 +96,7 @@ public final class SubscriptionsCommand extends ClientCommand
             }
             if (isAction("remove", 1) && !KeyFile.partyOf(config.transport().keys()).mayReadLog())
             {
-                // Remove the name without checking that it exists, because these credentials may not list
-                // subscriptions.
+                // These credentials lack the right to list subscriptions, so skip the check that the name exists.
                 return remove(admin, arguments.get(1));
             }
             final List<NamedPosition> all;

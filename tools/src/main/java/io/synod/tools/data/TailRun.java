@@ -44,8 +44,8 @@ final class TailRun
     private final long timeoutNs;
     private final boolean isFollowing;
     /**
-     * The number of commands printed. The result of a poll cannot be used instead. If the log is an atomic appender's
-     * target, that result also counts the duplicates that were skipped.
+     * The number of commands printed. The count that {@code poll} returns can be higher. On an atomic appender's target
+     * log, it includes the skipped duplicates.
      */
     private long printed;
 

@@ -106,9 +106,7 @@ final class BankDemo
         clients.forEach(BankClient::start);
     }
 
-    /**
-     * Spreads the events (kills, restarts and a split) over the run. After each one, every client must commit again.
-     */
+    /** Spreads the events (kills, restarts and a split) over the run. Every client must commit after each. */
     private void work() throws InterruptedException, ExecutionException, TimeoutException
     {
         final List<Event> events = !plan.isKillWanted ? List.of(this::split) : List.of(

@@ -166,7 +166,7 @@ record Demo(DemoCluster cluster, DemoPlan plan, DemoScreen screen)
         }
     }
 
-    /** Checks that all members have the same log, and that it has each acknowledged command once, at its sequence. */
+    /** Checks that all members have the same log, with each acknowledged command once, at its reported sequence. */
     private void verify(final Load load)
     {
         final Ledger ledger = load.ledger;

@@ -24,10 +24,7 @@ final class DemoCluster implements AutoCloseable
     final List<String> options = new ArrayList<>();
     final ClusterLauncher<DemoMember> launcher;
 
-    /**
-     * Chooses ports and creates the data directory, but starts no process. If {@code given} is null, the directory is a
-     * temporary one.
-     */
+    /** Chooses ports and creates the directory (a temporary one if {@code given} is null). Starts no process. */
     DemoCluster(final int count, final Path given)
     {
         members = FreePorts.members(count);

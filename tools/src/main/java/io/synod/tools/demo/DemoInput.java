@@ -5,10 +5,7 @@ import java.nio.charset.StandardCharsets;
 
 import io.synod.tools.cli.LineFeed;
 
-/**
- * Supplies the demo's commands. They are the lines piped to standard input, or generated commands until the first line
- * arrives. Not thread-safe.
- */
+/** Supplies the demo's commands: generated ones until a line is piped in, then those lines. Not thread-safe. */
 final class DemoInput
 {
     private static final int ACCOUNTS = 100;
@@ -51,7 +48,7 @@ final class DemoInput
         return !isGenerating;
     }
 
-    /** Whether piped lines are still waiting, or more may follow those already taken. */
+    /** Whether piped lines are waiting, or the demo uses piped lines and their input has not ended. */
     boolean isMoreToCome()
     {
         return lines.waiting() > 0 || isPiped() && !lines.isEnded();

@@ -63,10 +63,7 @@ final class DemoPlan
         }
     }
 
-    /**
-     * Chooses the source of commands. Call it once the members are up, because the first piped lines have arrived by
-     * then.
-     */
+    /** Chooses the source of commands. Call it after the members start, to give piped lines time to arrive. */
     DemoInput source()
     {
         isPiped = lines != null && lines.waiting() > 0;

@@ -9,10 +9,7 @@ import java.util.regex.Pattern;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Orders;
 
-/**
- * Adds a partition to the orders topic, with or without running clients. No consumer may skip the new partition's first
- * records.
- */
+/** Adds a partition to the orders topic, with or without running clients. No consumer may skip its records. */
 final class AddPartitions implements Procedure
 {
     /** The limit of partitions. Each check waits for a record in every partition, so more would slow the run down. */

@@ -13,8 +13,7 @@ final class DropPart implements Procedure
         final String partition = Orders.logOf(rig.random().nextInt(AddPartitions.partitionsOfOrders(rig)));
         rig.drop("log", partition);
         rig.expectUnhealthySoon(partition + " is missing");
-        // Run "topic create" again, as a deployment script would. Whether it succeeds or not, no consumer may skip a
-        // record.
+        // Repeat "topic create", as a deployment script would. Whatever the result, no consumer may skip a record.
         rig.cluster().synod(Orders.CREATE);
     }
 }

@@ -29,9 +29,6 @@ public interface Procedure
         return getClass().getSimpleName().replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Runs on a healthy cluster of three members. Must leave three members running, but need not wait until they are
-     * healthy.
-     */
+    /** Runs on a healthy cluster of three members. Must leave three running, but not necessarily healthy yet. */
     void apply(Rig rig) throws Exception;
 }

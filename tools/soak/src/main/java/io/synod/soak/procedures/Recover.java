@@ -15,9 +15,7 @@ import io.synod.soak.rig.Rig;
  */
 final class Recover implements Procedure
 {
-    /**
-     * How far the survivor may lag. No record that was confirmed more than this long before the failure may be lost.
-     */
+    /** How far the survivor may lag. Only records confirmed within this time before the failure may be lost. */
     private static final int MAX_LAG_SECONDS = 10;
     private static final int INCOMPLETE = 5;
 

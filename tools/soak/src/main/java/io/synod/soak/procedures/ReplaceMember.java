@@ -51,8 +51,8 @@ final class ReplaceMember implements Procedure
     }
 
     /**
-     * Waits up to 10 seconds for the member to report that it is ready. Polls often, to see the member's state at the
-     * moment when Kubernetes would evict the next pod.
+     * Waits up to 10 seconds for the member to report that it is ready. Polls often, so that the caller sees the member
+     * just as it becomes ready. That is when Kubernetes would evict the next pod.
      */
     private static boolean becomesReady(final Member member) throws InterruptedException
     {

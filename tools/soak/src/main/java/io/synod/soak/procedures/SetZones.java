@@ -52,7 +52,7 @@ final class SetZones implements Procedure
         }
     }
 
-    /** Returns a problem if a log is on both members, which share a zone, or if no log is on the added member yet. */
+    /** Returns a problem if the added member has no log yet, or shares one with the old member of the same zone. */
     private static List<String> crowdedLogs(final Rig rig, final Member old, final Member added) throws IOException
     {
         final String logs = rig.synod("log list --json");

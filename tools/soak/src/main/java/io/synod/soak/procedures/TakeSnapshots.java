@@ -4,10 +4,7 @@ package io.synod.soak.procedures;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
-/**
- * Makes the members reload their options, and takes snapshots, so that later restarts, moves and backups begin with a
- * snapshot.
- */
+/** Reloads the members' options, and takes snapshots for later restarts, moves and backups to start from. */
 final class TakeSnapshots implements Procedure
 {
     @Override

@@ -32,9 +32,8 @@ public final class Checker
     /** The recovery steps that the current check has printed, so that none is printed twice. */
     private final Set<String> printed = new HashSet<>();
     /**
-     * The number of drops and restores up to the end of the check before the previous one. Only a later drop or restore
-     * excuses a stopped client. The window spans two checks, because a client may notice a loss only after a lease has
-     * expired.
+     * The count of drops and restores as of two checks ago. A stopped client is excused only if the count has grown
+     * since. One check is not enough, because a client may notice a loss only after a lease has expired.
      */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;

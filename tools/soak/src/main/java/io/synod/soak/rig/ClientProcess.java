@@ -22,10 +22,7 @@ import io.synod.testkit.JavaProcess;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * One process of the {@link Application}. This class sends it orders, and passes the events that it reports to the
- * ledger.
- */
+/** One process of the {@link Application}. Sends it orders, and passes its reported events to the ledger. */
 public final class ClientProcess extends JavaProcess
 {
     private static final long TIMEOUT_SECONDS = 300;
@@ -85,7 +82,7 @@ public final class ClientProcess extends JavaProcess
             {
                 final String[] fields = line.split("\t", -1);
                 final Event event = Event.valueOf(fields[0]);
-                // Omit the record ids that an audit found. Every audit lists all records, so the file would grow
+                // Omit the ids that an audit found. Every audit lists all records, so the file would grow
                 // quadratically.
                 out.write((event == Event.FOUND ? line.substring(0, line.lastIndexOf('\t')) : line) + "\n");
                 out.flush();

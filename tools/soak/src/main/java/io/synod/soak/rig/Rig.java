@@ -179,7 +179,7 @@ public final class Rig
         clients = startClients();
     }
 
-    /** Notes the upgrade. From its next restart on, the application has credentials that the last release rejects. */
+    /** Notes the upgrade. From its next restart, the application uses credentials that only upgraded members accept. */
     public void onMembersUpgraded()
     {
         areMembersUpgraded = true;
@@ -272,10 +272,7 @@ public final class Rig
         losses++;
     }
 
-    /**
-     * Recovers a log whose surviving replica has every acknowledged record. Clients may stop, but no record may be
-     * lost.
-     */
+    /** Recovers a log from a replica that has every acknowledged record. Clients may stop, but lose no record. */
     public void recoverLog(final String name) throws IOException
     {
         shell.print("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
@@ -334,10 +331,7 @@ public final class Rig
         });
     }
 
-    /**
-     * Records a violation if {@code synod doctor} reports a healthy cluster. Use it after a fault that is visible at
-     * once.
-     */
+    /** Records a violation if {@code synod doctor} finds no problem. For faults that are visible at once. */
     public void expectUnhealthy(final String fault) throws IOException, InterruptedException
     {
         expectUnhealthy(fault, Duration.ZERO);

@@ -111,7 +111,7 @@ public final class Application
         }
     }
 
-    /** Returns a setting. Its name is instance, members, etcd, zookeeper, kafka, postgres, mariadb or released. */
+    /** Returns one of the settings instance, members, etcd, zookeeper, kafka, postgres, mariadb and released. */
     static String setting(final String name)
     {
         return Objects.requireNonNull(System.getProperty("soak." + name), name);
@@ -153,8 +153,7 @@ public final class Application
 
     private static SynodClient connect(final Grant grant, final String members)
     {
-        // Retry less often than by default. On a slow machine, so many clients would otherwise starve the members of
-        // CPU.
+        // Retry less often than by default, or the many clients would starve the members of CPU on a slow machine.
         return SynodClient.builder(members).keys(Path.of(grant.file())).option("times.connectInterval", "500ms")
             .option("times.keepAliveInterval", "1s").option("times.retryInterval", "2s")
             .option("times.memberTimeout", "5s").connect();

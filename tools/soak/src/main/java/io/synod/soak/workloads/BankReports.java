@@ -57,10 +57,7 @@ public final class BankReports implements Workload
         });
     }
 
-    /**
-     * Makes one transfer. Also deletes some receipts of the paying account and writes them again, which must not lose
-     * any.
-     */
+    /** Makes one transfer. Also deletes and rewrites some receipts of the paying account; none may be lost. */
     private static String transfer(final Transaction tx, final String from, final String to, final String id)
     {
         final KeyRange range = KeyRange.prefix(from + "/");

@@ -17,8 +17,8 @@ import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
 /**
- * Copies each order into another topic exactly once, with {@code Topic.transform}. This workload does not run with the
- * jars of the last release.
+ * Copies each order into another topic exactly once, with {@code Topic.transform}. This workload is skipped while the
+ * application uses the jars of the last release.
  */
 final class Copies implements Workload
 {

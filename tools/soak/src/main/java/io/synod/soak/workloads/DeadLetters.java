@@ -39,9 +39,9 @@ final class DeadLetters implements Workload
         }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
-            // The first listener confines a failure to its partition, where only the message is available. After an
-            // unexpected failure, a second listener therefore runs that stops as a whole, so that its exception reaches
-            // the operator.
+            // In the first listener, a failure stops only its partition and yields a message, but no exception. After
+            // an unexpected failure, run a second listener that stops entirely, so that the operator sees the
+            // exception.
             for (final boolean isConfined : List.of(true, false))
             {
                 new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)

@@ -30,9 +30,7 @@ final class Imports implements Workload
     private static final Grant GRANT = new Grant(LOG, "--may append --logs " + LOG);
     /** Precedes the id in the first command of a pair. */
     private static final String FIRST = "first:";
-    /**
-     * Precedes the id in a single command, which is appended while the client or a member does not support producers.
-     */
+    /** Precedes the id in an unpaired command, used while the client or a member does not support producers. */
     private static final String ALONE = "alone:";
     private static final int PAIRS_PER_EPOCH = 20;
     private static final int RESENT = 6;
@@ -66,12 +64,10 @@ final class Imports implements Workload
         });
     }
 
-    /** One opening of the producer. It is a separate class, because the last release has no producers. */
+    /** One opening of the producer. A separate class, so that it is not loaded with the last release's jars. */
     private static final class Epoch
     {
-        /**
-         * Opens the producer, appends pairs and closes it. Returns false if a member is too old to support producers.
-         */
+        /** Opens the producer, appends pairs and closes it. Returns false if a member is too old for producers. */
         static boolean tryRun(final Application application, final OrderedLog log) throws Exception
         {
             try (LogProducer producer = log.openProducer(LOG).get())

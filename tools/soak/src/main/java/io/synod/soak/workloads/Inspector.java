@@ -34,14 +34,14 @@ final class Inspector
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
     /**
-     * For each paused partition, the thread that paused it, which must get no further record from it. Another thread
-     * that has lost its lease on the partition may still get one record.
+     * The thread that paused each partition. That thread must get no further record from the partition. Another thread,
+     * which has lost its lease on the partition, may still get one record.
      */
     private final Map<Integer, Thread> pausedBy = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();
     private TopicListener listener;
 
-    /** A deliberate failure. It has no stack trace, which would fill the log and the topic. */
+    /** A deliberate failure. It has no stack trace, which would fill the log file and the dead-letter topic. */
     private static final class BadOrder extends RuntimeException
     {
         private static final long serialVersionUID = 1;

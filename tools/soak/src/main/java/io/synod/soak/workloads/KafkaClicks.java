@@ -24,8 +24,8 @@ import io.synod.transport.keys.SaslLogin;
 
 /**
  * Runs an idempotent Kafka producer, and two Kafka consumers in a group. As the manual requires, these clients are
- * replaced after a restore and when their password has been retired. This workload does not run with the jars of the
- * last release.
+ * replaced after a restore and when their password has been retired. This workload is skipped while the application
+ * uses the jars of the last release.
  */
 final class KafkaClicks implements Workload
 {

@@ -16,10 +16,7 @@ import io.synod.node.SynodClient;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/**
- * Appends to the main log, and reads it through a named subscription. The reader skips other commands, such as the
- * gateways', which share this log.
- */
+/** Appends to the main log, and reads it through a named subscription that skips others' commands. */
 final class MainLog implements Workload
 {
     private static final String STREAM = "main";

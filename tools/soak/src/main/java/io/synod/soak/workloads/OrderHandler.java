@@ -21,8 +21,8 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.TopicRecord;
 
 /**
- * Consumes the orders topic, and handles each order exactly once. To do so, it stores its position in a partition
- * atomically with the results of the orders up to that position.
+ * Consumes the orders topic, and handles each order exactly once. To do so, it stores the results together with its
+ * position in the orders' partition, in one atomic write.
  *
  * @param <P> the type of a stored position.
  */
@@ -69,8 +69,8 @@ final class OrderHandler<P>
     }
 
     /**
-     * Consumes the orders until a record cannot be handled. The caller must be the task that is named after the group.
-     * That task then starts again at the stored positions.
+     * Consumes the orders until the writer finds an unexpected stored position. The calling task then starts again at
+     * the stored positions. That task must be named after the group.
      */
     void consume(final Application application, final String group) throws Exception
     {

@@ -72,8 +72,7 @@ public final class Orders implements Workload
                 final EncodedRecord record = producer.encode(id, id, Map.of());
                 Application.write(TOPIC, id, logOf(record.partition()), () ->
                 {
-                    // The ledger has noted the partition, so the record must go there even if partitions were added
-                    // since.
+                    // The record must go to the partition that the ledger has noted, even if more were added since.
                     final Future<?> sent = topic.partitionOf(id.getBytes(UTF_8)) == record.partition() ?
                         producer.send(id, id) : topic.partitionLog(record.partition()).append(record.command());
                     Application.await(sent);

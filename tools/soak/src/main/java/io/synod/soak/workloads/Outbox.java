@@ -17,8 +17,8 @@ import io.synod.topics.Topic;
 
 /**
  * Runs a numbered producer that repeatedly simulates a crash. The producer closes with a record in flight, is opened
- * again under the same name, and resends its last records. This workload does not run with the jars of the last
- * release.
+ * again under the same name, and resends its last records. This workload is skipped while the application uses the jars
+ * of the last release.
  */
 final class Outbox implements Workload
 {
@@ -66,8 +66,8 @@ final class Outbox implements Workload
         }
 
         /**
-         * Sends records until a permanent failure, such as a restore. The next call starts with nothing to resend,
-         * because the ledger expects lost records to stay lost.
+         * Sends records until a permanent error, such as the one that follows a restore from a backup. The next call
+         * starts with nothing to resend, because the ledger expects lost records to stay lost.
          */
         void run() throws Exception
         {

@@ -20,7 +20,7 @@ import io.synod.SynodException;
 /**
  * Runs a writer or a consumer on a dedicated thread. The task's body opens the clients that it needs, and uses them
  * until they fail. After a transient failure, the body runs again. After a permanent failure, the task reports the
- * error, and first waits until the operator has followed the error's advice.
+ * error, and runs the body again only after the operator has followed the error's advice.
  */
 final class Task implements Runnable
 {

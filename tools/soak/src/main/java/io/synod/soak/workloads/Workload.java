@@ -38,9 +38,7 @@ public interface Workload
     /** Registers the workload's consumers with the ledger, and starts its tasks. */
     void start(Application application) throws Exception;
 
-    /**
-     * Prepares the workload's clients as the manual requires after a restore. Called before the members start again.
-     */
+    /** Does what the manual requires of clients after a restore. Called before the members start again. */
     default void onRestored()
     {
         // Native clients notice a restore automatically.

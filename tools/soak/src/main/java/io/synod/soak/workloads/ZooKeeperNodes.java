@@ -99,8 +99,8 @@ final class ZooKeeperNodes implements Workload
         final List<String> ids = new ArrayList<>();
         inSession((session, events) ->
         {
-            // Wait until the client is connected. No gateway listens at one of the addresses, and a request would fail
-            // if the client tried that address first.
+            // Wait until the client is connected. One of the addresses is a spare without a gateway, and a request
+            // would fail if the client tried that address first.
             if (events.poll(SESSION_MS, TimeUnit.MILLISECONDS) == null)
             {
                 throw new TimeoutException("no ZooKeeper gateway accepts a session");
