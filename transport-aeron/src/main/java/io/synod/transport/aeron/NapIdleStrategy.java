@@ -50,9 +50,8 @@ public final class NapIdleStrategy implements IdleStrategy
     private long activeNs;
 
     /**
-     * Creates a strategy for one thread, which other threads wake through its sleeper. The first sleep lasts at most a
-     * millisecond, and each further sleep doubles up to {@code maxSleepNs}. That limit bounds how late the thread
-     * notices a deadline.
+     * Creates a strategy for one thread, which other threads wake through its sleeper. The sleep timeout starts at a
+     * millisecond, and doubles up to {@code maxSleepNs}. That limit bounds how late the thread notices a deadline.
      */
     public NapIdleStrategy(final Sleeper sleeper, final long maxSleepNs)
     {

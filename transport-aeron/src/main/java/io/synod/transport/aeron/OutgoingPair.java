@@ -24,10 +24,7 @@ final class OutgoingPair implements AutoCloseable
     /** After this much silence, a receiver that is not stalled has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
-    /**
-     * How long a distant path keeps using the long terms after it last needed them. Switching streams costs a round
-     * trip.
-     */
+    /** How long a distant path keeps the long terms after it last needed them. A switch costs a round trip. */
     private static final long FAR_KEEP_LONG_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final OutgoingStream shortFrames;
@@ -36,7 +33,7 @@ final class OutgoingPair implements AutoCloseable
     private final NanoClock clock;
 
     private boolean isLong;
-    /** Whether offers are refused until the receiver has all frames of the short-term stream. */
+    /** Whether offers are refused until the receiver has all frames of the stream with short terms. */
     private boolean isDraining;
     private long longSentNs;
     private long longNeededNs;

@@ -154,7 +154,7 @@ public final class OwnHost
         return null;
     }
 
-    /** Returns the source address of datagrams to a host, or null if that is not routable. Sends nothing. */
+    /** Returns the source address of datagrams to a host; null if that is loopback or a wildcard. Sends nothing. */
     private static String localAddressTo(final String address, final int port)
         throws UnknownHostException, SocketException
     {

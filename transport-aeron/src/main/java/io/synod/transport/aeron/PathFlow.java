@@ -29,8 +29,8 @@ final class PathFlow
     private static final int SHORT_ALLOWANCE = 8 << 10;
     private static final int PROBES_PER_WINDOW = 8;
     /**
-     * A distant path gets many probes, because its queues may be short: each echo frees the bytes between two probes
-     * for sending at once.
+     * A distant path gets many probes, because its queues may be short. After each echo, the sender sends at once as
+     * many bytes as lie between two probes.
      */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
@@ -101,10 +101,7 @@ final class PathFlow
         isLossy = true;
     }
 
-    /**
-     * Records whether the socket can send a burst (many datagrams in one system call), and the bytes just sent as a
-     * burst.
-     */
+    /** Records whether the socket can send bursts (many datagrams per system call), and the bytes just sent in one. */
     void onOffload(final boolean isOn, final int bytes)
     {
         if (hasOffload != isOn)

@@ -79,9 +79,8 @@ final class PeerStreams implements AutoCloseable
     }
 
     /**
-     * Whether a frame may overtake other frames. Heartbeats and pulses (one heartbeat for a whole node) may. The
-     * heartbeats of idle logs (standing heartbeats) may not during a {@link HeartbeatFlood}, because the pulses keep
-     * those logs alive.
+     * Whether a frame may overtake other frames. Heartbeats and pulses (one heartbeat for a whole node) may. During a
+     * {@link HeartbeatFlood}, the standing heartbeats of idle logs stay in order: pulses keep those logs alive.
      */
     private boolean isUrgent(final int templateId)
     {

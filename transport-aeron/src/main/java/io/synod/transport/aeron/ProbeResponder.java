@@ -20,9 +20,7 @@ import io.synod.protocol.Ballot;
 @Internal
 public final class ProbeResponder
 {
-    /**
-     * The most datagrams that {@link #readForDriver} reads from a socket. Datagrams that are not probes are dropped.
-     */
+    /** The most datagrams that {@link #readForDriver} reads from a socket. It drops those that are not probes. */
     private static final int MAX_DATAGRAMS = 256;
 
     private final List<DatagramChannel> sockets = new CopyOnWriteArrayList<>();
@@ -40,9 +38,7 @@ public final class ProbeResponder
         replies = newReplies;
     }
 
-    /**
-     * Whether a peer has probed this member within the last {@code limitNs}, even if its other traffic does not arrive.
-     */
+    /** Whether a peer has probed this member in the last {@code limitNs}, even if its other traffic is lost. */
     public boolean wasAskedBy(final int memberId, final long limitNs)
     {
         final long lastNs = askedNs.get(memberId);

@@ -22,15 +22,15 @@ import io.synod.annotation.Internal;
 import io.synod.transport.keys.Session;
 
 /**
- * The media driver's receiving socket. Its datagrams wake the driver's thread, and it is read only when one is waiting.
- * It also handles datagrams that are not for Aeron: it answers {@link Probe}s, and forwards the datagrams of {@link
- * ReturnRoute}s.
+ * The media driver's receiving socket. An arriving datagram wakes the driver's thread, and the socket is read only if a
+ * datagram is waiting. This class also handles datagrams that are not for Aeron: it answers {@link Probe}s, and
+ * forwards the datagrams of {@link ReturnRoute}s.
  * <p>
  * Aeron's poller would read only one datagram per cycle. So {@link #receive} handles all datagrams itself, and keeps
  * reading while long datagrams arrive.
  * <p>
- * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped, and counted as one of
- * Aeron's invalid packets unless it may be an ordinary duplicate.
+ * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped. It counts as one of
+ * Aeron's invalid packets, unless it could be an ordinary duplicate.
  */
 @Internal
 public class ReceiveEndpoint extends ReceiveChannelEndpoint
@@ -40,10 +40,7 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
      * shorter read, that would only add latency.
      */
     private static final int LONG_READ = 1024;
-    /**
-     * If this many cycles in a row find a datagram, the socket has a backlog, and is read again even after a short
-     * read.
-     */
+    /** If this many cycles in a row find a datagram, there is a backlog, so reading continues after a short read. */
     private static final int BACKLOG_CYCLES = 8;
 
     /** The most bytes read per cycle, so that the member's other work is not starved. */

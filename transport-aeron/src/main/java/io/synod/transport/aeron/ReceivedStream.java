@@ -12,19 +12,13 @@ import io.aeron.logbuffer.LogBufferDescriptor;
  */
 final class ReceivedStream
 {
-    /**
-     * The most ranges tracked. A datagram that would need one more is dropped, and is sent again when the gaps before
-     * it are filled.
-     */
+    /** The most ranges tracked. A datagram that would need one more is dropped, and is retransmitted later. */
     static final int MAX_RANGES = 128;
 
     final ReceiverFeedback feedback = new ReceiverFeedback(this);
     final StreamSource source = new StreamSource();
 
-    /**
-     * The number of sweeps (scans for idle streams) that {@link ReceivedStreams} had done when this stream was last
-     * active.
-     */
+    /** How many sweeps (scans for idle streams) {@link ReceivedStreams} had done when this stream was last active. */
     long activeAtSweep;
 
     private final int initialTermId;
@@ -55,9 +49,7 @@ final class ReceivedStream
         return termOffset < termLength && termBytes <= termLength - termOffset;
     }
 
-    /**
-     * Whether Aeron may store a datagram: no part of it is stored yet, and {@link #MAX_RANGES} would not be exceeded.
-     */
+    /** Whether Aeron may store a datagram: no part of it is stored yet, and it fits within {@link #MAX_RANGES}. */
     boolean isNew(final int termId, final int termOffset, final int termBytes)
     {
         if (ranges == null)

@@ -14,10 +14,7 @@ import io.aeron.driver.media.ImageConnection;
  */
 final class ReceiverFeedback
 {
-    /**
-     * The window is the configured length times the round-trip time divided by this span. That allows 100 MB/s by
-     * default.
-     */
+    /** The window is the configured length times (round-trip time / this span). That allows 100 MB/s by default. */
     static final long WINDOW_SPAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);

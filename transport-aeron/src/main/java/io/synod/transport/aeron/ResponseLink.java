@@ -22,8 +22,8 @@ import io.synod.transport.client.LinkSink;
 public final class ResponseLink implements LinkSink, AutoCloseable
 {
     /**
-     * A link without a receiver gets a new publication after this time. The time is longer than the default time after
-     * which a silent client is removed, so that only links to clients that still send, but do not receive, are renewed.
+     * A link without a receiver gets a new publication after this time. By default, a silent client is removed sooner.
+     * So this renews only the links to clients that still send, but do not receive.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 

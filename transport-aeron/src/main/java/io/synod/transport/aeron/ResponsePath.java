@@ -17,17 +17,14 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 final class ResponsePath
 {
-    /**
-     * How long to wait for the answer to the first route request. It is short, because a member older than release
-     * 0.1.0 never answers.
-     */
+    /** How long to wait for the first route request's answer. It is short: members before 0.1.0 never answer. */
     static final long FIRST_ANSWER_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(200);
     static final long CONFIRMATION_WAIT_NS = TimeUnit.SECONDS.toNanos(1);
     /** How long to wait for a direct response, which takes two round trips. */
     static final long DIRECT_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     /**
-     * The interval between route requests. They keep the NAT mapping open, and let the member follow a new mapping
-     * before the client gives up on the member.
+     * The interval between route requests. They keep the NAT mapping open. If the mapping changes, they tell the member
+     * the new address before the client gives up on that member.
      */
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -3,9 +3,8 @@ package io.synod.transport.aeron;
 
 /**
  * The ranges of a stream that its receiver has asked for again. A range waits until the congestion window allows it,
- * and is then in flight until it is <em>cleared</em>: known to have arrived or to be lost. Meanwhile further NAKs for
- * it are ignored, so it is sent at most once per round trip, however often the receiver asks. Belongs to the driver's
- * sender thread.
+ * and is then in flight until it is <em>cleared</em>: known to have arrived or to be lost. Until then, further NAKs for
+ * the range are ignored, so it is sent at most once per round trip. Belongs to the driver's sender thread.
  */
 final class Retransmissions
 {

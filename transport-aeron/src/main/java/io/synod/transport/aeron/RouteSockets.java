@@ -82,9 +82,7 @@ final class RouteSockets
         return true;
     }
 
-    /**
-     * Handles an unencrypted datagram that ends at the buffer's position. Returns false unless it is a route message.
-     */
+    /** Handles an unencrypted datagram that ends at the buffer's position. Returns whether it is a route message. */
     boolean take(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {
         final RouteMessage message =
@@ -116,7 +114,7 @@ final class RouteSockets
         clients.forEach(client -> client.onStreamWorks(source, socket));
     }
 
-    /** Sends a datagram, or drops it on an error, as the network might. Every datagram sent this way is retried. */
+    /** Sends a datagram, or drops it on an error, as the network might. The protocols that use this all retry. */
     static void send(final ByteBuffer datagram, final InetSocketAddress to, final DatagramChannel socket)
     {
         try

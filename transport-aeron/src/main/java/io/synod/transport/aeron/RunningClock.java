@@ -29,9 +29,7 @@ final class RunningClock implements NanoClock, EpochClock
     /** Written after {@link #pausedNs}, and read before it. */
     private volatile long checkedNs;
 
-    /**
-     * Creates a clock that starts now. {@code startMs} should be the wall-clock time, as other Aeron programs expect.
-     */
+    /** Starts the clock. {@code startMs} should be the wall-clock time, as other Aeron programs expect. */
     RunningClock(final NanoClock source, final long startMs)
     {
         this.source = source;

@@ -52,9 +52,9 @@ final class SealedSockets
 
     /**
      * Claims a response stream for a client's session, so that only that client can decrypt it. The address that a
-     * client names could belong to anyone. The session is selected by stream rather than by socket, because all streams
-     * to one address share a socket, whereas the stream's id is random and travels encrypted. Run the returned task to
-     * release the claim.
+     * client names could belong to anyone. The session is selected by the stream's id, which is random and travels
+     * encrypted. The socket could not select it, because all streams to one address share a socket. Run the returned
+     * task to release the claim.
      */
     Runnable replyIn(final Session session, final int streamId, final int port)
     {
@@ -64,10 +64,7 @@ final class SealedSockets
         return () -> responseSessions.remove(key, claim);
     }
 
-    /**
-     * Returns the client session that has claimed a stream. Returns null if there is none, which means that the stream
-     * goes to a member.
-     */
+    /** Returns the client session that has claimed a stream; null if none has, as for a stream to a member. */
     Session sessionOf(final int streamId, final int port)
     {
         final Supplier<Session> claim = responseSessions.get(key(streamId, port));
@@ -94,10 +91,7 @@ final class SealedSockets
         return sessions.sealReply(datagram, to, replied) ? replied : sessions.keys().isOpen() ? datagram : null;
     }
 
-    /**
-     * Verifies and decrypts a datagram in place, and returns its session. Returns null if it contains nothing for
-     * Aeron.
-     */
+    /** Verifies and decrypts a datagram in place. Returns its session, or null if it has nothing for Aeron. */
     Session open(final ByteBuffer datagram, final InetSocketAddress from, final DatagramChannel socket)
     {
         return sessions.open(
@@ -111,9 +105,7 @@ final class SealedSockets
         return message == null ? probes.replyTo(plain) : routes.answer(message, from, socket);
     }
 
-    /**
-     * Assigns an incoming stream to a session. Returns false if the sender may not use it, or another party owns it.
-     */
+    /** Assigns an incoming stream to a session. Returns false if the sender may not use it or another party owns it. */
     boolean admit(final Session session, final int streamId, final int sessionId)
     {
         if (Channels.isBetweenMembers(streamId) && !session.party().isMember())

@@ -55,10 +55,7 @@ final class SentStream
         return intAt(datagram, HeaderFlyweight.VERSION_FIELD_OFFSET) >>> Short.SIZE;
     }
 
-    /**
-     * Records a datagram that Aeron sends, from the buffer's position to its limit. Returns how many bytes of a term
-     * its frames fill.
-     */
+    /** Records a datagram (the buffer's remaining bytes) that Aeron sends. Returns the term bytes its frames fill. */
     int onSend(final ByteBuffer datagram)
     {
         final int type = typeOf(datagram);

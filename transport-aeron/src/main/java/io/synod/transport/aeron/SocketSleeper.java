@@ -29,9 +29,7 @@ final class SocketSleeper extends Sleeper implements AutoCloseable
     /** Whether a sleep has just updated the readiness flags. */
     private boolean hasJustSlept;
 
-    /**
-     * A socket's readiness flag. A missed update is harmless, as the next sleep or {@link #listen} sets the flag again.
-     */
+    /** A socket's readiness flag. A missed update is harmless: the next sleep or {@link #listen} sets it again. */
     static final class ReadyFlag
     {
         private boolean isReady = true;

@@ -55,8 +55,8 @@ final class StreamFlow
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
     /**
-     * The position sent before the last echoed probe. It counts as delivered if the receiver's echoes report no
-     * position (releases up to 0.0.3).
+     * The value of {@link #sentPosition} when the last echoed probe was sent. It counts as delivered if the receiver's
+     * echoes report no position (releases up to 0.0.3).
      */
     private volatile long assumedPosition;
     private volatile boolean isStuck;
@@ -125,10 +125,7 @@ final class StreamFlow
         return sent;
     }
 
-    /**
-     * Whether a datagram could start a {@link Burst}: more data follows it in Aeron's buffer, and the window is not
-     * full.
-     */
+    /** Whether a datagram could start a {@link Burst}: more data follows it, and the window is not full. */
     boolean hasBacklog(final ByteBuffer datagram)
     {
         final int length = datagram.remaining();
@@ -304,8 +301,8 @@ final class StreamFlow
     }
 
     /**
-     * Whether the receiver's echoes report its position. This becomes false once an echo that follows data shows that
-     * the receiver runs 0.0.3 or earlier. Any thread may call this.
+     * Whether the receiver's echoes report its position; those of releases up to 0.0.3 do not. The result is true until
+     * data has been sent and a later echo lacks the position. Any thread may call this.
      */
     boolean reportsDelivery()
     {

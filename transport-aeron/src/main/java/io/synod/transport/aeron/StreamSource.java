@@ -38,10 +38,7 @@ final class StreamSource
         return isFirst;
     }
 
-    /**
-     * The source of the latest datagram. Aeron itself keeps using the first source, which is wrong once a NAT mapping
-     * changes.
-     */
+    /** The source of the latest datagram. Aeron keeps using the first, which is wrong once a NAT mapping changes. */
     InetSocketAddress address()
     {
         return address;

@@ -29,10 +29,7 @@ import io.synod.transport.keys.UnknownSecrets;
 @Internal
 public final class TransportDriver implements AutoCloseable
 {
-    /**
-     * Replaces Aeron's out-of-space message, whose changing numbers would make each occurrence a distinct error in the
-     * log.
-     */
+    /** Replaces Aeron's out-of-space message, whose changing numbers would keep the error log from deduplicating it. */
     private static final String NO_SPACE = "transport.driverDirectory has no space for another stream, so a client " +
         "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
@@ -49,10 +46,7 @@ public final class TransportDriver implements AutoCloseable
     private final DriverDirectory directory;
     private final MediaDriver mediaDriver;
     private final SocketHelpers helpers;
-    /**
-     * Restores the driver's directory if it is deleted. Null if the driver is external, or this system does not support
-     * that.
-     */
+    /** Restores the driver's directory if it is deleted. Null for an external driver, or on an unsupported system. */
     private DriverFilesKeeper files;
     /** Null if there are no keys. */
     private KeyWatch keyWatch;
@@ -70,9 +64,7 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent clientAgent;
     private int leastBytes = MANY_BYTES;
     private boolean isClosed;
-    /**
-     * Whether the Aeron client had an error. Only the client's next invocation shows whether the error has closed it.
-     */
+    /** Whether the Aeron client had an error. Only its next invocation shows whether the error has closed it. */
     private boolean hasFailed;
 
     private TransportDriver(
@@ -156,10 +148,7 @@ public final class TransportDriver implements AutoCloseable
         }
     }
 
-    /**
-     * Connects to a media driver that runs in another process or on another thread. The handler receives asynchronous
-     * errors.
-     */
+    /** Connects to a media driver in another process or on another thread. The handler gets asynchronous errors. */
     public static TransportDriver connect(final String directory, final ErrorHandler errorHandler)
     {
         return connect(
@@ -196,8 +185,7 @@ public final class TransportDriver implements AutoCloseable
 
     /**
      * Runs one duty cycle: sends and receives if the driver runs on this thread, and handles the driver's events. Call
-     * this regularly. Otherwise no stream connects, and after a minute a driver on another thread considers this client
-     * dead.
+     * this regularly. Otherwise no stream connects, and a driver on another thread drops this client after a minute.
      */
     public int doWork()
     {
@@ -281,9 +269,7 @@ public final class TransportDriver implements AutoCloseable
         return sleeper;
     }
 
-    /**
-     * Returns the responder for probes at this driver's sockets. It receives no probes if the driver runs elsewhere.
-     */
+    /** Returns the responder for probes at this driver's sockets. It receives none if the driver runs elsewhere. */
     public ProbeResponder probes()
     {
         return helpers.probes();

@@ -11,10 +11,7 @@ final class AcksReader
     private final AcksDecoder acks = new AcksDecoder();
     private final AckRuns runs = new AckRuns();
 
-    /**
-     * Validates a message and passes it to the inbox. The caller has already checked its layout, including the number
-     * of runs.
-     */
+    /** Validates a message and passes it to the inbox. The caller has checked its layout and its number of runs. */
     FrameError read(final FrameLayout frame, final int memberId, final ReplyInbox inbox)
     {
         acks.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());

@@ -14,8 +14,8 @@ import io.synod.transport.FrameLayout;
 
 /**
  * Reads the appends in frames that have passed {@link ClientFrameCheck}, and calls the inbox for each command. If the
- * inbox has no capacity for a command, the frame is passed again later, and the commands that the inbox has already
- * accepted are skipped.
+ * inbox has no capacity for a command, the caller must pass the frame again later. This reader then skips the commands
+ * that the inbox has already accepted.
  */
 final class AppendReader
 {

@@ -23,9 +23,7 @@ final class ClientRules
     {
     }
 
-    /**
-     * Whether a number can be a sequence or the id of a session, request or subscription. All have the range of a slot.
-     */
+    /** Whether a number can be a sequence or a session, request or subscription id. All have the range of a slot. */
     static boolean isId(final long id)
     {
         return FieldRules.isSlot(id);

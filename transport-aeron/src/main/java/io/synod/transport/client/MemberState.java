@@ -24,9 +24,7 @@ public final class MemberState
     private boolean knowsPositions = true;
     private boolean knowsProducers = true;
 
-    /**
-     * Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether that is the member itself.
-     */
+    /** Sets the ballot of the member's leader ({@link Ballot#NONE} if unknown), and whether the member leads. */
     public MemberState leader(final long newLeaderBallot, final boolean leads)
     {
         leaderBallot = newLeaderBallot;
@@ -66,10 +64,7 @@ public final class MemberState
         return this;
     }
 
-    /**
-     * Sets the cluster's formation, a number that differs each time that a cluster is formed, even with the same name
-     * and addresses.
-     */
+    /** Sets a number that differs for each newly created cluster, even one with the same name and addresses. */
     public MemberState formation(final long newFormation)
     {
         formation = newFormation;

@@ -87,10 +87,7 @@ public final class ReplyAdapter extends CountedFrames
             buffer.getLong(offset + ClientHeaderDecoder.connectionIdEncodingOffset(), ClientHeaderDecoder.BYTE_ORDER);
     }
 
-    /**
-     * Validates and dispatches a frame, and returns whether it was accepted. A state machine result in the frame is not
-     * copied.
-     */
+    /** Validates and dispatches a frame, and returns whether it was accepted. Does not copy results. */
     public boolean onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
         final FrameError refusal = check.check(buffer, offset, length);

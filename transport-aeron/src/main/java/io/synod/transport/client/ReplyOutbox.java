@@ -17,9 +17,7 @@ public interface ReplyOutbox
     /** Sends the current leader and the cluster's limits. */
     boolean sendMemberState(MemberState state);
 
-    /**
-     * Responds to a request to open a session. {@code result} is the session id, or a negative {@code Proposal} code.
-     */
+    /** Answers a request to open a session. {@code result} is the session id, or a negative {@code Proposal} code. */
     boolean sendSessionOpened(long nonce, long result);
 
     /**
@@ -73,17 +71,15 @@ public interface ReplyOutbox
      */
     boolean sendMachineAnswer(long nonce, long result, DirectBuffer buffer, int offset, int length);
 
-    /** The longest result, in bytes, that is sent whole. Longer results are sent in parts of at least this length. */
+    /** The longest result, in bytes, that is sent whole. It is also the least length of any part but the last. */
     int maxWholeReply();
 
-    /**
-     * Sends a part of a long result. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
-     */
+    /** Sends a part of a long result. The client needs schema version {@link MachineReplies#PARTS_SINCE_VERSION}. */
     boolean sendAnswerPart(AnswerPart part);
 
     /**
-     * Reports that the results up to a request have been discarded, so results that the client has not received are
-     * lost. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
+     * Reports that the results up to a request have been discarded. Those that the client has not received are lost.
+     * The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
     boolean sendAnswersLost(long sessionId, long throughRequest);
 
@@ -105,7 +101,7 @@ public interface ReplyOutbox
     boolean sendMemberChanged(long nonce, long result);
 
     /**
-     * Sends the membership as this member knows it, if it has changed since the cluster was formed. The addresses have
+     * Sends the membership as this member knows it, if it has changed since the cluster was created. The addresses have
      * at most {@link MemberStatus#MAX_LIST_LENGTH} characters.
      */
     boolean sendClusterMembers(ClusterMembers members);

@@ -67,9 +67,7 @@ public final class RequestEncoder implements RequestOutbox
     private final ClientHead head;
     private final MutableDirectBuffer buffer;
 
-    /**
-     * Creates an encoder for one client and one member. The client picks the connection id at random; it must not be 0.
-     */
+    /** Creates an encoder for one client and one member. The client picks a random connection id other than 0. */
     public RequestEncoder(
         final ClientIdentity identity, final int memberId, final long connectionId, final LinkSink sink)
     {

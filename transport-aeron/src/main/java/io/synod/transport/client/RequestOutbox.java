@@ -105,9 +105,8 @@ public interface RequestOutbox
     boolean sendAskPosition(long nonce, String after);
 
     /**
-     * Asks the leader for all of this session's results: those already produced, and all future results, including an
-     * empty result whenever the state machine gives none. {@code requestId} is the first request whose result is
-     * missing.
+     * Asks the leader for this session's results, both past and future. A command for which the state machine gives no
+     * result gets an empty one. {@code requestId} is the first request whose result is missing.
      */
     boolean sendAskAnswers(long sessionId, long requestId);
 

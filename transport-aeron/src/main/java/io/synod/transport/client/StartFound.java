@@ -7,8 +7,8 @@ import io.synod.annotation.Internal;
  * A member's response to a request for a subscription's start position.
  *
  * @param sequence      the start sequence; 0 while the member is still searching. For the end of the log, it is the
- *                      sequence after the last decided command. For a time, all commands before it are older than that
- *                      time.
+ *                      sequence after the last decided command. If a time was requested, all commands before this
+ *                      sequence are older than that time.
  * @param savedSequence the saved position of the subscription that the request names; 0 if it has none.
  */
 @Internal

@@ -11,10 +11,7 @@ final class StatusReader
 {
     private final StatusDecoder decoder = new StatusDecoder();
 
-    /**
-     * Validates a status and passes it to the inbox. The caller has already checked its layout, including the number of
-     * members.
-     */
+    /** Validates a status and passes it to the inbox. The caller has checked its layout and its number of members. */
     FrameError read(final FrameLayout frame, final int memberId, final AdminReplyInbox inbox)
     {
         decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());

@@ -19,9 +19,7 @@ final class Hkdf
     {
     }
 
-    /**
-     * Derives a 32-byte key for a purpose and context. The key reveals neither the secret nor any other derived key.
-     */
+    /** Derives a 32-byte key for a purpose and context. It reveals neither the secret nor any other derived key. */
     static byte[] derive(final byte[] secret, final String purpose, final byte[]... context)
     {
         final ByteArrayOutputStream info = new ByteArrayOutputStream();

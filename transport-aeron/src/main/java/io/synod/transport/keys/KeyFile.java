@@ -32,6 +32,7 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Reads, writes and edits key files, which store {@link Keys} as text so that they can be copied between terminals.
+ * Below are a cluster's file (left) and a client's file (right).
  *
  * <pre>
  *   synod-keys 1                      synod-client-keys 1

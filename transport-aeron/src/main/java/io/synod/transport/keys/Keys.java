@@ -54,10 +54,7 @@ public final class Keys
         return new Keys(Party.MEMBER, Map.of(idOf(secret), secret));
     }
 
-    /**
-     * Decodes URL-safe Base64. Returns an empty array for malformed text, because an exception's message would quote
-     * part of a secret.
-     */
+    /** Decodes URL-safe Base64. Malformed text gives an empty array, as an exception would quote part of a secret. */
     static byte[] decodeBase64(final String text)
     {
         try
@@ -165,10 +162,7 @@ public final class Keys
         return Hkdf.derive(secret, "party", party.encode());
     }
 
-    /**
-     * Lists the client limits and the secrets' ids. Operators can compare key files by this text, which reveals no
-     * secret.
-     */
+    /** Lists the client limits and the secrets' ids, but no secret. Operators can compare key files by this text. */
     @Override
     public String toString()
     {

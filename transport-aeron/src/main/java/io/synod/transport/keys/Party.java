@@ -27,7 +27,7 @@ public final class Party
     /** Any process that has the cluster's secret. */
     public static final Party MEMBER = new Party("", EnumSet.allOf(Right.class), "", ALL_LOGS);
 
-    /** These three limits keep a party in the form of release 0.1.0 within the 127 bytes that its datagrams allow. */
+    /** With these three limits, a party's text in the form of release 0.1.0 fits that release's limit of 127 bytes. */
     private static final int MAX_NAME_LENGTH = 40;
     private static final int MAX_PREFIX_LENGTH = 60;
     private static final int MAX_LOGS_LENGTH = 56;
@@ -309,8 +309,7 @@ public final class Party
     }
 
     /**
-     * Like {@link #require}, but for direct access to the log. A party that is confined to a key prefix has no such
-     * access.
+     * Like {@link #require}, but for direct access to the log, which a party with a key prefix does not have.
      *
      * @throws ConfigException if this party lacks the right, or is confined to a key prefix.
      */
@@ -330,7 +329,7 @@ public final class Party
         }
     }
 
-    /** Returns a hint to append to a timeout message, because older members silently ignore grants. May be empty. */
+    /** Returns a hint for a timeout message: older members silently ignore credentials with grants. May be empty. */
     public String noteOnOlderMembers()
     {
         return hasGrantForm() ? ". Members before release 0.2.0 ignore credentials with these grants: upgrade all " +

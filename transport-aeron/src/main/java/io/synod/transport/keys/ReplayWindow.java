@@ -13,9 +13,7 @@ final class ReplayWindow
     static final int LENGTH = 4096;
     private static final int WORDS = LENGTH / Long.SIZE + 1;
 
-    /**
-     * A bit for each number; the words form a ring, and each is cleared for reuse when the greatest number reaches it.
-     */
+    /** A ring with a bit for each number. A word is cleared for reuse when the greatest number reaches it. */
     private final long[] words = new long[WORDS];
     private long greatest;
 

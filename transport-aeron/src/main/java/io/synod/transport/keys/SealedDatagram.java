@@ -70,10 +70,7 @@ final class SealedDatagram
         return Hkdf.derive(partyKey, "letter", salt);
     }
 
-    /**
-     * Returns a datagram's secret id, without verifying it. Empty unless the datagram claims to be a sessionless
-     * datagram from a member.
-     */
+    /** Returns a datagram's unverified secret id; empty unless it claims to be sessionless and from a member. */
     static OptionalInt secretIdOfMember(final ByteBuffer datagram)
     {
         final boolean isFromMember = datagram.remaining() >= FIXED_LENGTH && datagram.getInt(0) == MAGIC &&

@@ -20,8 +20,8 @@ public final class SealedLength
         (long)SealedDatagram.MAGIC << Integer.SIZE | (long)Session.TYPE << TYPE_SHIFT;
 
     /**
-     * Sets the step of the search. Aeron's control frames are shorter than this, and their lengths are multiples of 4.
-     * The lengths of its data frames are multiples of 32.
+     * Aeron's control frames are shorter than this, and their lengths are multiples of 4. Data frame lengths are
+     * multiples of 32. So the search advances by 4 bytes up to this length, and by 32 bytes beyond it.
      */
     private static final int CONTROL_LENGTH = 64;
 

@@ -27,8 +27,8 @@ public final class Sessions
     private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long GREET_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /**
-     * The interval between handshakes with a newer secret, which the other side may lack until an operator copies it.
-     * The old session continues meanwhile.
+     * The interval between attempts to switch to a newer secret. The other side may lack that secret until an operator
+     * copies it, and the old session continues meanwhile.
      */
     private static final long RENEW_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(60);
@@ -51,9 +51,7 @@ public final class Sessions
     /** A greeting is as long as its reply, which rules out amplification attacks. */
     private static final int CONTENT_LENGTH = 1 + 2 * RANDOM_LENGTH + Long.BYTES;
 
-    /**
-     * The pseudo-session of unencrypted datagrams, which a cluster accepts if its key file has the line {@code open}.
-     */
+    /** The pseudo-session of unencrypted datagrams, which are accepted if the key file has the line {@code open}. */
     private static final Session NO_KEYS = new Session(0, Party.MEMBER, new byte[Keys.LENGTH], false, 0, 0, 0);
     /** The pseudo-session of senders whose session has been forgotten. It has no rights. */
     public static final Session NOBODY =
@@ -381,7 +379,7 @@ public final class Sessions
         }
         contact.session = session;
         contact.last = session;
-        // Clients receive no greetings, so they expire their replaced sessions here.
+        // Forget old replaced sessions here, because a client receives no greetings, and so never calls forgetSilent.
         sessions.values().removeIf(old -> old.newest() != old && nowNs - old.lastReceivedNs() > FORGET_NS);
         sessions.put(session.id(), session);
         if (contact.waiting != null)

@@ -8,8 +8,8 @@
  *   KeyFile ---&gt; Keys: the cluster's secrets, or a client's derived keys
  *                 | keyOf(Party)
  *                 v
- *   SealedDatagram: one datagram that needs no session             greetings, probes
- *   Session: all datagrams between two processes           Aeron's frames
+ *   SealedDatagram: one datagram that needs no session, such as a greeting or a probe
+ *   Session: all datagrams between two processes, which carry Aeron's frames
  *                 ^
  *   Sessions: runs handshakes, and finds sessions by id and by address
  * </pre>
