@@ -11,8 +11,8 @@ import java.util.jar.JarFile;
 import org.openjdk.jmh.Main;
 
 /**
- * Runs JMH, and passes this jar's {@code Add-Opens} as a JVM option. A forked benchmark JVM runs from a class path, and
- * so ignores the manifest.
+ * Runs JMH, and passes the {@code Add-Opens} entry of this jar's manifest to the forked benchmark JVMs as an option.
+ * They run from a class path, and so ignore the manifest.
  */
 public final class BenchMain
 {

@@ -10,7 +10,7 @@ import io.synod.transport.keys.SessionPair;
 /**
  * Measures the cost of encrypting (sealing) and decrypting (opening) one datagram between direct buffers. That includes
  * the session lookup, AES-GCM and replay protection. A datagram can be opened only once, so opening cannot be measured
- * alone. Its cost is the difference between the two results.
+ * alone. Its cost is the result of {@link #sealAndOpen} minus that of {@link #seal}.
  */
 public class EncryptionBenchmark extends AverageTimeBenchmark
 {

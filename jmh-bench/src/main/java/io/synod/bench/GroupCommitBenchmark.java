@@ -28,7 +28,7 @@ import io.synod.journal.MappedJournal;
 /**
  * Measures group commit at durability FLUSHED, with appenders that each wait until their command is durable. Because
  * disk speed fluctuates, the measurement alternates with a baseline in which one thread writes and syncs the same bytes
- * to a plain file. Read the auxiliary counters: JMH's own score only counts rounds.
+ * to a plain file. The results are the counters in {@link Done}; JMH's own score only counts calls of {@link #commit}.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.Throughput)

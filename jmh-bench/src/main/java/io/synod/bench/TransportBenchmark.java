@@ -28,8 +28,9 @@ import io.synod.transport.keys.Keys;
 
 /**
  * Measures the cost of moving a KiB from one member to another over loopback at an Ethernet MTU, with and without UDP
- * offload. One thread runs both members, so the time is the CPU time of the send and receive paths together. Loopback
- * favors {@code BOTH}, because the kernel delivers a burst to the receiver without ever splitting it into datagrams.
+ * offload (passing a burst of datagrams to or from the kernel as one buffer). One thread runs both members, so the time
+ * is the CPU time of the send and receive paths together. Loopback favors offload at both ends ({@code BOTH}), because
+ * the kernel delivers a burst to the receiver without ever splitting it into datagrams.
  */
 @Warmup(iterations = 5, time = 1)
 public class TransportBenchmark extends AverageTimeBenchmark

@@ -35,7 +35,7 @@ final class Narayana
     /** The coordinator of the latest {@link SynodXa}. It is kept after a close, for transactions still in flight. */
     private static volatile Coordinator current;
 
-    /** Rejects the enlistment of resources that recovery would not know. */
+    /** Rejects a resource that is enlisted without {@link SynodXa}, as it could not be recovered after a crash. */
     private static final class Gate implements XAResourceRecordWrappingPlugin
     {
         private volatile boolean isActive;

@@ -88,7 +88,7 @@ final class Offsets
             .thenCompose(offset -> checkRestore(consumer, offset).thenApply(ignored -> offset));
     }
 
-    /** Returns whether a restore may have lost later values of the offset, and logs that once for each restore. */
+    /** Returns whether a restore from a backup may have moved the offset back, and warns of that once per restore. */
     private CompletableFuture<Boolean> checkRestore(final String consumer, final Optional<KeyValue> offset)
     {
         return store.capacity().thenApply(capacity ->

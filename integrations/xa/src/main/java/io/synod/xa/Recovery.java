@@ -23,12 +23,15 @@ import io.synod.branches.BranchTable;
  * Finishes the prepared branches of one resource that their owner (the process that prepared them) cannot finish. Every
  * process does this, without a lock: all reach the same verdict, and repeating a commit or a rollback is harmless.
  * <p>
- * Each round scans the resource, reads the store's {@link BranchTable}, finishes branches, and scans again. The order
- * matters. The table is read after the first scan, so the owner of each listed branch has already registered. An owner
- * that is missing from the table has therefore been fenced: it has lost its lease, and can log no more decisions. A
- * branch's record is dropped only if the second scan does not list the branch. XAER_NOTA is no proof that the branch
- * has ended, because MariaDB also returns it for a branch that is still attached to another connection. A scan proves
- * nothing about a branch that was prepared in another database.
+ * Each round scans the resource, reads the store's {@link BranchTable} (the live owners, and the branches' records),
+ * finishes branches, and scans again.
+ * <ul>
+ * <li>The table is read after the first scan, so the owner of each listed branch has already registered. An owner that
+ * is missing from the table has therefore been fenced: it has lost its lease, and can log no more decisions.</li>
+ * <li>A branch's record is dropped only if the second scan does not list the branch. XAER_NOTA is no proof that the
+ * branch has ended, because MariaDB also returns it for a branch that is still attached to another connection.</li>
+ * <li>A scan proves nothing about a branch that was prepared in another database.</li>
+ * </ul>
  */
 final class Recovery implements Worker.Task
 {
@@ -94,8 +97,8 @@ final class Recovery implements Worker.Task
         final Listing before = list();
         foreignSinceNs.keySet().removeIf(id -> !before.contains(id));
         final Map<Branch, Xid> prepared = before.prepared();
-        // Skip the branches that this process is still completing. For the remaining branches it will log no further
-        // decision, so the table that is read below misses none of its decisions.
+        // Skip the branches that this process is still completing. It will log no further decision about the remaining
+        // ones, so every decision that it has made about them is in the table that is read below.
         prepared.keySet().removeIf(branch -> coordinator.isInFlight(branch.id()));
         final BranchTable table = BranchTable.read(log.store, log.keys).get();
         prepared.keySet().removeIf(branch -> !mayActFor(table, branch.owner()));
@@ -173,8 +176,9 @@ final class Recovery implements Worker.Task
     }
 
     /**
-     * Returns the verdict for a branch that has no record. It is COMMIT if a decision to commit was purged, and UNKNOWN
-     * if the record may have been lost or written to another store. Otherwise it is ROLLBACK.
+     * Returns the verdict for a branch that has no record. It is COMMIT if the store has a "committed" key for the
+     * branch, which is left behind when a decision to commit is purged. It is UNKNOWN if the record may have been lost
+     * or written to another store. Otherwise it is ROLLBACK.
      */
     private Verdict verdictOf(final Branch branch, final History history)
         throws InterruptedException, ExecutionException

@@ -80,7 +80,10 @@ final class Relay implements Worker.Task
         return isOurs;
     }
 
-    /** Appends the commands, and deletes them from the store. Ignores interrupts, so a shutdown repeats nothing. */
+    /**
+     * Appends the commands, and deletes them from the store. Ignores interrupts, so that a shutdown does not leave an
+     * appended command in the store to be appended again.
+     */
     private void deliver(final List<KeyValue> commands) throws InterruptedException, ExecutionException
     {
         final List<CompletableFuture<Long>> appends = new ArrayList<>();

@@ -36,9 +36,9 @@ public final class StoreBranch
     }
 
     /**
-     * Advances a consumer's position in a log or a partition, if it still has the expected value at the commit. So if
-     * two processes handle the same record, only one of them commits. Resume from {@link SynodXa#position} after a
-     * start and after a failed commit.
+     * Advances a consumer's position in a log or a partition, if the stored position still equals {@code from} at the
+     * commit. So if two processes handle the same record, only one of them commits. Resume from {@link
+     * SynodXa#position} after a start and after a failed commit.
      *
      * @param consumer any name, for example of a group and a partition.
      * @param from     the result of {@link SynodXa#position}, or the {@code to} of the last committed transaction.
@@ -58,8 +58,8 @@ public final class StoreBranch
     }
 
     /**
-     * Advances an offset that is a bare number, if it still has the expected value at the commit. Resume from
-     * {@link SynodXa#offset} after a start and after a failed commit.
+     * Advances an offset that is a bare number, if the stored offset still equals {@code from} at the commit. Resume
+     * from {@link SynodXa#offset} after a start and after a failed commit.
      * <p>
      * For a Synod log or topic use {@link #advance(String, LogPosition, LogPosition)}: a consumer that resumes at a
      * bare sequence can skip records after the log was restored, or dropped and created again.

@@ -208,7 +208,7 @@ public final class SynodXa implements AutoCloseable
     /**
      * Reads a consumer's position, linearizably. Pass it to {@link OrderedLog#subscribe(LogPosition,
      * io.synod.CommandHandler)} or {@code Assignment.seek}, which check that it belongs to the log. Logs a warning if
-     * {@link #mayRepeat}.
+     * {@link #mayRepeat} is true for the consumer.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, LogPosition, LogPosition)}.
      * @return the position that the last committed transaction has set, or sequence 1 if there was none. An offset that
@@ -221,7 +221,7 @@ public final class SynodXa implements AutoCloseable
 
     /**
      * Reads a consumer's offset as a bare number, linearizably. For a Synod log or topic use {@link #position}. Logs a
-     * warning if {@link #mayRepeat}.
+     * warning if {@link #mayRepeat} is true for the consumer.
      *
      * @param consumer as given to {@link StoreBranch#advance(String, long, long)}.
      * @return the offset that the last committed transaction has set; 0 if there was none.

@@ -145,7 +145,8 @@ final class RoundLeader
     {
         System.arraycopy(receivedThrough, 0, ranked, 0, ranked.length);
         Arrays.sort(ranked);
-        // Half of the followers form a majority with the leader, so take the lowest of the more advanced half.
+        // The leader and half of the followers are a majority. So take the highest number that half of the followers
+        // have received.
         final long majorityThrough = ranked.length == 0 ? lastNumber : ranked[ranked.length / 2];
         if (majorityThrough > ackedThrough && AeronRound.isAccepted(acks.tryClaim(AeronRound.NUMBER_LENGTH, claim)))
         {

@@ -25,7 +25,7 @@ public final class ClientMain
     public static final String LOAD = "LOAD ";
     /** Asks, during a warm-up, how many commands have been acknowledged. Also the prefix of the response. */
     public static final String PROGRESS = "PROGRESS ";
-    /** The request to reduce a warm-up's window from {@link Load#WARM_WINDOW} to the load's own window. */
+    /** The request to cut a warm-up's commands in flight from {@link Load#WARM_WINDOW} to the load's own limit. */
     public static final String NARROW = "NARROW";
     /** The request that ends a warm-up of {@link Load#UNTIL_WARM}. */
     public static final String MEASURE = "MEASURE";
@@ -160,8 +160,8 @@ public final class ClientMain
     {
         System.out.println(BEGIN);
         final long cpuNs = system.getProcessCpuTime();
-        // Count all threads, because the client library may have its own. The order of the calls, here and below, keeps
-        // their own allocations out of the result.
+        // Count the allocations of all threads, because the client library may have threads of its own. The call of
+        // byAllOthers() itself allocates, so it comes before byThisThread() here, and after it below.
         final long byOthers = Allocated.byAllOthers();
         final long byThisThread = Allocated.byThisThread();
         runUntil(pump, pump.toNs());

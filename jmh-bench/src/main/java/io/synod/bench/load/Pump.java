@@ -17,7 +17,7 @@ final class Pump implements Client.Acks
     /** Commands offered in a row before acknowledgements are polled again. */
     private static final int BURST = 64;
     /**
-     * A fixed warm-up is divided into this many parts. In all but the last, the window is at least {@link
+     * A warm-up of a fixed duration is divided into this many parts. In all but the last, the window is at least {@link
      * Load#WARM_WINDOW}.
      */
     private static final int WARM_UP_PARTS = 4;
@@ -104,8 +104,8 @@ final class Pump implements Client.Acks
     private int poll(final int offeredNow, final long atNs)
     {
         final int work = offeredNow + client.poll(this);
-        // Stay awake if a command is about to become due. A command that is already due is held up by back pressure,
-        // and must wait for an acknowledgement anyway.
+        // Stay awake if a command is about to become due. If one is already due, sleeping is harmless: that command is
+        // held up by back pressure, and must wait for an acknowledgement anyway.
         final boolean isDueSoon = !isDue(atNs) && isDue(atNs + AWAKE_AGAIN_NS);
         if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
         {
@@ -146,8 +146,8 @@ final class Pump implements Client.Acks
     }
 
     /**
-     * Polls for the remaining acknowledgements, and offers the commands that were due during the measurement. Commands
-     * that a slow cluster has delayed thus count as late, instead of being omitted.
+     * Polls for the remaining acknowledgements, and offers the commands that were due during the measurement but have
+     * not been offered yet. Commands that a slow cluster has delayed thus count as late, instead of being omitted.
      */
     int drain()
     {

@@ -18,11 +18,15 @@ import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
 
 /**
- * An emulated wide-area network for {@code synod bench network}. It has six hosts, each a network namespace. Hosts 0 to
- * 2 run the members, each in a separate region. Two hosts are for clients. {@link #NEAR} has a direct link to host 0.
- * {@link #PRIVATE} is behind a NAT router (host 4) in a fourth region. Traffic between regions passes through the
- * relay, a process that adds delay, loss and bandwidth limits. Nothing changes in the machine's own namespace, and the
- * hosts vanish when their processes exit.
+ * An emulated wide-area network for {@code synod bench network}. It has six hosts, each a network namespace:
+ * <ul>
+ * <li>hosts 0 to 2 run the members, each in a separate region;
+ * <li>host 3, {@link #NEAR}, is for a client, and has a direct link to host 0;
+ * <li>host 4 is a NAT router in a fourth region;
+ * <li>host 5, {@link #PRIVATE}, is for a client behind that router.
+ * </ul>
+ * Traffic between regions passes through the relay, a process that adds delay, loss and bandwidth limits. Nothing
+ * changes in the machine's own namespace, and the hosts vanish when their processes exit.
  */
 public final class Rig implements AutoCloseable
 {

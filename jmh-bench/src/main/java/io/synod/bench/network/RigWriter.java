@@ -76,8 +76,8 @@ public final class RigWriter implements Client.Acks
     }
 
     /**
-     * The arguments are {@code synod} and client options as {@code name=value}. For another system, they are the name
-     * of its contender, such as {@code etcd}, and the loopback port of its leader.
+     * For Synod, the arguments are the word {@code synod}, and then client options as {@code name=value}. For another
+     * system, they are its name, such as {@code etcd}, and the loopback port of its leader.
      */
     public static void main(final String[] args) throws Exception
     {

@@ -40,8 +40,8 @@ public final class StolenTime
     }
 
     /**
-     * The share of all CPUs' time since the start that other programs spent in user mode, from 0 to 1. Kernel time is
-     * left out, because the benchmark's own disk and network work runs partly on kernel threads.
+     * The share of all CPUs' time that other programs have spent in user mode since measuring began, from 0 to 1.
+     * Kernel time is left out, because the benchmark's own disk and network work runs partly on kernel threads.
      */
     public double shareOfOthers(final long ownUserNs)
     {

@@ -23,7 +23,7 @@ record BackupPause(ClusterSetup setup)
     /** Takes several backups of a store while requests are in flight, and returns the result as a sentence. */
     String measure(final String store, final Supplier<CompletableFuture<?>> request) throws InterruptedException
     {
-        // The script may build the tool on its first call. Keep that time out of the measurement.
+        // The synod script may have to build the project on its first call. Keep that time out of the measurement.
         run(List.of(TOOL, "--version"));
         final List<String> command = new ArrayList<>(List.of(TOOL, "backup", setup.directory() + "/backup",
             "--replace", "--log", store, "--members", "0=127.0.0.1:" + setup.port(0)));

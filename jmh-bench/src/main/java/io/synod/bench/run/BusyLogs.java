@@ -20,7 +20,7 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
     private static final int WINDOW = 1024;
     private static final int FEW = 16;
     private static final int MANY = 64;
-    /** The number of logs for the CPU measurement. It is divisible by 3 and 6, so that leaders can be spread evenly. */
+    /** The number of logs for the CPU measurement. Their leaders can be spread evenly over 3 or 6 members. */
     private static final int SPREAD = 12;
     /** The commands per second during the CPU measurement. The rate is low enough for six members on two cores. */
     private static final int PACED_RATE = 1000;
@@ -86,7 +86,10 @@ record BusyLogs(Duration warmUp, Duration time, BiConsumer<String, String> rows)
         }
     }
 
-    /** Measures the members' CPU time, without that of the JIT, which stays busy for minutes on few cores. */
+    /**
+     * Measures the members' CPU time. The JIT compilers' time is left out, because on a machine with few cores they
+     * stay busy for minutes.
+     */
     void measureCpu(final Cluster cluster) throws InterruptedException
     {
         final List<Child> members = cluster.members;

@@ -34,7 +34,7 @@ final class ClusterRun
     /**
      * Starts the clients.
      *
-     * @param warmUpLimit the longest warm-up of a load that uses {@link Load#UNTIL_WARM}.
+     * @param warmUpLimit the longest warm-up of a load that has no fixed warm-up time ({@link Load#UNTIL_WARM}).
      * @param kills       the number of leaders that a failover load kills.
      */
     ClusterRun(final Cluster cluster, final int clientCount, final Duration warmUpLimit, final int kills)

@@ -25,7 +25,10 @@ final class CompareCommand extends LoadCommand
     private static final int FAIL_OVER_RATE = 1000;
     /** The warm-up of a cluster that only measures failover. Failover time depends on timeouts, not on the JIT. */
     private static final int FAIL_OVER_WARM_UP_SECONDS = 8;
-    /** Multiplies a fixed warm-up time for loads with few commands in flight, under which the JIT starts later. */
+    /**
+     * The factor by which a fixed warm-up time is extended for loads with few commands in flight, under which the JIT
+     * starts later.
+     */
     private static final int SLOWER = 3;
 
     @Option(
@@ -62,8 +65,8 @@ final class CompareCommand extends LoadCommand
     }
 
     /**
-     * Returns 1 if the failover load can share its cluster with earlier loads. With more kills, each killed leader
-     * would first have to recover the gigabytes of journal that those loads wrote.
+     * Kills only one leader if the failover load can share its cluster with earlier loads. A second kill would have to
+     * wait until the first victim has restarted and recovered the gigabytes of journal that those loads wrote.
      */
     @Override
     int kills()

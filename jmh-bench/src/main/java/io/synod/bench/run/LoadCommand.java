@@ -37,7 +37,7 @@ abstract class LoadCommand extends Scenario
     private Report report;
     private int runs;
 
-    /** The loads, in the order of the table's rows. */
+    /** The loads with their cluster settings, in the order of the result table's rows. */
     abstract List<Case> cases();
 
     /** The systems, in the order of the table's columns. */

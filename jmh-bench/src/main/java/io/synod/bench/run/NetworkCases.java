@@ -54,7 +54,10 @@ final class NetworkCases implements AutoCloseable
         rig = hosts.rig;
     }
 
-    /** Saturates the cluster. The counts of elections and link bytes run until all members have the last command. */
+    /**
+     * Saturates the cluster. Elections and the bytes on the links are counted beyond the measured time, until all
+     * members have the last command.
+     */
     Figures saturate(final Shape shape, final int length)
     {
         prepare(shape);
@@ -312,7 +315,7 @@ final class NetworkCases implements AutoCloseable
         }
         finally
         {
-            // Discard the cluster, because its members would keep using the shorter datagrams.
+            // Discard the cluster, because its members have switched to shorter datagrams, and would keep using them.
             close();
         }
     }

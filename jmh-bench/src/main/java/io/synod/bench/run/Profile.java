@@ -3,7 +3,10 @@ package io.synod.bench.run;
 
 import java.util.Map;
 
-/** A named configuration of a cluster and its JVMs. {@code --set}, {@code --mtu} and {@code --jvm} override it. */
+/**
+ * A named configuration of a cluster and its JVMs. The options {@code --set}, {@code --mtu} and {@code --jvm} take
+ * precedence over it.
+ */
 enum Profile
 {
     /** The settings from the command line. They are applied on top of tuned JVM flags and {@code idleMode=YIELD}. */

@@ -51,7 +51,7 @@ final class ReadProbe implements CommandHandler
 
     private final OrderedLog writer;
     private final long last;
-    /** The times at which commands were handled, starting with the last command that existed before the run. */
+    /** The times at which the command with the sequence {@code last} and each later command were handled. */
     private final BlockingQueue<Long> handledNs = new LinkedBlockingQueue<>();
     private long firstNs;
     private long firstAllocated;

@@ -52,8 +52,9 @@ record Report(BenchOptions options, String command, List<Contender> contenders, 
     }
 
     /**
-     * Writes the plots, and the latencies in nanoseconds as an HdrHistogram log. The tag {@code
-     * synod.latency-1.round-2} is Synod's second run of the case that is plotted in {@code latency-1.svg}.
+     * Writes the plots, and the latencies in nanoseconds as an HdrHistogram log. Each histogram in the log has a tag.
+     * For example, {@code synod.latency-1.round-2} marks Synod's second run of the case that is plotted in {@code
+     * latency-1.svg}.
      */
     void writePlots() throws IOException
     {

@@ -7,7 +7,10 @@ import java.util.List;
 /** Decides from periodic samples whether a cluster is warm: its JIT compilers are nearly idle and its rate steady. */
 final class Steadiness
 {
-    /** The number of recent sample intervals that are evaluated. The rates of their two halves are compared. */
+    /**
+     * The number of recent sample intervals that are evaluated. The rate in the older half of them is compared with the
+     * rate in the newer half.
+     */
     private static final int INTERVALS = 4;
     /** The share of one CPU that the compilers of all processes may use together. They never stop completely. */
     private static final double MAX_COMPILING = 0.08;
@@ -39,8 +42,8 @@ final class Steadiness
         final Sample from = samples.get(last - INTERVALS);
         final Sample middle = samples.get(last - INTERVALS / 2);
         final Sample to = samples.get(last);
-        // The compilers' total CPU time drops when an idle compiler thread exits. A negative difference hides the work
-        // of the remaining threads, so it does not count as steady.
+        // The compilers' total CPU time drops when an idle compiler thread exits. Such a drop hides the work of the
+        // remaining threads, so the cluster does not count as steady if the difference is negative.
         final long compilingNs = to.compilersNs - from.compilersNs;
         final double earlier = middle.rateSince(from);
         return compilingNs >= 0 && compilingNs <= MAX_COMPILING * (to.atNs - from.atNs) &&

@@ -35,7 +35,7 @@ record Summary(Results results)
         return results.contenders().stream().map(cell).toList();
     }
 
-    /** Returns a table with the main metric of each case, except for custom profiles; empty if no case remains. */
+    /** Returns a table with the main metric of each case that has a predefined profile; empty if there are none. */
     String medians(final boolean hasOverrides)
     {
         final StringBuilder rows = new StringBuilder();

@@ -52,7 +52,8 @@ record Targets(Results results, StringBuilder rows)
                 profile.isTuned() ? Profile.TUNED : Profile.DEFAULT);
             atLeast(row, "rate relative to no credentials", synod(Metric.RATE, row) / synod(Metric.RATE, plain), 0.85);
         }
-        // Encryption allocates per datagram, so its allocation target applies only to the tuned datagram size.
+        // With credentials, encryption allocates for each datagram, so the bytes per command depend on the datagram
+        // size. There is a target only for the large datagrams of the tuned profile.
         if (isShort && (profile.isTuned() || !profile.hasCredentials()))
         {
             atMost(row, "bytes that a member allocates per command", synod(Metric.ALLOCATION, row),

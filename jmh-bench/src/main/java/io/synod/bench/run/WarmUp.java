@@ -21,7 +21,10 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
     static final int FIRST_SECONDS = 10;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
 
-    /** Like {@link #await}, for a cluster's first load. Also measures {@link #firstRate}, if the limit allows. */
+    /**
+     * Like {@link #await}, for a cluster's first load. Also measures {@link #firstRate}, if {@code limit} exceeds
+     * {@link #FIRST_SECONDS}.
+     */
     static WarmUp awaitFirst(final Cluster cluster, final Load load, final Duration limit)
     {
         final Duration first = Duration.ofSeconds(FIRST_SECONDS);

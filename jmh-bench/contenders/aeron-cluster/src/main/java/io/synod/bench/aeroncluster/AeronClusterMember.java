@@ -40,7 +40,8 @@ final class AeronClusterMember implements Member
         options = new ClusterOptions(setup, memberId);
         thread = Daemon.start("aeron-cluster-" + memberId, () -> run(setup.isForced()));
         driverStarted.join();
-        // The service needs a running driver to start. The consensus module's idle strategy runs the driver.
+        // The service needs a running driver to start. While the consensus module waits for the service on the other
+        // thread, its idle strategy (InvokingIdle) keeps the driver running.
         container = ClusteredServiceContainer.launch(options.service(service));
     }
 

@@ -29,8 +29,8 @@ record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driv
     private static final int CATCH_UP_PORT = 3;
     private static final int ARCHIVE_PORT = 4;
 
-    // The timeouts below are the shortest stable ones. They must be short, because an election always lasts its whole
-    // timeout while a member is dead.
+    // The timeouts below are the shortest with which the cluster stays stable. They must be short, because an election
+    // always lasts its whole timeout while a member is dead.
     private static final int HEARTBEAT_MS = 20;
     // For FailOver.EQUAL: Synod's default heartbeat interval. TIMEOUT_MS already equals Synod's leader timeout.
     private static final int EQUAL_HEARTBEAT_MS = 60;

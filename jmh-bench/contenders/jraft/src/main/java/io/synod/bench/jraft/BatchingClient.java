@@ -122,8 +122,8 @@ final class BatchingClient extends AsyncClient
     @Override
     public int poll(final Acks acks)
     {
-        // Send a partial batch only if nothing was offered since the last poll. The load generator also polls in the
-        // middle of a burst of commands.
+        // Send a partial batch only if nothing was offered since the last poll. Sending at every poll would cut batches
+        // short, because the load generator also polls in the middle of a burst of commands.
         if (count > 0 && !hasMore)
         {
             send();

@@ -54,7 +54,8 @@ final class NatsLoad extends TopicLoad
         {
             retry(() -> connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(subject)
                 .subjects(subject).storageType(StorageType.File).replicas(setup.members()).build()));
-            // The long ackWait prevents redeliveries. The benchmark would count one as a duplicate acknowledgement.
+            // The long ackWait prevents redeliveries. The benchmark counts a record as acknowledged when it is
+            // consumed, so a redelivery would look like a duplicate acknowledgement.
             final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)
                 .ackPolicy(AckPolicy.All).maxAckPending(MAX_ACK_PENDING).ackWait(Duration.ofHours(1))
                 .numReplicas(1).build();
