@@ -21,7 +21,7 @@ import io.synod.protocol.ConfigException;
 @Internal
 public final class CurrentTls implements Supplier<SslContext>
 {
-    /** How long files must stay unchanged before a reload. A certificate and its key are not replaced atomically. */
+    /** How long the files must stay unchanged before a reload, so that a new certificate never gets the old key. */
     private static final long SETTLE_SECONDS = 1;
 
     private static final FileTime NEVER = FileTime.fromMillis(0);

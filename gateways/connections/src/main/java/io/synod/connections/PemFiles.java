@@ -18,7 +18,7 @@ import io.synod.protocol.ConfigException;
  *
  * @param certificate the server's certificate chain.
  * @param key         the certificate's private key, as unencrypted PKCS #8.
- * @param authorities the CA certificates for client authentication, which is then required; null to not authenticate
+ * @param authorities the CA certificates against which every client must authenticate; null to not authenticate
  *                    clients.
  */
 public record PemFiles(Path certificate, Path key, Path authorities)

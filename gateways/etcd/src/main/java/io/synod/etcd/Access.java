@@ -36,9 +36,9 @@ import io.synod.store.StoreException;
 import io.synod.support.Causes;
 
 /**
- * Authenticates the callers of the etcd gateway and looks up their permissions. While authentication is enabled, the
- * table of users is read from the store after each call arrives, so a call never uses a permission that was revoked
- * before it was sent. Calls that wait at the same time share one read.
+ * Authenticates the callers of the etcd gateway and looks up their permissions. While authentication is enabled, each
+ * call waits for a fresh read of the users from the store, so a revoked permission never applies to a later call. Calls
+ * that wait at the same time share one read.
  */
 final class Access implements ServerInterceptor
 {
@@ -49,7 +49,7 @@ final class Access implements ServerInterceptor
 
     /**
      * How long a gateway may cache the fact that authentication is disabled. A call that enables authentication delays
-     * its response by the same time.
+     * its response by the same time, so that every gateway's cache has expired by then.
      */
     private static final long CACHE_MS = 1_000;
     private static final long CACHE_NS = TimeUnit.MILLISECONDS.toNanos(CACHE_MS);
@@ -152,8 +152,8 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Runs a query that any authenticated client may make, even without a leader. The query runs concurrently with the
-     * authentication check, so that an isolated gateway waits for the leader only once.
+     * Runs a query that any authenticated client may make, even without a leader. The query and the authentication
+     * check may each time out waiting for the leader, so they run concurrently.
      */
     <T> CompletableFuture<T> ifAuthenticated(final Supplier<CompletableFuture<T>> query)
     {
@@ -266,8 +266,9 @@ final class Access implements ServerInterceptor
     }
 
     /**
-     * Whether the query failed because the member's release does not support users, in which case none exist. After any
-     * other failure, users may exist. A revision above 0 proves that the refusal came from a member.
+     * Whether the query failed because the member's release does not support users, in which case none exist. Such a
+     * member's store refuses the query as malformed. The store's client also reports {@code MALFORMED}, if it cannot
+     * read a reply, but always with revision 0.
      */
     private static boolean isOfEarlierRelease(final Throwable ex)
     {

@@ -30,8 +30,8 @@ final class Answers
     }
 
     /**
-     * Like {@link #send}, without a timeout, for calls that wait for other clients. {@code onEnd} runs when the call
-     * has been answered, or the gateway has terminated it.
+     * Like {@link #send}, without a timeout, for calls that wait for a lock or an election. {@code onEnd} runs when the
+     * call has been answered, or the gateway has terminated it.
      */
     static <T> void sendWithoutTimeout(
         final StreamObserver<T> observer,

@@ -58,7 +58,7 @@ final class ClusterService extends ClusterGrpc.ClusterImplBase
         {
             return answer.addMembers(member(0, false)).build();
         }
-        // Format each peer address as a URL because clients parse it as one, although it does not serve HTTP.
+        // Clients parse peer addresses as URLs, so add "http://", although members do not serve HTTP there.
         members.forEach(address -> answer.addMembers(member(address.memberId(), leader
             .filter(status -> MemberSet.contains(status.learners(), address.memberId())).isPresent())
             .addPeerURLs("http://" + address.endpoint())));

@@ -81,7 +81,7 @@ public final class ClusterView
     }
 
     /**
-     * Returns a copy with the URLs of the members' gateways. Clients that request the member list connect to these.
+     * Returns a copy with the URLs of the members' gateways. The member list gives these URLs to clients.
      *
      * @param urls the URLs by member id, as in {@code http://10.0.0.1:2379}. The member in this process may be omitted.
      */

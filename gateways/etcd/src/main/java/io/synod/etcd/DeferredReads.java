@@ -17,8 +17,8 @@ import io.etcd.jetcd.api.TxnResponse;
 
 /**
  * Runs a transaction's reads after it commits, if the transaction would exceed the store's limit on ranges or on the
- * response size. Reads before the first write use the preceding revision, and reads after the last write use the
- * transaction's revision. Both revisions stay readable, so the client sees no difference.
+ * response size. A read that precedes all of the transaction's writes uses the revision before the commit. A read that
+ * follows them all uses the revision of the commit. Both revisions stay readable, so the client sees no difference.
  */
 final class DeferredReads
 {
@@ -88,7 +88,7 @@ final class DeferredReads
     /**
      * Runs the deferred reads with {@code read}, and inserts their results into the response.
      *
-     * @param answer the response to the transaction that ran {@linkplain #without without} those reads.
+     * @param answer the response to the committed transaction, from which {@link #without} removed the reads.
      * @param before the store's revision before the transaction.
      */
     static CompletableFuture<TxnResponse> add(

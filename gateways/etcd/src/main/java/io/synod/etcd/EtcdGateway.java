@@ -114,7 +114,7 @@ public final class EtcdGateway implements AutoCloseable
             }
             catch (final OutOfMemoryError ex)
             {
-                // Ignore the error, because rethrowing would cancel the task. Its next run may find enough heap.
+                // Ignore the error, because rethrowing would cancel the task. The next run may find enough heap.
             }
         }, intervalNs, intervalNs, TimeUnit.NANOSECONDS);
     }

@@ -119,7 +119,10 @@ final class KvService extends KVGrpc.KVImplBase
         });
     }
 
-    /** If the deleted keys were too large for the store's response, reads them at the preceding revision. */
+    /**
+     * If the deletion succeeded, but the deleted entries were too large for the store's response, reads them at the
+     * revision before the deletion.
+     */
     private CompletableFuture<DeleteRangeResponse> readDeleted(final DeleteRangeRequest request, final Throwable ex)
     {
         if (!(Causes.unwrap(ex) instanceof StoreException refused) || refused.refusal() != Refusal.ANSWER_TOO_LONG)

@@ -33,7 +33,7 @@ import io.synod.store.Watch;
 
 /**
  * The queues for locks and elections, in the key layout that etcd clients use. Each waiter has a key {@code
- * name/lease}, which is attached to the waiter's lease. The key with the lowest create revision holds the lock.
+ * NAME/LEASE_ID}, which is attached to the waiter's lease. The key with the lowest create revision holds the lock.
  */
 final class LockQueue
 {
@@ -134,8 +134,9 @@ final class LockQueue
     }
 
     /**
-     * Appends a waiter to a queue, or finds the lease's existing waiter. Another gateway may have added that waiter
-     * without responding. So the key is rewritten, which stops a late cancellation at that gateway from deleting it.
+     * Appends a waiter to a queue, or takes over the lease's existing waiter by rewriting its key. The client may be
+     * retrying a call that another gateway never answered. If that gateway sees a cancellation later, it deletes the
+     * key only at the revision that it wrote, so the rewritten key survives.
      */
     private CompletableFuture<Waiter> enter(
         final ByteString name, final long lease, final ByteString value, final CompletableFuture<Void> cancelled)
@@ -243,7 +244,7 @@ final class LockQueue
             new First(queue.revision(), queue.keys().stream().min(Comparator.comparingLong(KeyValue::created))));
     }
 
-    /** The head of a queue at a revision. The key is empty if the queue is. */
+    /** The head of a queue at a revision. {@code key} is absent if the queue is empty. */
     record First(long revision, Optional<KeyValue> key)
     {
     }

@@ -48,7 +48,10 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
     private final Access access;
     private final Headers headers;
 
-    /** Each snapshot opens a separate {@code Store} on {@code log}, to avoid delaying watches. */
+    /**
+     * A snapshot watches the store's whole history. It opens a separate {@code Store} on {@code log} for that, because
+     * the clients' watches on {@code store} would have to wait for it.
+     */
     MaintenanceService(
         final OrderedLog log,
         final Store store,
@@ -149,7 +152,7 @@ final class MaintenanceService extends MaintenanceGrpc.MaintenanceImplBase
             .thenApply(done -> MoveLeaderResponse.newBuilder().setHeader(headers.now()).build()));
     }
 
-    /** The only alarm is NOSPACE, for a full heap. It clears automatically, so disarming it just reports it again. */
+    /** The only alarm is NOSPACE, for a full heap. It clears automatically; a request to disarm it has no effect. */
     @Override
     public void alarm(final AlarmRequest request, final StreamObserver<AlarmResponse> observer)
     {

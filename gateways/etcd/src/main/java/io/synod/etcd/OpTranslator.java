@@ -57,8 +57,8 @@ final class OpTranslator
     }
 
     /**
-     * Returns one operation per request. If the store applies a read's limit, a second operation follows the read, and
-     * counts all keys of the range.
+     * Returns one operation per request. A read that fetches only the first keys of a range gets a second operation,
+     * which counts all keys of the range, because etcd's response includes that total.
      */
     private static Op[] of(final List<RequestOp> requests)
     {

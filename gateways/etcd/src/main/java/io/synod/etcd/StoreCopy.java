@@ -34,9 +34,10 @@ import io.synod.store.Watch;
 import io.synod.support.Causes;
 
 /**
- * Copies a store and its history into an etcd snapshot file while clients keep writing. A watch delivers all changes
- * since the oldest revision, with each key's previous value. Keys that have not changed since that revision are read
- * page by page. Each page is read at the revision that is current at that time.
+ * Copies a store and its history into an etcd snapshot file while clients keep writing. The data has two sources. A
+ * watch delivers all changes since the oldest revision to be copied, with each key's previous value. The keys that have
+ * not changed since that revision are read page by page. The pages need not be read at the same revision, because the
+ * watch delivers any key that changes in between.
  * <p>
  * The {@link Store} must be dedicated to this copy, because the watches of one store wait for each other.
  */

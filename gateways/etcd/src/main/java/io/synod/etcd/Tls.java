@@ -20,7 +20,7 @@ import io.synod.protocol.ConfigException;
  *
  * @param certificate  the gateway's certificate chain.
  * @param key          the certificate's private key, as unencrypted PKCS #8.
- * @param authorities  the CA certificates for client authentication, which is then required; null to not authenticate
+ * @param authorities  the CA certificates against which every client must authenticate; null to not authenticate
  *                     clients.
  * @param needsClients whether clients must present a certificate. If true, {@code authorities} must be set.
  */

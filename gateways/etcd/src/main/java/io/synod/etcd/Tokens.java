@@ -26,9 +26,10 @@ import io.etcd.jetcd.api.User;
  *   user name . stamp . end of the issuer's public key . signature of the first three parts
  * </pre>
  * Each gateway signs with a private key that exists only in its memory. The store has only the public keys, so the log,
- * snapshots and backups are not enough to forge a token. The stamp is an HMAC of the user's name and password hash. It
- * changes, and so invalidates the token, when the password changes or authentication is re-enabled. The stamp is
- * checked before the signature, so that unauthenticated clients cannot trigger signature checks.
+ * snapshots and backups are not enough to forge a token. The stamp is an HMAC of the user's name and password hash,
+ * keyed with a random value that is replaced whenever authentication is enabled. So changing the password or
+ * re-enabling authentication invalidates the token. The stamp is checked before the signature, so that unauthenticated
+ * clients cannot trigger signature checks.
  */
 final class Tokens
 {

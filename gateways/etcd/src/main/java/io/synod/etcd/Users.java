@@ -40,7 +40,10 @@ final class Users
     final boolean isEnabled;
     /** etcd's auth revision, which counts all changes except enabling authentication. */
     final long revision;
-    /** A random value, replaced whenever authentication is enabled. Not a secret, though 0.0.3 used it as one. */
+    /**
+     * A random value that every token depends on, replaced whenever authentication is enabled. It is not a secret,
+     * although Synod 0.0.3 used it as one.
+     */
     final ByteString epoch;
     private final NavigableMap<String, User> users;
     private final NavigableMap<String, Role> roles;

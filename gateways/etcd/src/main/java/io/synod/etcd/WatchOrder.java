@@ -15,9 +15,10 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerTransportFilter;
 
 /**
- * Delays the writes of a connection until its earlier watches have their start revision. jetcd's {@code watch} does not
- * wait for the server, so applications rely on a watch seeing the write that they send next. etcd creates a watch at
- * once, in memory. The gateway must first ask the leader for the start revision, and a write could overtake that query.
+ * Delays a connection's writes until the watches that it requested before them have started. jetcd's {@code watch}
+ * returns without waiting for the server, yet applications expect the watch to see their next write. That works in
+ * etcd, which creates a watch at once, in memory. This gateway must first ask the leader for the revision at which the
+ * watch starts, and the write could overtake that query.
  */
 final class WatchOrder extends ServerTransportFilter implements ServerInterceptor
 {
@@ -31,7 +32,10 @@ final class WatchOrder extends ServerTransportFilter implements ServerIntercepto
     private static final Set<String> WRITES = Set.of(
         "Put", "DeleteRange", "Txn", "Compact", "LeaseRevoke", "Lock", "Unlock", "Campaign", "Proclaim", "Resign");
 
-    /** Returns the current watch call's connection, or a new one for JSON, which has no concurrent calls. */
+    /**
+     * Returns the connection of the watch call that is starting on this thread. A call through the JSON API gets a new
+     * instance, because its connection carries no other call at the same time.
+     */
     static Connection connection()
     {
         final Connection connection = OF_CALL.get();

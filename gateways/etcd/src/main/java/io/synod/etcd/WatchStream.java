@@ -20,7 +20,7 @@ import io.synod.store.StoreStatus;
 
 /**
  * The watches of one gRPC stream. Requests are answered in order, as clients expect. If the client reads slowly,
- * watches pause and later resume from the same revision, so events do not accumulate here.
+ * watches pause and later resume where they stopped, so events do not accumulate here.
  */
 final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
 {
@@ -76,8 +76,9 @@ final class WatchStream implements StreamObserver<WatchRequest>, AutoCloseable
     }
 
     /**
-     * Requests a start revision. Watches that arrive during a query share the next query, so a write that {@link
-     * WatchOrder} delays waits for at most two queries.
+     * Queries the store's current revision, after which a new watch starts. All watches that are requested during one
+     * query share the next one. {@link WatchOrder} delays later writes until the result arrives, so a write waits for
+     * at most two queries.
      */
     private void queryRevision()
     {

@@ -23,7 +23,7 @@ final class Watcher implements WatchListener
     /** The protobuf field numbers of {@code fragment} in requests and responses. jetcd's classes lack them. */
     private static final int FRAGMENT_REQUEST_FIELD = 8;
     private static final int FRAGMENT_FIELD = 7;
-    /** The size at which a response is split. A revision is split only if the client accepts fragments. */
+    /** The size at which a response is split. A revision's events stay together unless the client takes fragments. */
     private static final int MAX_BYTES = 2 << 20;
     private static final UnknownFieldSet IS_FRAGMENT = UnknownFieldSet.newBuilder()
         .addField(FRAGMENT_FIELD, UnknownFieldSet.Field.newBuilder().addVarint(1).build()).build();

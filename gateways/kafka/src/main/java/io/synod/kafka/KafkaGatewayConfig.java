@@ -83,7 +83,7 @@ public final class KafkaGatewayConfig
         return with(copy -> copy.createsTopics = isEnabled);
     }
 
-    /** Sets the number of partitions for topics that are created without specifying it. The default is 1. */
+    /** Sets the number of partitions for a new topic if the client specifies none. The default is 1. */
     public KafkaGatewayConfig withDefaultPartitions(final int partitions)
     {
         check(partitions >= 1 && partitions <= Topics.MAX_PARTITIONS,

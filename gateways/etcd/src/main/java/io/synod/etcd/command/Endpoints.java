@@ -45,7 +45,7 @@ final class Endpoints
         {
             return command.printError("authentication is enabled at " + endpoint + ": add --user NAME:PASSWORD");
         }
-        // An error sent by a gateway has no cause, unlike a transport failure.
+        // getCause() is null if a gateway sent the error, and is set after a transport failure.
         final Throwable cause = ex.getStatus().getCause();
         final boolean hasAnswered = ex.getStatus().getCode() != Status.Code.DEADLINE_EXCEEDED &&
             (ex.getStatus().getCode() != Status.Code.UNAVAILABLE || cause == null);

@@ -62,7 +62,8 @@ public final class EtcdMemberGateway implements MemberGateway
 
     /**
      * Returns a state machine with a ZooKeeper tree as well as the store: other members may serve ZooKeeper clients,
-     * and all members must apply those commands. Until a client uses the tree, the store can use the whole heap.
+     * and every member must apply the commands of those clients. Until a client uses the tree, the store can use the
+     * whole heap.
      */
     @Override
     public ReplicatedStateMachine newMachine()

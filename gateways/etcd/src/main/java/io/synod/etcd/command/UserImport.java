@@ -113,7 +113,8 @@ record UserImport(Channel channel, String endpoint)
 
     /**
      * Adds a role. Older versions of etcd may have stored permissions that the gateway would reject. A permission that
-     * starts at the empty key is changed to start at the smallest valid key. One that covers no key is dropped.
+     * starts at the empty key is changed to start at the smallest valid key. A permission that covers no key is
+     * dropped.
      */
     private void add(final Role role)
     {

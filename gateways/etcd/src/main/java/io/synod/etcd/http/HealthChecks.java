@@ -73,7 +73,7 @@ record HealthChecks(Channel services, Supplier<CompletableFuture<Boolean>> isFul
 
     private CompletableFuture<Boolean> checkAlarms(final List<String> excluded)
     {
-        // The alarm query needs a leader, so skip it if the caller has excluded the alarm.
+        // The alarm query needs a leader, so skip it if the caller has excluded NOSPACE, the only alarm.
         return excluded.contains(AlarmType.NOSPACE.name()) ? CompletableFuture.completedFuture(true) :
             isFull.get().handle((hasAlarm, ex) -> ex == null && !hasAlarm)
                 .completeOnTimeout(false, TIMEOUT_SECONDS, TimeUnit.SECONDS);

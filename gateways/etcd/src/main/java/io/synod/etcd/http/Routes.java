@@ -21,7 +21,10 @@ import io.grpc.ServerServiceDefinition;
 /** Maps HTTP paths to gRPC methods. */
 final class Routes
 {
-    /** A service's base path. A method's path appends its lower-case name, without the name's {@code prefix}. */
+    /**
+     * A method's path is {@code path} followed by the method's name, in lower case and without {@code prefix}. For
+     * example, {@code LeaseGrant} is at {@code /v3/lease/grant}.
+     */
     private record BasePath(String path, String prefix)
     {
     }

@@ -32,7 +32,7 @@ public record EtcdSnapshot(long revision, List<KeyValue> keys, Map<Long, Long> l
     private static final int HASH_LENGTH = 32;
     /** A snapshot's length, without its trailing hash, is a multiple of this. */
     private static final int BLOCK_LENGTH = 512;
-    /** The length of a revision key: two longs and a separator. An additional byte marks a deletion. */
+    /** The length of an encoded revision: two longs and a separator. An additional byte marks a deletion. */
     private static final int REVISION_LENGTH = 17;
     private static final int TTL_FIELD = 2;
 

@@ -60,8 +60,8 @@ public final class SnapshotFile implements AutoCloseable
 
     /**
      * Adds a change made after the oldest revision, or a key as it was at the oldest revision. A change must have the
-     * key's previous lease in {@code prev_kv}, and the changes of one revision must be added in order. A key of the
-     * oldest revision may be added twice. Thread-safe.
+     * key's previous lease in {@code prev_kv}, and the changes of one revision must be added in order. Adding a key of
+     * the oldest revision twice is harmless: the duplicate is ignored. Thread-safe.
      *
      * @throws IOException if the temporary file cannot be written.
      */
@@ -129,8 +129,8 @@ public final class SnapshotFile implements AutoCloseable
         writer.begin("key");
         writeKeys(writer).forEach((id, keys) ->
         {
-            // Add any lease that has keys but expired while the snapshot was being taken. After a restore, etcd will
-            // expire it and delete its keys too.
+            // The snapshot may still contain keys of a lease that expired while the keys were copied. Add that lease
+            // with a TTL of one second, so that after a restore etcd expires it and deletes its keys.
             if (id != 0 && keys > 0)
             {
                 all.putIfAbsent(id, 1L);

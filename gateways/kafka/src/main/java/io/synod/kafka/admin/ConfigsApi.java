@@ -236,8 +236,8 @@ public final class ConfigsApi
     }
 
     /**
-     * Changes a topic's configs. Like {@link Topics#alter}, this needs only the catalog of logs, so a client can reduce
-     * a topic's retention even when the disk is full.
+     * Changes a topic's configs. Like {@link Topics#alter}, this writes only to the catalog of logs and not to the
+     * topic's own logs, so a client can reduce a topic's retention even when the disk is full.
      */
     private CompletableFuture<LogOptions> alter(
         final Request<?> request,

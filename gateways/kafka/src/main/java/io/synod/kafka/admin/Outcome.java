@@ -25,8 +25,8 @@ import io.synod.kafka.protocol.KafkaErrors;
 record Outcome<I, V>(I item, V value, short errorCode, String message)
 {
     /**
-     * The timeout for a request that specifies none, or that asks not to wait. Such a request waits anyway, because a
-     * client cannot use a topic until all its logs exist.
+     * The timeout for a request that specifies none. It also applies if a client asks not to wait for the result: the
+     * gateway waits anyway, because a topic cannot be used until all its logs exist.
      */
     static final int DEFAULT_TIMEOUT_MS = 25_000;
 
@@ -34,7 +34,10 @@ record Outcome<I, V>(I item, V value, short errorCode, String message)
     /** Longer error messages are truncated. They can quote client input, and Kafka limits strings to under 32 KiB. */
     private static final int MAX_MESSAGE_LENGTH = 1000;
 
-    /** Runs an action for each item. As in Kafka, items with the same key are skipped, and share one error. */
+    /**
+     * Runs an action for each item. As in Kafka, if several items have the same key, the action runs for none of them,
+     * and they get a single outcome with an error.
+     */
     static <I, V> CompletableFuture<List<Outcome<I, V>>> ofEach(
         final Collection<I> items,
         final Function<I, ?> key,

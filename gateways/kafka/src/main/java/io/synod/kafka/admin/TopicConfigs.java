@@ -20,9 +20,10 @@ import static io.synod.kafka.admin.TopicConfig.RETENTION_BYTES;
 import static io.synod.kafka.admin.TopicConfig.RETENTION_MS;
 
 /**
- * The configs that are set on one topic, and their translation from and to its {@link LogOptions}. The retention is
- * read from the options themselves, so Kafka's tools show what {@code synod topic alter} has set. Other configs are
- * only stored with the topic, because some tools read them back to verify a change.
+ * The configs that are set on one topic, and their translation from and to its {@link LogOptions}. The retention
+ * configs are derived from the log's actual retention options, so Kafka's tools show what {@code synod topic alter} has
+ * set. Other configs change no option. They are stored with the topic only because some tools read them back to verify
+ * a change.
  */
 final class TopicConfigs
 {
@@ -88,8 +89,9 @@ final class TopicConfigs
     }
 
     /**
-     * Translates a log's retention into Kafka's terms. If the log has no retention age, its minimum retained size also
-     * counts as {@code retention.bytes}.
+     * Translates a log's retention into Kafka's terms. {@code retention.bytes} is the log's maximum size less {@link
+     * #CAP_MARGIN}. Without a retention age, {@link LogOptions#retentionBytes()} limits the size too, and the lower of
+     * the two limits is used.
      */
     private static Retention retentionOf(final LogOptions options)
     {
@@ -190,7 +192,7 @@ final class TopicConfigs
 
     /**
      * Returns the topic's options with these configs. The retention options are replaced only if a client has changed
-     * the retention, because Kafka's configs cannot express every such option.
+     * the retention, because translating them to Kafka's configs and back can lose information.
      */
     LogOptions toOptions()
     {

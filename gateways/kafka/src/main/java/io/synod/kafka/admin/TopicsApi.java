@@ -209,7 +209,8 @@ public final class TopicsApi
         final Access access = request.session().access();
         if (!access.mayProduce(name) || !access.mayConsume(name))
         {
-            // As for native clients, require these grants because adding partitions writes the groups' offsets.
+            // Require the same grants as for native clients: adding partitions also stores each consumer group's
+            // starting offset for the new partitions.
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception(
                 "the client needs the grant append,read,administer=" + name + "/");
         }

@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 final class ActiveCoordinator
 {
     /**
-     * How long the {@link Announcements} of group members remain after the term ends. They keep native consumers out of
-     * the groups while the next term starts.
+     * How long the {@link Announcements} remain after the term ends. Until the next term has written its own, they keep
+     * non-Kafka consumers from joining the groups.
      */
     private static final long HANDOVER_SECONDS = 5;
 

@@ -157,8 +157,8 @@ final class Announcements
     }
 
     /**
-     * Finds a topic in which native consumers use the group. This check is best effort: the store also rejects Kafka
-     * members' commits while there are native consumers.
+     * Finds a topic in which native consumers use the group. Missing one is safe, because the topic's store rejects
+     * Kafka members' commits while there are native consumers.
      */
     CompletableFuture<Optional<String>> findNativeUse(final GroupKeys keys, final List<String> topics)
     {

@@ -181,8 +181,8 @@ final class Group
         {
             return awaitGeneration(member, nowNs);
         }
-        // If the client cannot skip the assignment, do not tell it that it is the leader. It would compute an
-        // assignment that nobody receives.
+        // There is no rebalance, so the current assignment stays. If the client cannot be told to skip computing a new
+        // one, hide from it that it is the group's leader: nobody would receive its assignment.
         final JoinGroupResponseData response = generationFor(member);
         return CompletableFuture.completedFuture(canSkipAssignment ?
             response.setSkipAssignment(member.id.equals(generation.leader)) :

@@ -72,8 +72,9 @@ public final class GroupApis implements AutoCloseable
     }
 
     /**
-     * Serves ListGroups. Clients ask every broker and merge the results, so this broker returns an empty list only if
-     * it knows that another broker is the coordinator.
+     * Serves ListGroups. Clients ask every broker and merge the results, so all brokers but the coordinator return an
+     * empty list. If the coordinator is unknown, this returns an error, or clients would conclude that there are no
+     * groups.
      */
     private CompletableFuture<ListGroupsResponseData> list(final Request<ListGroupsRequestData> request)
     {

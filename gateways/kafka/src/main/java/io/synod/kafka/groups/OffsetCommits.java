@@ -172,7 +172,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             return table.onChanged(group).thenCompose(stored -> write(data, chunks));
         }
         // A write is rejected if native consumers use the group. UNKNOWN_MEMBER_ID then makes the member join again,
-        // and that join fails with a logged reason.
+        // and the gateway logs the conflict when it rejects that join.
         return CompletableFuture.allOf(chunks.stream().map(chunk ->
             chunk.store.write(group.keys, chunk.bytes, chunk.steps)
             .handle((isWritten, ex) -> ex != null || isWritten ? KafkaErrors.of(ex) : Errors.UNKNOWN_MEMBER_ID)

@@ -156,9 +156,9 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * Whether the group resumes at the oldest retained record. It does after a reset to the beginning, or if the offset
-     * is from an earlier log of the same partition. The client must then get that record's offset, because without a
-     * valid offset it would by default skip to the end.
+     * Whether the group resumes at the oldest retained record. It does after a reset to the beginning, or if the
+     * partition's log was replaced after the offset was stored. The client must then be given the offset of the oldest
+     * record, because without a valid offset it would by default skip to the end.
      */
     private static boolean isAtStart(final GroupOffset offset, final int logId)
     {

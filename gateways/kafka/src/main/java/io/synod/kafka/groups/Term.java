@@ -94,7 +94,10 @@ final class Term
             .thenCompose(result -> continueIf(result.succeeded()));
     }
 
-    /** Checks that no later term began before this call. Otherwise this term ends, and the future never completes. */
+    /**
+     * Checks that this is still the newest term. If a later one began before this call, this term ends, and the future
+     * never completes.
+     */
     CompletableFuture<Void> confirm()
     {
         return withStore(shared -> shared.get(KEY))

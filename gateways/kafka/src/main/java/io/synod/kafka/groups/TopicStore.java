@@ -26,10 +26,10 @@ import io.synod.topics.format.StoredGroups;
  * The group coordinator's access to the store {@code TOPIC/groups}, which holds the consumer offsets of one topic.
  * Requests take effect in the order of the calls. Queued requests ("steps") are combined into one transaction.
  * <p>
- * Each transaction is conditional on the revision of a fence key. The coordinator first writes that key and then
- * confirms its {@link Term}. A deposed coordinator can still overwrite the key, but then fails to confirm its term, and
- * so commits nothing. After a failure, the coordinator writes the key again, so that a transaction with an unknown
- * outcome cannot take effect after later requests.
+ * Each transaction is conditional on the revision of a fence key. Before its first transaction, the coordinator writes
+ * that key and then confirms its {@link Term}. A deposed coordinator can still overwrite the key, but fails to confirm
+ * its term, and so commits nothing. After a transaction fails with an unknown outcome, the coordinator writes the key
+ * again, so that this transaction cannot take effect after the ones that follow it.
  */
 final class TopicStore
 {
@@ -86,7 +86,10 @@ final class TopicStore
             .then(steps.toArray(Op[]::new)), bytes);
     }
 
-    /** Reads a group's offsets. Afterwards, no earlier write of this or any earlier term can take effect. */
+    /**
+     * Reads a group's offsets. Each write that was requested before this call, in this term or a previous one, is
+     * either included in the result or will never take effect.
+     */
     CompletableFuture<StoredGroups> read(final GroupKeys keys)
     {
         return add(null, 0).thenCompose(turn -> call(opened -> opened.list(keys.offsets())))

@@ -42,7 +42,7 @@ final class ApiVersions
         final ApiVersionsResponseData response = new ApiVersionsResponseData();
         for (final Apis.Api api : apis)
         {
-            // Advertise Produce version 0, or librdkafka does not compress (KAFKA-18659). It never sends that version.
+            // librdkafka never sends Produce version 0, but compresses only if it is advertised (KAFKA-18659).
             response.apiKeys().add(new ApiVersion().setApiKey(api.key().id).setMaxVersion(api.maxVersion())
                 .setMinVersion(api.key() == ApiKeys.PRODUCE ? 0 : api.minVersion()));
         }

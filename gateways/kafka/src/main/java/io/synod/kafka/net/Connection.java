@@ -45,7 +45,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final FrameReader frames;
     private final Deque<Exchange> inFlight = new ArrayDeque<>();
     private final Future<?> watchdog;
-    /** When the gateway began to wait for the rest of a partial request, or else when it started the latest request. */
+    /** When the latest request started or, if one is only partly received, when the wait for its rest began. */
     private long readNs = System.nanoTime();
     /** When the gateway began to send the oldest unsent response. */
     private long writeNs;

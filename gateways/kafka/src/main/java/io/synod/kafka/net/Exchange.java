@@ -115,7 +115,7 @@ final class Exchange
     {
         if (request instanceof MetadataRequest metadata && metadata.isAllTopics())
         {
-            // Close the connection, so that the client retries. It would mistake an error response for "no topics".
+            // The client would mistake an error response for "no topics". Close the connection, so that it retries.
             throw new CompletionException(failure);
         }
         final AbstractResponse error =
