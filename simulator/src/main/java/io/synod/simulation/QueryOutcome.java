@@ -4,8 +4,8 @@ package io.synod.simulation;
 import java.nio.ByteBuffer;
 
 /**
- * The outcome of a query: the state machine's answer (or null), the exception that it threw (or null), and whether it
- * asked to defer the answer.
+ * The outcome of a query: the answer (or null), the exception (or null), and whether the state machine asked to defer
+ * the answer.
  */
 record QueryOutcome(ByteBuffer answer, RuntimeException thrown, WatchedQuery.Delay delay)
 {

@@ -11,9 +11,10 @@ import java.util.function.Supplier;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * The expected behaviour in a run, with which each member's state machine is compared. It consists of the log's events
- * in order, and the outcome of each. The outcomes come from three instances of the state machine outside the cluster.
- * Two of them apply every event, and the third is repeatedly restored from snapshots of the first.
+ * The expected behaviour in a run: the log's events (commands and timers) in order, and the outcome of each. Each
+ * member's state machine is compared with it. The outcomes come from three instances of the state machine outside the
+ * cluster. The first two apply every event, and must agree. The third is repeatedly restored from snapshots of the
+ * first.
  */
 final class Reference<M extends ReplicatedStateMachine>
 {
@@ -70,7 +71,7 @@ final class Reference<M extends ReplicatedStateMachine>
         return outcomes.get(index);
     }
 
-    /** Returns a new reference with only the first {@code index} events, after a restore from a backup. */
+    /** Returns a new reference with only the first {@code index} events. Used when a backup is restored. */
     Reference<M> through(final int index)
     {
         final Reference<M> begun = new Reference<>(machines);

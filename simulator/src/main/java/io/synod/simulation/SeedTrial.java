@@ -23,7 +23,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
 {
     private static final int MAX_RUNS = 300;
     private static final int MAX_LINES = 40;
-    /** The initial limit on the length of programs' commands. It is raised when a longer one is sent. */
+    /** The initial limit on the length of programs' commands. If one is longer, the run repeats with a higher limit. */
     private static final int FIRST_LONGEST = 256;
 
     private final long seed;
@@ -37,7 +37,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
      * numbers, and the commands follow.
      */
     private final Set<Integer> happened = new TreeSet<>();
-    /** The maximum command length. It is kept low, so that the log is small and gets truncated. */
+    /** The maximum command length. The log's capacity grows with this limit, so it is kept low to cause truncations. */
     private int longest;
     private Failure failure;
 

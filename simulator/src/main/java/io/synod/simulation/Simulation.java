@@ -60,15 +60,15 @@ import io.synod.simulator.MachineSettings;
  *     timers, and have the same digests and snapshots. This catches clocks, random numbers and {@code HashMap}
  *     iteration order.
  * <li>An instance restored from a snapshot behaves like the one that wrote it.
- * <li>The state machine throws no exceptions. Only a query may throw, provided that it does so on all instances.
- * Queries have no side effects.
+ * <li>The state machine never throws, except from a query. Such a query must throw on all instances.
+ * <li>Queries have no side effects.
  * <li>Each command is applied exactly once, in the same order on all members, and its client gets the result exactly
  *     once.
  * <li>A command or query observes everything that had completed before it was sent.
  * </ul>
  * A failing run throws an {@link AssertionError} that names the problem, the command and the member, and lists a
- * minimal set of commands and faults that reproduces it. Its last line shows how to replay the seed with a trace:
- * {@code .trace().run(Seeds.of(17))}.
+ * minimal set of commands and faults that reproduces it. The last line of its message shows how to replay the seed with
+ * a trace: {@code .trace().run(Seeds.of(17))}.
  * <p>
  * Use {@link #questions} to test queries, and a {@link Program} to test your own client code. The state machine must
  * not depend on mutable static variables.

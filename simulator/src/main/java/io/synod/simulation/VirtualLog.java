@@ -188,7 +188,7 @@ final class VirtualLog extends SimulatedLog
         }
     }
 
-    /** Leaves the log without a leader for a while. The old leader learns only later that it has been replaced. */
+    /** Leaves the log without a leader for {@code durationNs}. The old leader learns of this after a random delay. */
     private void depose(final long durationNs)
     {
         final VirtualReplica old = leader;

@@ -20,7 +20,8 @@ import io.synod.simulator.SimExecutor;
 
 /**
  * The simulated process of a program or a replica. It lasts until it crashes; a restart creates a new instance. A pause
- * or crash affects both its tasks and its connections to the logs. Subclasses implement its requests to the catalog.
+ * or crash affects both its tasks and its connections to the logs. Subclasses implement the catalog requests, such as
+ * creating a log.
  */
 abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
 {

@@ -53,7 +53,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         onDecided(log.entries.size());
     }
 
-    /** Installs the latest snapshot, like a replica that restarts, or that needs entries which were truncated. */
+    /** Installs the latest snapshot, as a real replica does when it restarts or needs truncated entries. */
     void installImage()
     {
         if (log.image != null && log.image.index() >= applied)

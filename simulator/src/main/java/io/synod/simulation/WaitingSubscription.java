@@ -8,10 +8,10 @@ import java.util.function.Supplier;
 import io.synod.Subscription;
 
 /**
- * Lets a subscription's handler block on a query of its own log, as a {@link io.synod.MachineKind#reader} may do. A
- * simulation cannot block, so the attempt throws an exception, which ends the poll. Once the query's result has
- * arrived, a later poll delivers the same command again. The handler then repeats its query, and gets the result at
- * once.
+ * Lets a subscription's handler wait for the result of a query to the subscribed log, as a {@link
+ * io.synod.MachineKind#reader} may do. A simulation cannot block, so waiting for the query's future throws an
+ * exception, which ends the poll. Once the result has arrived, a later poll delivers the same command again. The
+ * handler then repeats its query, and gets the result at once.
  */
 final class WaitingSubscription implements Subscription
 {
@@ -21,7 +21,9 @@ final class WaitingSubscription implements Subscription
     private byte[] awaited;
     private CompletableFuture<byte[]> result;
 
-    /** Intercepts a connection's queries. If a handler sends one, its subscription remembers the query. */
+    /**
+     * Intercepts a connection's queries. If a handler sends one, the subscription that is being polled remembers it.
+     */
     static final class Query
     {
         private WaitingSubscription polled;

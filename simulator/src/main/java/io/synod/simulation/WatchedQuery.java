@@ -19,8 +19,9 @@ final class WatchedQuery implements ReplicatedStateMachine.Query
     private Delay delay = Delay.NOT_WANTED;
 
     /**
-     * Copies the query into a {@link CallBuffer}. {@code isMember} selects the prefix in that buffer, so that members
-     * and reference instances see different bytes before the query.
+     * Copies the query into a {@link CallBuffer}, which puts filler bytes before it to expose a state machine that
+     * ignores the offset. {@code isMember} selects the filler, so that it differs between members and the {@link
+     * Reference}'s instances.
      */
     WatchedQuery(final ReplicatedStateMachine.Query query, final boolean isMember)
     {

@@ -3,6 +3,6 @@
 /**
  * Deterministic simulation tests for your state machines: see {@link io.synod.simulation.Simulation}.
  * <p>
- * May import {@code io.synod.simulator} and all below it.
+ * May import {@code io.synod.simulator} and all that it may import.
  */
 package io.synod.simulation;

@@ -118,7 +118,7 @@ final class AlteringUser
                 onSuccess.accept(result);
                 return;
             }
-            // Creating the log fails if a node chosen for its first replicas loses its directory meanwhile.
+            // Creating the log fails if a node that was chosen to host a replica loses its directory first.
             Violation.check(id == 0 && whole.operator.hasLostDisks, "C5", "a request fails: " + failure, id);
             create();
         }));

@@ -72,7 +72,10 @@ final class ByteLedger
         this.windowSlots = windowSlots;
     }
 
-    /** Counts a frame sent to the member. Returns it if it is an entry's first copy in its channel, else null. */
+    /**
+     * Counts a frame sent to the member. Returns a {@link Copy} if the frame is the first to carry an entry in its
+     * channel, and otherwise null.
+     */
     Copy onFrame(final int from, final DirectBuffer frame, final long topBallot, final long nowNs, final long arrivesNs)
     {
         final int templateId = PeerAdapter.templateId(frame, 0, frame.capacity());
@@ -112,8 +115,8 @@ final class ByteLedger
     }
 
     /**
-     * Whether the member repeated its fetch before it could know that the response (the fill) was on its way. That is
-     * the case if the heartbeat that announces the fill was still queued.
+     * Whether the member repeated its fetch before it could know that the response (the fill) was on its way. The
+     * member learns of the fill from the peer's next heartbeat, so this is the case if that heartbeat was still queued.
      */
     private boolean isUnannounced(final Copy fill)
     {

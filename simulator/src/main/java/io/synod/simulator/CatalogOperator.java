@@ -19,9 +19,8 @@ final class CatalogOperator
 {
     private static final long STEP_NS = 50_000_000L;
     /**
-     * How long the operator takes to notice a lost disk. No node is removed during this time, because that could leave
-     * two voters, one of which has lost its disk. The effect would be the same as losing the disk right after the
-     * removal, which no log survives.
+     * How long the operator takes to notice a lost disk. No node is removed during this time. A removal could leave a
+     * log with two voters, one of which has lost its disk, and the log would then have no majority.
      */
     private static final long NOTICE_NS = 1_000_000_000L;
 

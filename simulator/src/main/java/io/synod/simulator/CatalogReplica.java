@@ -19,10 +19,10 @@ import io.synod.replica.ReplicaView;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Models one node's data directory for one log in {@link WholeNodes}. A replica either bootstraps a new log with the
- * other initial members (the founders), or joins an existing log. No messages are exchanged for either: a directory
- * inspects its peers' directories directly, if the links work. Once the replica is a member of the log, the directory
- * has a {@link SimMember}.
+ * Models one node's replica of one log in {@link WholeNodes}, including its data directory. A replica either bootstraps
+ * a new log with the other initial members (the founders), or joins an existing log. No messages are exchanged for
+ * either: a replica reads the state of its peers directly, if the links work. Once the replica is a member of the log,
+ * it has a {@link SimMember}.
  */
 final class CatalogReplica
 {
@@ -149,7 +149,7 @@ final class CatalogReplica
 
     /**
      * Called when the node crashes. If this directory was refused as a founder, it tries again after the restart. A
-     * founder is refused if the log was bootstrapped with a different directory.
+     * founder is refused if the log was bootstrapped with a different directory for its node.
      */
     void onCrash()
     {

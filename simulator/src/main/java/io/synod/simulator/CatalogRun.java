@@ -43,7 +43,7 @@ public final class CatalogRun
     private static void play(final WholeNodes whole, final SimRandom random, final long seed)
     {
         final boolean isQuiet = seed % 3 == 0;
-        // Some quiet runs add or remove only a few nodes, because a later change can hide the effect of a bug.
+        // Some quiet runs add or remove only a few nodes, because each change can hide a bug in the previous one.
         final boolean changesNodesOften = isQuiet && seed % 9 != 3;
         final List<CatalogUser> users = IntStream.rangeClosed(1, isQuiet ? 1 : random.between(2, 8))
             .mapToObj(i -> new CatalogUser(whole, "log-" + i)).toList();

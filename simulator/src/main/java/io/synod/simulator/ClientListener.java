@@ -22,7 +22,10 @@ public interface ClientListener
     {
     }
 
-    /** A client receives an answer. For a query, {@code sequence} is that of the last command applied before it. */
+    /**
+     * A client receives an answer. For a query, {@code sequence} is that of the last command applied before the query
+     * ran.
+     */
     void onAnswer(int client, int number, long sequence, byte[] answer);
 
     /** A command or query has failed. The reason is the exception that a real client would get. */

@@ -50,7 +50,7 @@ public record Fault(int number, long timeNs, Kind kind, int member, int other, l
         FLAP,
         /** The member's wall clock jumps by {@code amount}. */
         CLOCK_STEP,
-        /** For a while, each fsync takes {@code amount} longer. */
+        /** Each fsync takes {@code amount} longer. This lasts for twice {@code amount}. */
         SLOW_DISK,
         /** The next fsync fails, which stops the member. */
         FAILING_DISK,

@@ -14,7 +14,7 @@ import io.synod.annotation.Internal;
 public final class FaultPlan
 {
     private static final int SHAPES = 9;
-    /** A fault that lasts this many times as long as the fault phase outlasts the run. */
+    /** Multiplies the length of the fault phase, to give a duration that outlasts the run. */
     private static final int FOREVER = 1000;
 
     private final SimOptions options;
@@ -50,8 +50,8 @@ public final class FaultPlan
 
     /**
      * Adds unnecessary elections, started either by random members or always by the same one. Sometimes the candidate
-     * is isolated before it wins, and then campaigns again. Promises for its old ballot are then still in flight, while
-     * those for the new ballot never arrive.
+     * is isolated before it wins, and campaigns again with a new ballot. It may then receive delayed promises for its
+     * old ballot, but, being isolated, none for the new one.
      */
     private void addCampaigns(final SimRandom random)
     {

@@ -18,7 +18,10 @@ record FinalPhases(SimCluster cluster, long core, SimRandom random)
     private static final double CHANCE = 0.3;
     /** The maximum number of entries appended to fill a disk. If the log is truncated, the disk may never fill up. */
     private static final int MAX_ENTRIES = 1000;
-    /** The time allowed for a leadership transfer. It covers a wait for a late segment file, and several attempts. */
+    /**
+     * The time allowed for a leadership transfer. The leader first waits for its next journal file before it treats its
+     * disk as full, and the transfer may then take several attempts.
+     */
     private static final int LEADER_TIMEOUTS_TO_HAND_OVER = 20;
 
     private long timeoutNs()

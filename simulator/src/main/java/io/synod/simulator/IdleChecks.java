@@ -16,8 +16,8 @@ import io.synod.simulator.check.Violation;
  * <ul>
  * <li>V10: a log gets a leader while a quorum is connected, even if no client uses it.
  * <li>V11: every replica notices a dead node at most half a leader timeout later than a busy replica would.
- * <li>V12: no election results when all nodes pause, or when a node revokes its logs' last heartbeats (its peers must
- * then ask for new ones).
+ * <li>V12: no election results when all nodes pause, or when a node tells its peers to stop relying on its replicas'
+ * last heartbeats, so that they must ask for new ones.
  * <li>B5: a log without clients falls asleep, and then takes no steps and sends no messages.
  * <li>B6: a log sleeps only when its work is done, and each replica knows the present state of its peers.
  * </ul>
@@ -100,8 +100,8 @@ record IdleChecks(SimOptions options, SimNodes nodes)
     }
 
     /**
-     * Waits until no replica on the running nodes has taken a step for a while. Then checks that their work is done,
-     * and that each knows the state of its peers.
+     * Waits until the replicas on the running nodes have stopped taking steps. Then checks that each replica has
+     * finished its work, and knows the state of its peers.
      */
     void awaitSleep(final long running)
     {

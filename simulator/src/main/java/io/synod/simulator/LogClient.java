@@ -15,7 +15,7 @@ import io.synod.failure.Reason;
 
 /**
  * A simulated process's client of one log of {@link WholeNodes}. It runs the production client code over simulated
- * links. Like a real client, it connects on the first request, and disconnects when it has been idle for a while.
+ * links. Like a real client, it connects on the first request, and disconnects when it has been idle for one second.
  */
 @Internal
 public final class LogClient

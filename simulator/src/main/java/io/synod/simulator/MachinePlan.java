@@ -43,7 +43,7 @@ public record MachinePlan(
     /** Connections reserved for each program: one for each kind of request that its log offers. */
     private static final int CONNECTIONS = 3;
     private static final double MAX_RATE = 1.1;
-    /** The maximum number of clock jumps. It is low, because programs may assume few jumps during one lease. */
+    /** The maximum number of clock jumps. It is low, because a program may tolerate only a few jumps per lease. */
     private static final int MAX_CLOCK_STEPS = 2;
     private static final int MAX_DEPOSED = 8;
     private static final int MAX_RESTORES = 2;
@@ -53,7 +53,7 @@ public record MachinePlan(
     {
         final SimRandom random = new SimRandom(seed, "machines");
         final boolean hasFaults = settings.hasFaults();
-        // Allow extra connections, because members keep those of crashed processes for a while.
+        // Allow extra connections, because a crashed process's connections stay open until they time out.
         final int connected = programs == 0 ? 0 : CONNECTIONS * (programs + MAX_PROGRAM_FAULTS);
         final int clients = commands.size() + queries.size() + connected;
         final int maxBatchLength = BitUtil.findNextPositivePowerOfTwo(
@@ -154,8 +154,8 @@ public record MachinePlan(
     }
 
     /**
-     * Adds faults that make queries reach a leader that has just been deposed. That leader learns of its successor
-     * before the querying client fails over.
+     * Adds faults that make queries reach a leader that has just been deposed. The faults are timed so that this leader
+     * learns of its successor before the querying client fails over.
      */
     private void addDeposedLeaders(final List<Fault> faults, final SimOptions options)
     {
@@ -224,7 +224,7 @@ public record MachinePlan(
             final Fault.Kind kind = dice < 73 ? Fault.Kind.PAUSE : dice < 77 ? Fault.Kind.HAND_OVER :
                 dice < 80 ? Fault.Kind.CLOCK_STEP : dice < 83 ? Fault.Kind.EXPIRE : dice < 89 ? Fault.Kind.CLIENT_CUT :
                 dice < 93 ? Fault.Kind.CLIENT_LOSS : dice < 97 ? Fault.Kind.CLIENT_PAUSE : Fault.Kind.CLIENT_VANISH;
-            // Enlarge clock jumps in runs with programs. They hold leases for seconds, so a small jump has no effect.
+            // Programs hold leases for seconds, so a clock jump must be large to affect them.
             final long amountNs = kind == Fault.Kind.CLOCK_STEP && programs > 0 ? STEP_FACTOR * durationNs : durationNs;
             faults.add(new Fault(number, timeNs, kind, member, kind == Fault.Kind.HAND_OVER ? other : any, amountNs));
         }

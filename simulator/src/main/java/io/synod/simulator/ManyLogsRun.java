@@ -40,8 +40,8 @@ public final class ManyLogsRun
     {
         options = isAltering ? truncating(options(seed)) : options(seed);
         random = new SimRandom(seed, "many logs");
-        // Runs that corrupt records use no write-ahead file. The class Rot needs the journal's own record of its
-        // durable position, and that record lags if a write-ahead file is used.
+        // Runs that corrupt records use no write-ahead file. The class Rot relies on the durable position that is
+        // stored in the journal, and that position lags if a write-ahead file is used.
         final boolean hasWriteAhead = options.disks().rots() == 0 && new SimRandom(seed, "write-ahead").chance(0.5);
         nodes = new SimNodes(options, new EventQueue(), hasWriteAhead);
         checks = new IdleChecks(options, nodes);
@@ -163,8 +163,8 @@ public final class ManyLogsRun
             checks.awaitLeaders(allMembers);
             if (random.chance(0.3))
             {
-                // Propose a new membership with the same members. The leader then restarts replication, but has no
-                // further entry for its peers to acknowledge.
+                // Propose a new membership with the same members. The leader then restarts replication, and must fall
+                // asleep again although no further entry follows.
                 log.operator.renew();
             }
             checks.awaitSleep(allMembers);
@@ -215,9 +215,9 @@ public final class ManyLogsRun
     }
 
     /**
-     * Revokes heartbeats {@code count} times on a node, as when many logs are dropped at once. A revocation tells the
-     * peers that the node's pulses no longer stand for a log's last heartbeat. If there are more revocations than one
-     * pulse can list, the peers must distrust the heartbeats of all logs.
+     * Revokes heartbeats {@code count} times on a node, as when many logs are dropped at once. While a log sleeps, each
+     * pulse of the node counts as a repeat of that log's last heartbeat, until the heartbeat is revoked. If there are
+     * more revocations than one pulse can list, the peers must distrust the heartbeats of all logs.
      */
     private void revokeMany(final int memberId, final int count)
     {

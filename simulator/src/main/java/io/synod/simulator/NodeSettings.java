@@ -16,8 +16,8 @@ import io.synod.role.Timing;
  * @param clients     the maximum number of clients per log.
  * @param longest     the maximum command length, a power of two. A low value makes replicas truncate their logs.
  * @param isLossy     whether the network drops, duplicates and delays messages until the run's faults end.
- * @param mayLoseLogs whether the operator may leave fewer than three nodes, and a lost disk may cost a log its
- *                    majority.
+ * @param mayLoseLogs whether the cluster may shrink below three nodes, and disk losses may leave a log without a
+ *     majority.
  */
 @Internal
 public record NodeSettings(int nodes, int clients, int longest, boolean isLossy, boolean mayLoseLogs)
@@ -60,7 +60,7 @@ public record NodeSettings(int nodes, int clients, int longest, boolean isLossy,
     /**
      * Returns the options of one log. {@code entry} is null for the main log, which is the only log with built-in
      * clients. If no retention limit is set, a log with a state machine keeps as little as it can, so that replicas
-     * have to install snapshots. A log without a state machine then keeps everything.
+     * have to install snapshots. A log with neither a limit nor a state machine keeps everything.
      */
     static SimOptions ofLog(final SimOptions nodes, final int logId, final CatalogEntry entry)
     {

@@ -23,12 +23,12 @@ final class RetentionSteps
     private static final long ALL = RetentionConfig.ALL;
     private static final long SECOND_NS = 1_000_000_000L;
 
-    /** An age that is longer than the differences between the simulated wall clocks. */
+    /** A retention age so long that the differences between the simulated wall clocks cannot make a command expire. */
     private static final long DAY_NS = 86_400 * SECOND_NS;
 
     /**
-     * The time allowed for a deletion. It allows for slow clocks and a damaged snapshot. It also allows for the log's
-     * time, which advances at half speed while it is ahead of the leader's clock.
+     * The time allowed for deleting expired commands. Deletion can be delayed by slow clocks, by a damaged snapshot,
+     * and by the log's time, which advances at half speed while it is ahead of the leader's clock.
      */
     private static final long DELETION_NS = 60 * SECOND_NS;
 
@@ -98,7 +98,7 @@ final class RetentionSteps
         final Replica replica = member.replica();
         final MappedJournal journal = member.snapshots.journal().mapped;
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
-        // A file can be removed only once the slots that were undecided at the start of the next file are decided.
+        // A file is needed until all slots that were undecided when the next file began have been decided.
         final boolean isOverCap = journal.tailPosition() - journal.firstPosition() > limits.maxBytes() &&
             journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
         Violation.check(!isOverCap, "E2", "a log at rest exceeds its cap", member.memberId);

@@ -83,8 +83,8 @@ public enum Scenario
     }
 
     /**
-     * Returns the options for {@link #MEASURED}. Two seeds in three get long entries. If a few of those are
-     * unacknowledged at a timeout, the leader probes the peer instead of resending them.
+     * Returns the options for {@link #MEASURED}. Two seeds in three allow large entries, to test probing: if more than
+     * 4 KiB is unacknowledged at a timeout, the leader probes the peer instead of resending the entries.
      */
     private static SimOptions measuredOptions(final long seed)
     {

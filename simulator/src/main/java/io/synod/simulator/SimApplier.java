@@ -22,8 +22,9 @@ import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MemberStatus;
 
 /**
- * Runs a member's state machine from the member's start until it crashes. Does the work of a node's replica thread and
- * applier thread on one thread, and randomly skips steps, so that either may lag.
+ * Runs a member's state machine from the member's start until it crashes. A real node splits this work between its
+ * replica thread and its applier thread. This class does both parts, and randomly skips steps, so that either part may
+ * lag behind the other.
  */
 final class SimApplier implements MemberServices
 {

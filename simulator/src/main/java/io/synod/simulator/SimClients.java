@@ -56,8 +56,8 @@ final class SimClients
     }
 
     /**
-     * The clients' timeouts. Keep-alives are frequent enough for the worst clock drift, and a client does not give up
-     * on a member too soon.
+     * The clients' timeouts. Keep-alives are frequent enough for the worst clock drift. A client gives up on a silent
+     * member only after more than two keep-alive intervals.
      */
     ClientTimes times()
     {

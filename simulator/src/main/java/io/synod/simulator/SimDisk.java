@@ -162,7 +162,10 @@ final class SimDisk extends SimPart
         return isPowerLost;
     }
 
-    /** Corrupts a record that a later record shows to be durable, so the damage cannot pass for a torn write. */
+    /**
+     * Corrupts a record. A later record must prove that it was durable, or recovery would take the damage for a torn
+     * write.
+     */
     void rot(final boolean isHeader)
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);

@@ -19,7 +19,7 @@ import io.synod.simulator.check.Violation;
 
 /**
  * Runs the production journal on a simulated disk alongside a simple in-memory reference journal, and checks that both
- * agree. The machine can crash at each call.
+ * agree. A simulated crash can interrupt the calls that write.
  */
 final class SimJournal implements Journal
 {

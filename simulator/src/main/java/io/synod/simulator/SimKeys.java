@@ -11,8 +11,8 @@ import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Sessions;
 
 /**
- * Encrypts the members' frames with the production {@link Sessions}. A member loses its sessions when it crashes.
- * Handshake messages suffer the same network faults as frames, and tampered copies of datagrams are injected.
+ * Encrypts the members' frames with the production {@link Sessions}. A member loses its encryption sessions when it
+ * crashes. Handshake messages suffer the same network faults as frames, and tampered copies of datagrams are injected.
  */
 final class SimKeys extends SimPart
 {

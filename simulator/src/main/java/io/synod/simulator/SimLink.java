@@ -147,7 +147,7 @@ final class SimLink extends SimPart
         }
     }
 
-    /** Delivers the commands that have arrived to the client, until it applies back-pressure. */
+    /** Passes arrived commands to the client, until the client applies back-pressure. */
     void pollCommands(final CommandsAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut; i++)
@@ -184,7 +184,7 @@ final class SimLink extends SimPart
 
     // The following methods are the member's end of the link.
 
-    /** Delivers the requests that have arrived to the member, until it applies back-pressure. */
+    /** Passes arrived requests to the member, until the member applies back-pressure. */
     void pollRequests(final RequestAdapter adapter)
     {
         for (int i = 0; i < FRAMES_PER_TURN && !isCut && isConnected; i++)

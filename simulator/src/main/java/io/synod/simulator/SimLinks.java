@@ -19,7 +19,7 @@ final class SimLinks implements MemberLinks
 {
     /**
      * The batch limit in bytes, enough for a few commands. Only one client in four uses batching, because unbatched
-     * commands create more undecided slots in which members can differ.
+     * commands test more: they fill more slots, so members have more chances to disagree.
      */
     private static final int BATCH_LENGTH = 128;
 

@@ -97,8 +97,9 @@ final class SimMember extends SimPart
     }
 
     /**
-     * Whether the member uses its node's disk. If so, the constructor does not start it: a crash during startup crashes
-     * the node, which must be able to find the member in its cluster.
+     * Whether the member uses its node's disk. If so, the caller starts the member after adding it to its cluster,
+     * instead of the constructor doing so. The reason is that a crash during startup crashes the whole node, which
+     * looks up its members in their clusters.
      */
     boolean sharesDisk()
     {
@@ -134,7 +135,7 @@ final class SimMember extends SimPart
 
     /**
      * Crashes the machine. Unsynced data is lost, except for a random part. If the member shares its disk with members
-     * of other logs that keep running, it closes its journal instead.
+     * of other logs that keep running, it only closes its journal, and loses no data.
      */
     void crash(final long downNs)
     {

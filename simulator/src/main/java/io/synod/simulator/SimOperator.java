@@ -89,7 +89,7 @@ final class SimOperator
         final Membership now = leader.replica().view().membership();
         if (kind == 7)
         {
-            // Changes several voters at once. The leader must refuse that, unless quorums are large.
+            // Changes several voters at once. The leader must refuse that, unless old and new quorums intersect.
             propose(leader, now.members() & choice >>> 3 | MemberSet.of(leader.memberId), MemberSet.EMPTY, choice);
         }
         else if (!now.isMember(memberId) || kind == 0 && leader.memberId != memberId)
@@ -110,7 +110,8 @@ final class SimOperator
 
     /**
      * Destroys a machine and its disk, and schedules a replacement. Does nothing if too few other voters have the log,
-     * or if a membership change is pending, possibly in the input queue of a paused leader.
+     * or if a membership change is pending. A paused leader may have such a change in its input queue, so it also
+     * prevents this.
      */
     private void lose(final int memberId, final Membership now)
     {
@@ -154,7 +155,10 @@ final class SimOperator
         cluster.leader().ifPresent(this::promote);
     }
 
-    /** Replaces a member whose known peers have all left or been replaced, because it can never find the cluster. */
+    /**
+     * Replaces a member that can never find the cluster again, because all peers that it knows have left or been
+     * replaced.
+     */
     private void replaceStranded(final SimMember leader)
     {
         cluster.members.stream()

@@ -108,7 +108,7 @@ public record SimOptions(
 
     /**
      * Returns a copy for one of several logs on the same nodes, with its own clients and seed. The seed differs only in
-     * its high bits, so that tests such as {@code seed % 4} select the same features.
+     * its high bits, so that conditions such as {@code seed % 4} select the same features.
      */
     SimOptions forLog(final int logId, final ClientOptions newClients)
     {
@@ -140,9 +140,9 @@ public record SimOptions(
 
     /**
      * The duration of the leader's read lease; 0 if each read needs a quorum round. Every eighth seed has a lease, but
-     * only if links are cut, as otherwise no read could be stale. In half of these seeds the lease is longer than a
-     * real node allows, so that a new leader is often elected before the lease expires. In the other half the lease is
-     * so short that the quorum often confirms it too late.
+     * only if links are cut, as otherwise no read could be stale. Half of these seeds use a longer lease than a real
+     * node allows, so that a new leader is often elected before the lease expires. The other half use a lease so short
+     * that it has often expired by the time a quorum confirms it.
      */
     public long leaseNs()
     {

@@ -21,8 +21,8 @@ import io.synod.transport.PeerAdapter;
  * bandwidth, a delay and a bounded queue. A lost packet arrives one and a half round trips late, and delays all later
  * frames. Frames are only lost when a member dies.
  * <p>
- * Heartbeats bypass the stream, and are not resent if they are lost. If commands are short and nothing is lost, some
- * seeds queue heartbeats in the stream instead, as older releases do.
+ * Heartbeats bypass the stream, and are not resent if they are lost. If commands are small and no packets are lost,
+ * some seeds queue heartbeats in the stream instead, as older releases do.
  */
 final class SimPipes extends SimPart
 {

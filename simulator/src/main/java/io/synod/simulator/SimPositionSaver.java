@@ -7,7 +7,7 @@ import io.synod.simulator.check.Violation;
 
 /**
  * Looks up and saves the position of a named subscription, using the production {@link ClientCore} on a separate
- * connection. Checks that a position that one leader reports as saved stays saved under later leaders.
+ * connection. Once a leader has confirmed a position, this class checks that no later leader loses it.
  */
 final class SimPositionSaver
 {
@@ -58,7 +58,7 @@ final class SimPositionSaver
         saver.save(name, nextSequence);
     }
 
-    /** The position at which the new client resumes; 0 until it is known. */
+    /** The position at which a restarted subscriber resumes; 0 until it is known. */
     long position()
     {
         return saver.savedSequence();

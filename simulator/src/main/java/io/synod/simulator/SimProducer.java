@@ -217,8 +217,8 @@ final class SimProducer extends SimPolled implements AckHandler
     @Override
     public void onRefused(final long requestId, final long reason)
     {
-        // OUT_OF_ORDER is valid if instances choose their epochs: another instance with the same epoch may meanwhile
-        // have used some of the numbers of an atomic group.
+        // OUT_OF_ORDER is valid if producers choose their own epochs. Another producer with the same name and epoch may
+        // then have used some of the command numbers of an atomic group first.
         Violation.check(reason == ProducerCore.FAILED || reason == ProducerCore.OUT_OF_ORDER && choosesEpochs, "I22",
             "a command in flight is rejected", instance, requestId, reason);
         pending.remove();

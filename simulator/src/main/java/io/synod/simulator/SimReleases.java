@@ -30,7 +30,10 @@ final class SimReleases extends SimRoutine
         member.input(() -> release(member, member.replica().decidedSequence() - unread));
     }
 
-    /** Releases the commands through {@code sequence}. A lower sequence, as after a restart, revokes no release. */
+    /**
+     * Releases the commands through {@code sequence}. The sequence may be lower than in a previous call, for example
+     * after a restart. The previous release then remains in force.
+     */
     private void release(final SimMember member, final long sequence)
     {
         if (sequence > 0)

@@ -25,7 +25,10 @@ public final class SimRun
     private static final int LEADER_TIMEOUTS_TO_CONVERGE = 60;
     static final int LEADER_TIMEOUTS_TO_SETTLE = 4;
     static final int LEADER_TIMEOUTS_OF_STABILITY = 10;
-    /** Allows one election without a fault: a leader that learns late of a higher promise campaigns again. */
+    /**
+     * Allows one election without a fault: a leader campaigns again if it finds that a peer has promised a higher
+     * ballot.
+     */
     static final int MAX_ELECTIONS_WHEN_STABLE = 1;
     /** The expected recovery speed. A candidate with a gap in its log needs many round trips to fill it. */
     private static final double SLOTS_RECOVERED_IN_A_TIMEOUT = 4;
@@ -34,8 +37,8 @@ public final class SimRun
     private final SimCluster cluster;
     private final SimRandom random;
     /**
-     * Whether the election took longer than expected. That happens when candidates collide despite their random
-     * backoffs, so such runs are only counted. An election that takes about twice as long fails the run.
+     * Whether the election took longer than expected. That can happen when candidates collide despite their random
+     * backoffs, so it is reported but is not a failure. The run fails only after about twice the expected time.
      */
     private boolean isLeaderLate;
 
@@ -66,7 +69,9 @@ public final class SimRun
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());
     }
 
-    /** Runs a seed with one more client, which looks up where subscriptions start. */
+    /**
+     * Runs a seed with one more client, a {@link SimSeeker}, which asks at which sequence a subscription would start.
+     */
     public static SimReport runWithSeeker(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null,

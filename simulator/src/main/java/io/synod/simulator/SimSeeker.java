@@ -24,7 +24,7 @@ final class SimSeeker extends SimPolled
     private long timeNs;
     private long decidedBefore;
     private long savedBefore;
-    /** The member to ask. Once a leader is known, it is asked until it stops answering, even if it was deposed. */
+    /** The member to ask. The client keeps asking the same leader, even a deposed one, until that stops answering. */
     private int leader = AdminRequests.LEADER;
     private long askedNs;
 

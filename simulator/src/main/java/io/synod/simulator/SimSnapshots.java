@@ -327,8 +327,8 @@ final class SimSnapshots extends SimPart
         @Override
         public long positionKeeping(final long bytes)
         {
-            // Unless the limits were altered, count bytes by position, which includes the journal's padding. The fixed
-            // seeds of some tests depend on that.
+            // Unless the limits were altered, count bytes by position, which includes the journal's padding. Some tests
+            // use fixed seeds that reproduce their scenario only with this way of counting.
             return isAltered() ? journal.mapped.positionKeeping(bytes) : tailPosition() - bytes;
         }
 

@@ -6,14 +6,14 @@ import java.util.List;
 /** A client that submits commands to the members' state machine, and waits for each answer. */
 final class SimSubmitter extends SimUser
 {
-    /** The probability that the client sends a burst of commands and then stops polling for a while. */
+    /** The probability that the client sends a burst of commands and then pauses. */
     private static final double BURST_CHANCE = 0.1;
 
     private final List<byte[]> commands;
     private int offered;
     private int window;
 
-    /** Creates a client that starts soon and sends the commands in order, skipping null ones. */
+    /** Creates a client that sends the commands in order, skipping null ones. */
     SimSubmitter(
         final int client, final SimClients clients, final Application application, final List<byte[]> commands)
     {

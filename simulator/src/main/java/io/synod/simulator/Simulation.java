@@ -6,7 +6,7 @@ import java.util.function.IntPredicate;
 
 import io.synod.annotation.Internal;
 
-/** The name under which {@link SimRun} was released. It only delegates, and is kept for compatibility. */
+/** The name of {@link SimRun} in older releases. This class only delegates, and is kept for compatibility. */
 @Internal
 public final class Simulation
 {
