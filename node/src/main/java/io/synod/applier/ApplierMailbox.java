@@ -128,7 +128,7 @@ public final class ApplierMailbox
         shortWork = newShortWork;
     }
 
-    /** The state machine's limit, as the replica's thread uses it. */
+    /** The state machine's {@code StateLimit}, with which the replica thread checks requests. */
     public GuardedLimit limit()
     {
         return limit;

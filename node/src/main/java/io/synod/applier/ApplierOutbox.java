@@ -17,9 +17,9 @@ import io.synod.transport.client.MachineReplies;
  * deadline. They travel in a ring buffer. The replica thread may also apply short (fast) commands itself, and the
  * replies to those commands bypass the ring.
  * <p>
- * If the ring is full, a reply waits in this object, and no further command is applied. Digests are dropped instead,
- * because later digests reveal a divergence just as well. The ring accepts no message longer than an eighth of its
- * capacity, so long replies use a separate queue.
+ * If the ring is full, a reply waits in this object, and no further command is applied. Digests that do not fit are
+ * dropped, because later digests reveal a divergence just as well. Large replies use a separate queue, because the ring
+ * accepts no message larger than an eighth of its capacity.
  */
 final class ApplierOutbox implements ReplySink
 {
@@ -61,7 +61,10 @@ final class ApplierOutbox implements ReplySink
     /** The type and length of the message in {@code waiting}, which did not fit into the ring; 0 if there is none. */
     private int waitingType;
     private int waitingLength;
-    /** A long answer that must enter its queue before its message enters the ring; otherwise null. */
+    /**
+     * The long answer of the waiting message, until it is added to {@code longReplies}; null if there is none. It must
+     * be added before the message enters the ring.
+     */
     private DirectBuffer waitingReply;
     private volatile long awaitedTimeNs = NEVER;
     private volatile long repliedFrom = NEVER;

@@ -16,7 +16,8 @@ public final class HeapBudget
     /** The heap of a replica without its state. An idle one with a store takes about 90 KiB. */
     static final long REPLICA_BYTES = 96 << 10;
 
-    // The following constants are fractions of the heap. The states of all logs together may use 0.6 of it.
+    // The following constants are fractions of the heap. The fraction for the states of all logs together, 0.6, is set
+    // in HeapShare.
 
     /** Heap that replicas use beyond this fraction is deducted from the heap that states may use. */
     private static final double REPLICAS_BESIDE_STATES = 0.15;

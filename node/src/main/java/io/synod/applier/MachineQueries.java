@@ -27,8 +27,8 @@ final class MachineQueries
     private static final long MAX_DEFERRAL_NS = 300_000_000L;
     /**
      * The minimum pause between two reruns of the deferred queries, however often the state changes. The thread spins
-     * during the pause. Named logs pause only for as long as the last rerun took, because they share one thread and may
-     * wait for each other.
+     * during the pause. This minimum does not apply to named logs, where the spinning would occupy a thread that other
+     * logs share. They pause only for as long as the last rerun took.
      */
     private static final long INTERVAL_NS = 500_000L;
 

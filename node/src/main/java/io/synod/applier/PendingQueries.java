@@ -17,9 +17,11 @@ import io.synod.transport.client.MachineReplies;
 
 /**
  * Queues each query until its <i>required slot</i> is known. That is the slot through which the state machine must have
- * applied the log before it answers. A linearizable query is run <i>early</i>, while a quorum is confirming that this
- * member still leads. Its answer is withheld until the quorum has confirmed. A query that waits for a future command
- * costs nothing until that command is decided. Runs on the replica thread.
+ * applied the log before it answers. So a query that waits for a future command costs nothing until that command is
+ * decided. Runs on the replica thread.
+ * <p>
+ * A linearizable query is run <i>early</i>, while a quorum is confirming that this member still leads. Its answer is
+ * withheld until the quorum has confirmed.
  */
 final class PendingQueries
 {

@@ -8,8 +8,8 @@ import io.synod.LogOptions;
 
 /**
  * Decides which options of an existing log may be altered. Any option that a state machine may depend on is fixed,
- * because replicas create their state machines at different times. This rule must never change, because the catalog
- * applies it again when it replays stored commands.
+ * because replicas create their state machines at different times, and must all use the same options. This rule must
+ * never change, because the catalog applies it again when it replays stored commands.
  */
 final class Alterations
 {

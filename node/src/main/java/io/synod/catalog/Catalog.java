@@ -19,8 +19,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * The replicated state of the catalog, which lists the named logs and their replicas. It only records decisions.
- * Placement is decided outside ({@link Planner}), so that a release can change it without making members diverge. The
- * applier thread changes the state while the node's {@link CatalogAgent} reads it.
+ * Placement is decided outside ({@link Planner}), so that a release can change the placement algorithm without making
+ * members diverge. The applier thread changes the state while the node's {@link CatalogAgent} reads it.
  */
 public final class Catalog
 {
@@ -53,8 +53,8 @@ public final class Catalog
     /** Why recent creations failed, by name, for the clients that wait for them. */
     private final Map<String, String> failures = new LinkedHashMap<>();
     /**
-     * For each node, the revision at which it started draining. Once it stops, this is the revision of the stop,
-     * negated. A node is <i>draining</i> while it gives up its replicas before its removal.
+     * For each node, the revision at which it started <i>draining</i>, that is, giving up its replicas before its
+     * removal. If the draining has ended, this is the revision at which it ended, negated.
      */
     private final long[] drainRevisions = new long[Long.SIZE];
     /** For each node, the main log's membership epoch when the node began draining; 0 if it is not draining. */

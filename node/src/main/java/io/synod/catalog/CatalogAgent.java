@@ -13,8 +13,8 @@ import io.synod.protocol.MemberSet;
 /**
  * Carries out the catalog's decisions on one node. It opens and deletes replicas, and changes the memberships of the
  * logs that the node leads. While the node leads the catalog, it also decides where logs are placed. It checks a log
- * when the log's entry changes, and checks all logs in a periodic <i>sweep</i>. It only reads what replicas have
- * published, so idle logs stay asleep. One thread calls {@link #work}.
+ * when the log's entry changes, and checks all logs in a periodic <i>sweep</i>. A check only reads the status that a
+ * replica has published, so it does not wake an idle log. One thread calls {@link #work}.
  */
 public final class CatalogAgent
 {

@@ -62,7 +62,8 @@ public final class CatalogClient
 
     /**
      * Starts as many waiting creations as the limit allows. {@code turn} is a creation to queue, or null if a creation
-     * has ended. Loops instead of recursing, because creations can fail immediately.
+     * has ended. A creation that fails immediately calls this method again. That nested call starts nothing, so that
+     * the stack cannot overflow.
      */
     private void startCreations(final CompletableFuture<Void> turn)
     {

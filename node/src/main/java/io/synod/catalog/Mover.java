@@ -84,8 +84,8 @@ final class Mover
     }
 
     /**
-     * Returns the node that should lead now. That is the wanted leader if it is a candidate. Otherwise it is a
-     * candidate with a better priority than this node, or this node if there is none.
+     * Returns the node that should lead now, which is either this node or one of {@code candidates}. The wanted leader
+     * is the first choice. Failing that, another node is chosen only if it has a better priority than this node.
      */
     private int successor(final CatalogEntry entry, final Zones zones, final long candidates)
     {

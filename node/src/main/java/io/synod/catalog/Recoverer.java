@@ -90,9 +90,10 @@ final class Recoverer
     }
 
     /**
-     * Whether a failed replica may predate the recovery, and so must be set aside instead of deleted. Such a replica
-     * has no known epoch because it cannot open, but it may contain commands that the survivor lacked. The exception is
-     * a replica that failed while joining: it must not overwrite a directory that is already set aside.
+     * Whether a failed replica may predate the recovery, and so must be set aside instead of deleted. Its epoch is
+     * unknown because it cannot open, but it may contain commands that the survivor lacked. Returns false for a replica
+     * that failed while joining if an older directory of the log is already set aside. Setting the replica aside would
+     * overwrite that directory.
      */
     private boolean mayBeObsolete(final CatalogEntry entry, final Recovery recovery, final Replicas.Local local)
     {
@@ -136,8 +137,8 @@ final class Recoverer
         final Salvage.Contents contents = inspected.exceptionally(ex -> Salvage.Contents.UNKNOWN).join();
         if (local == null)
         {
-            // The files may exist even without a replica. A directory whose plan file is damaged gets no replica until
-            // that file is rewritten.
+            // The files may exist even without a replica. If a directory's plan file (the log's name and options) is
+            // damaged, no replica is opened until that file is rewritten.
             return new ReplicaReport(
                 nodeId, inspected.isCompletedExceptionally() ? State.EMPTY : State.STOPPED, LogMembership.NONE,
                 MemberSet.EMPTY, contents, "");

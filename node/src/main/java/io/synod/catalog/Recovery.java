@@ -39,7 +39,7 @@ record Recovery(Inquiry inquiry, Order order)
     /**
      * @param token      a random number from the client, so that a repeated request has no second effect.
      * @param firstEpoch the first epoch of the continued log. Every replica with a lower epoch is obsolete.
-     * @param failure    why the survivor could not continue the log; otherwise empty.
+     * @param failure why the survivor could not continue the log; empty if it has not failed.
      */
     record Order(long token, int survivor, int firstEpoch, String failure)
     {
@@ -114,9 +114,9 @@ record Recovery(Inquiry inquiry, Order order)
     }
 
     /**
-     * Records the order, with a first epoch that is two above the highest known one. No old replica can reach that
-     * epoch, because a replica is at most one epoch ahead of the catalog: a leader starts a change only from the
-     * membership that the catalog has recorded.
+     * Records the order, with a first epoch that is two above the highest known one. A leader starts a membership
+     * change only from the membership that the catalog has recorded. So an old replica is at most one epoch ahead of
+     * the catalog, and cannot reach the order's epoch.
      */
     Recovery ordered(final Request.Recover request, final CatalogEntry entry)
     {

@@ -15,8 +15,8 @@ import io.synod.transport.client.LogNote;
  * Compares a node's replicas with the catalog to decide whether the node is ready, so that a rolling restart may stop
  * the next node. A node is ready when it has a current catalog, and votes in every log that depends on it.
  * <p>
- * A log that has lost its majority is ignored after a while: waiting cannot help it, and it must not block the restarts
- * of a cluster whose other logs are healthy. One thread calls {@link #check}.
+ * A log that has lost its majority is ignored after 30 seconds: waiting cannot help it, and it must not block the
+ * restarts of a cluster whose other logs are healthy. One thread calls {@link #check}.
  */
 public final class ReplicaCheck
 {
@@ -119,9 +119,13 @@ public final class ReplicaCheck
 
     /**
      * Whether this node cannot get a current catalog by waiting, and so may be reported as ready after the timeout.
-     * Returns false for a voter that has lost its replica of the catalog, because it cannot know what else it has lost.
-     * Returns true for a founder (initial voter) of a catalog that does not exist yet. The catalog is created only once
-     * all members have the option {@code namedLogs}, so a founder must not block their restarts.
+     * <p>
+     * Returns false if this node is a voter and has lost its replica of the catalog. Without the catalog, the node
+     * cannot know which other replicas it has lost.
+     * <p>
+     * Returns true if this node is a founder (initial voter) of a catalog that does not exist yet. The catalog is
+     * created only once all members have restarted with the option {@code namedLogs}, so a founder must not block those
+     * restarts.
      */
     private boolean isCatalogHopeless(final Replicas.Local nodes, final boolean hasLeader)
     {
@@ -169,7 +173,7 @@ public final class ReplicaCheck
 
     /**
      * Returns why the replica does not vote, or null if it votes. Also returns null if it voted until its state machine
-     * failed, because all replicas might have that same fault.
+     * failed, because all of the log's replicas might have that same fault, and then no node would be ready.
      */
     private String problemOf(final CatalogEntry entry, final Replicas.Local local)
     {

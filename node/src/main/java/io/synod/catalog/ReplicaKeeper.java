@@ -90,8 +90,8 @@ final class ReplicaKeeper
     }
 
     /**
-     * Opens a replica as a founder (initial voter) of a new log. If this node's heap is full, it fails the log's
-     * creation instead, because the creation needs all founders.
+     * Opens a replica as a founder (initial voter) of a new log. If this node's heap is full, makes the log's creation
+     * fail instead, because the creation needs all founders.
      */
     private void found(final CatalogEntry entry, final List<Update> updates)
     {
@@ -109,7 +109,7 @@ final class ReplicaKeeper
 
     /**
      * Whether the log has moved off this node, so that the replica must be deleted. That holds even if the log is about
-     * to return, because it must then start with an empty replica.
+     * to move back here, because this node must rejoin with an empty replica.
      */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {
@@ -125,8 +125,8 @@ final class ReplicaKeeper
         final CatalogEntry entry, final Replicas.Local local, final List<Update> updates, final long nowNs)
     {
         final boolean isMember = MemberSet.contains(entry.actual().members(), nodeId);
-        // Reopen a founder's replica to join if the log was created without it. As a founder it asks only the other
-        // founders for admission, and stops if they do not know it.
+        // If the replica was opened as a founder, but the log was created without it, reopen it as a joining replica. A
+        // founder asks only the other founders for admission, and stops if they do not know it.
         final boolean isStranded = local != null && !local.isJoining() &&
             (local.fault() != null || entry.actual().epoch() > 1);
         if (isStranded || (local == null && joining.size() < MAX_JOINING && replicas.refusalOfReplica(false) == null))

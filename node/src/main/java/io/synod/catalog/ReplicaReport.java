@@ -8,7 +8,7 @@ import io.synod.LogSurvivors;
  *
  * @param membership the membership that the replica knows; {@link LogMembership#NONE} if it has not started.
  * @param heard the nodes that the replica hears from, including its own; empty unless it is running.
- * @param problem why it has stopped or cannot be read; otherwise empty.
+ * @param problem why it has stopped or cannot be read; empty if there is no problem.
  */
 record ReplicaReport(
     int node, LogSurvivors.State state, LogMembership membership, long heard, Salvage.Contents contents, String problem)

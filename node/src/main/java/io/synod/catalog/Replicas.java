@@ -52,7 +52,7 @@ public interface Replicas
     {
     }
 
-    /** Durably applies the entry's options to a replica. Called every second, and cheap if they are unchanged. */
+    /** Durably applies the entry's options to a replica. Called repeatedly, and cheap if they are unchanged. */
     default void alter(final CatalogEntry entry)
     {
         // A simulated replica has no options.

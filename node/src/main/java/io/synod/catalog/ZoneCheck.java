@@ -61,7 +61,10 @@ public final class ZoneCheck
         });
     }
 
-    /** Returns the cause to report if this log is at risk. The catalog wants a replica on every voter of log 0. */
+    /**
+     * Returns the cause to report if this log is at risk. The catalog's own log has no fixed replica count: it needs a
+     * replica on every voter of log 0.
+     */
     private ZoneRisk.Cause causeFor(final CatalogEntry entry)
     {
         final int wanted = entry.id() == Catalog.ID ? Long.SIZE : entry.options().replicas();

@@ -8,8 +8,8 @@ package io.synod.client;
 final class KeepAliveIntervals
 {
     /**
-     * All clients that share the channels together aim to send each member one keep-alive per this interval. With the
-     * default keep-alive interval, this slows the keep-alives only if there are more than 800 clients.
+     * The target time between two keep-alives to a member, counting those of all clients that share the channels. With
+     * the default keep-alive interval, this target slows the keep-alives only if there are more than 800 clients.
      */
     private static final long SHARED_INTERVAL_NS = 250_000L;
 

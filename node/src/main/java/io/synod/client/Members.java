@@ -48,9 +48,9 @@ public final class Members
     }
 
     /**
-     * Marks this client as administrative. Such a client is polled only while it has a request, so it reconnects before
-     * each retry. It reconnects less often to a member that rejects clients, because a member keeps only a few rejected
-     * connections open.
+     * Marks this client as administrative. Such a client is polled only while it has a request, and members may drop
+     * its connection in between. So it reconnects before each retry. It reconnects less often to a member that rejects
+     * clients, because a member keeps only a few connections open for rejected clients.
      */
     public void asAdministrator()
     {

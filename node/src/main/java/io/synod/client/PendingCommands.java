@@ -207,7 +207,7 @@ final class PendingCommands
             final int size = window.groupSize(window.firstRequestId());
             if (number + size - 1 > producer.lastNumber())
             {
-                // Another instance with the same epoch has appended a part of this group.
+                // Another instance of the producer, with the same epoch, has appended a part of this group.
                 refuseAll(ProducerCore.OUT_OF_ORDER);
                 return;
             }

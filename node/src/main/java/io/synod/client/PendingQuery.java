@@ -32,7 +32,10 @@ final class PendingQuery
         this.index = index;
     }
 
-    /** The id that the answer echoes. It is negative, unlike the session id that a command's answer has instead. */
+    /**
+     * The id that the query's answer echoes. It is negative, which distinguishes it from the session id that a
+     * command's answer has in the same field.
+     */
     long nonce()
     {
         return Long.MIN_VALUE | id << INDEX_BITS | index;

@@ -38,7 +38,8 @@ public final class QueryCore
     private int waiting;
     /**
      * The number of queries in flight: index 0 for those that any member may answer, index 1 for those that need the
-     * leader. They are counted separately so that long polls do not delay other reads.
+     * leader. They are counted separately, so that long polls, which any member may answer, do not delay the leader's
+     * queries.
      */
     private final int[] inFlight = new int[2];
     /** Unsent queries for the leader and for any member. Separate queues, so that neither blocks the other. */
@@ -186,7 +187,7 @@ public final class QueryCore
             // The member defers the query until it has the required command, so do not time out.
             query.sentNs = nowNs;
         }
-        // While a member sends the parts of long answers, other answers are queued after them.
+        // While a member sends the parts of long answers, other answers are queued after them, so wait longer.
         final long waitedNs = nowNs - query.sentNs;
         return waitedNs >= retryIntervalNs &&
             (!members.hasSentPart(query.sentTo, retryIntervalNs) || waitedNs >= MAX_INTERVALS * retryIntervalNs);

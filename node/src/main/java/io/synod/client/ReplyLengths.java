@@ -5,8 +5,8 @@ import io.synod.transport.client.MachineReplies;
 
 /**
  * Estimates the length of the state machine's answers, and limits the requests in flight when they are long. This keeps
- * the answers within what members retain and the client can buffer. The estimate starts at the maximum length, and a
- * few dozen short answers lift the limit.
+ * the answers within what members retain and the client can buffer. The estimate starts at the maximum length and falls
+ * with each short answer. After some dozens of short answers, there is no limit.
  */
 final class ReplyLengths
 {
@@ -23,8 +23,9 @@ final class ReplyLengths
 
     /**
      * Creates the estimator for commands. A member limits the answer bytes that it retains for a session, and those
-     * that it queues for a client. The budget is half of either limit. Short answers need no limit, because a member
-     * has space for a short answer to each request in flight.
+     * that it queues for a client. Both limits are at least 16 MiB, and the budget (the answer bytes allowed in flight)
+     * is half of that. Short answers are exempt, because a member has space for a short answer to each request in
+     * flight.
      */
     static ReplyLengths ofCommands()
     {

@@ -33,8 +33,8 @@ final class Truncations
 
     /**
      * The members that cannot serve a command because they have truncated it. If there are any, the result also
-     * includes the members that have not decided the command yet. Otherwise a client could wait forever for a
-     * partitioned member.
+     * includes the members that have not decided the command yet. Such a member may be partitioned, and the client must
+     * not wait forever for it to catch up.
      */
     long membersWithout(final long sequence)
     {

@@ -15,9 +15,9 @@ import io.synod.snapshot.SnapshotStorage;
 
 /**
  * An in-memory snapshot directory that simulates disk failures. A power failure loses any subset of the unsynced
- * blocks, and a suffix of the unsynced directory changes. An fsync can fail, after which its blocks are considered
- * clean. The disk can fill up, and bytes can be corrupted. A process crash loses nothing. The results are deterministic
- * for the same random numbers and calls. Not thread-safe.
+ * blocks. It also loses the unsynced changes to the directory, from a random change onwards. An fsync can fail, and
+ * later fsyncs do not write its blocks again. The disk can fill up, and bytes can be corrupted. A process crash loses
+ * nothing. The results are deterministic for the same random numbers and calls. Not thread-safe.
  */
 public final class SnapshotDisk implements SnapshotStorage
 {

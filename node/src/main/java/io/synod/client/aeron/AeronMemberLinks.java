@@ -127,7 +127,8 @@ public final class AeronMemberLinks implements MemberLinks
     @Override
     public int maxBatchLength(final int memberId)
     {
-        // Do not batch if another thread drives the transport, because commands are then sent without a poll.
+        // Batching makes commands wait for the next poll. If another thread drives the transport, they can be sent
+        // without a poll, so do not batch.
         return shared.isDrivenByPolls() ? Math.min(MAX_BATCH_LENGTH, shared.maxCommandLength()) : 0;
     }
 

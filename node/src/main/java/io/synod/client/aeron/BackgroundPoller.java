@@ -123,7 +123,7 @@ final class BackgroundPoller
         {
             return REST_NS;
         }
-        // This also keeps the streams alive while a handler blocks.
+        // The shared work runs the transport, which also keeps the streams alive while an application's handler blocks.
         return neglected.workShared() > 0 ? 0 : workCount > 0 ? BUSY_NAP_NS : IDLE_NAP_NS;
     }
 

@@ -156,7 +156,7 @@ public final class ClientConnection implements AutoCloseable
         return shared.work(this, false);
     }
 
-    /** Transmits what a {@link #withoutSharedWork} connection has queued, or wakes a thread that will. */
+    /** Transmits the queued frames, or wakes a thread that will. Needed by a connection that skips the shared work. */
     void flush()
     {
         if (shared.isDrivenByPolls() && (shared.isWorking() || workShared() == 0))

@@ -209,7 +209,7 @@ public final class LogRoute
         lookupIntervalNs = FIRST_LOOKUP_INTERVAL_NS;
     }
 
-    /** Called when a connection has had no leader for a while. */
+    /** Called when a connection has found no leader in two consecutive checks. */
     void onNoLeader(final long nowNs)
     {
         if (claimLookup(nowNs))

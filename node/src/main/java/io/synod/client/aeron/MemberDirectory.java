@@ -16,7 +16,10 @@ import io.synod.transport.client.ClusterMembers;
  */
 final class MemberDirectory
 {
-    /** The time between address checks. A member that has moved seems reachable at its old address for some seconds. */
+    /**
+     * The time between address checks. The check must be repeated, because a member that has moved still seems
+     * reachable at its old address for some seconds.
+     */
     private static final long RECHECK_NS = 1_000_000_000L;
 
     private final MemberAddresses configured;

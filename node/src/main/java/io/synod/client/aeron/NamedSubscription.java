@@ -245,8 +245,9 @@ public final class NamedSubscription extends WaitingSubscription
             }
             final long next = commands.nextSequence();
             commands.close();
-            // A subscription that has handled nothing yet starts at the first retained command. Any other subscription
-            // switches to the peers. Their logs may still have the command if this member was restored from a snapshot.
+            // A subscription that has handled nothing yet starts at the first retained command. One that has made
+            // progress switches from the local member to its peers. They may still have the command if the local member
+            // was restored from a snapshot.
             commands = hasDeliveredNothing ? reader.apply(ex.firstSequence()) : peersReader.apply(next);
             isReadingFromPeers = !hasDeliveredNothing;
             return 0;
@@ -254,8 +255,8 @@ public final class NamedSubscription extends WaitingSubscription
     }
 
     /**
-     * Whether to save the position. The first advance is saved at once, because members retain the log for this
-     * subscription only from then on.
+     * Whether to save the position. The first position after {@link #FIRST} is saved at once, because members do not
+     * retain the log for a subscription that is still saved at {@link #FIRST}.
      */
     private boolean isSaveDue(final long nowNs)
     {

@@ -442,8 +442,8 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
      */
     private void closeSession()
     {
-        // Count the timeout from prepareClose, so that appenders that are closed together wait concurrently. Without a
-        // leader, closing thousands of them would otherwise take an hour.
+        // Count the timeout from prepareClose, so that appenders that are closed together wait concurrently. If each
+        // waited in turn for an unresponsive leader, closing thousands of them would take an hour.
         final long deadlineNs = preparedNs == 0 ?
             System.nanoTime() + times.retryIntervalNs() : preparedNs + 2 * times.retryIntervalNs();
         long askedNs = Long.MIN_VALUE / 2;

@@ -33,7 +33,10 @@ public final class RemoteSubscription extends WaitingSubscription
     private static final long IDLE_NAP_NS = 64_000_000L;
     /** The longest sleep while connecting, or when arriving datagrams do not wake the thread. */
     private static final long SHORT_NAP_NS = 4_000_000L;
-    /** A work count up to this is assumed to be only heartbeats and status messages. The driver counts bytes. */
+    /**
+     * A work count up to this is assumed to be only heartbeats and status messages. The media driver adds the bytes
+     * that it transfers to its work count.
+     */
     private static final int HEARTBEAT_WORK = 256;
     /** How many times a poll may refill the inbox to reach its limit, after the application has paused polling. */
     private static final int MAX_REFILLS = 256;
@@ -158,7 +161,7 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         core.onTime(nowNs, limit);
         final int received = connection.work() + connection.pollReplies();
-        // An idle thread is woken for every heartbeat, which needs no second iteration.
+        // An idle thread is woken for every heartbeat. Do not count that as work, so that it sleeps again at once.
         final boolean isHeartbeat = napNs == IDLE_NAP_NS && received <= HEARTBEAT_WORK;
         final int workCount = (isHeartbeat ? 0 : received) + connection.pollCommands() + core.work();
         watchWait(nowNs);
@@ -273,8 +276,8 @@ public final class RemoteSubscription extends WaitingSubscription
     {
         if (connection.isContended())
         {
-            // Yield to the thread that does the shared work. It may need this core, and the sockets stay readable until
-            // it has read them.
+            // Yield to the thread that does the shared work. It may need this core. Also, until it has read the
+            // sockets, they would wake this thread again at once.
             YieldingIdleStrategy.INSTANCE.idle();
         }
         final long sleepNs = Math.min(napNs, leftNs);

@@ -59,9 +59,9 @@ final class SharedLink implements LinkSink
             final boolean isOrdered = RequestOrder.isOrdered(head, 0);
             if (!isOrdered && RequestOrder.isFirst(head, 0))
             {
-                // Send a connection's first request on both streams, because the member allocates a stream's memory
-                // when the first request arrives. If the member opened the response stream before that, there might be
-                // no memory left, and the member would stop.
+                // A member allocates a stream's memory when the stream's first request arrives. Send a connection's
+                // first request on both streams, so that the member allocates both before it opens the response stream.
+                // After that there might be no memory left, and the member would stop.
                 sink.offer(head, headLength, body, bodyOffset, bodyLength);
             }
             isOffered = (isOrdered ? sink : promptSink).offer(head, headLength, body, bodyOffset, bodyLength);
