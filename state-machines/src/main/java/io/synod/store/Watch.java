@@ -22,7 +22,7 @@ public final class Watch implements AutoCloseable
     {
     }
 
-    /** A queued call to the listener. It runs only after all changes before {@code revision} have been delivered. */
+    /** A queued call to the listener. All changes before {@code revision} are delivered ahead of this call. */
     private record Call(long revision, long bytes, Runnable task)
     {
     }
@@ -41,9 +41,9 @@ public final class Watch implements AutoCloseable
     /** While {@link #isRunning}, the revision that is being delivered or is delivered next. */
     private long delivering;
     private Runnable onSpace;
-    /** The next revision to deliver. Only the {@link Watches} thread changes it. */
+    /** The next revision to deliver. Only the store's thread changes it. */
     private long next;
-    /** The group's next revision while this watch is caught up with its group; otherwise null. */
+    /** The position that this watch shares with its {@link WatchGroup}; null unless it has caught up with the group. */
     private WatchProgress shared;
 
     Watch(

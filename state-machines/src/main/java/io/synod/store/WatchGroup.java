@@ -150,8 +150,8 @@ final class WatchGroup
     private void onAnswer(final long askedNs, final ChangesPage page, final Throwable ex)
     {
         isAsking = false;
-        // Give up only after two CLUSTER_REPLACED failures in a row. After a restore from a backup, only one query
-        // fails on the cluster's main log, and the next reaches the new cluster. On a named log, every query fails.
+        // After a restore from a backup, one query of the cluster's main log fails with CLUSTER_REPLACED, and the next
+        // reaches the new cluster. A named log fails that way for good. So give up only at the second failure in a row.
         final boolean isReplaced = Causes.hasReason(ex, Reason.CLUSTER_REPLACED);
         final boolean isGone = isReplaced && wasReplaced || Causes.hasReason(ex, Reason.NO_SUCH_LOG);
         wasReplaced = isReplaced;

@@ -21,7 +21,7 @@ final class WatchProgress
         return next;
     }
 
-    /** Called on the {@link Watches} thread once all watches have received the changes before {@code newNext}. */
+    /** Called on the store's thread once all watches have received the changes before {@code newNext}. */
     void advance(final long newNext)
     {
         next = newNext;

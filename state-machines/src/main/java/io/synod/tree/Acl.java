@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.synod.annotation.Internal;
 
-/** One entry of a node's access control list: an identity and its permissions. */
+/** One entry of a tree node's access control list: an identity and its permissions. */
 @Internal
 public record Acl(int permissions, Identity identity)
 {

@@ -3,14 +3,15 @@ package io.synod.tree;
 
 /**
  * A client's copy of the ZooKeeper-style tree, built from members' responses. Each response carries all steps ({@link
- * Applied} updates) up to some point, followed by nodes as of that point. The copied nodes are therefore always
- * consistent with each other. This class uses no threads and no clock.
+ * Applied} updates) up to some point, followed by the next batch of tree nodes as they were at that point. The steps
+ * update the nodes that were already copied, so all copied nodes are consistent with each other. This class uses no
+ * threads and no clock.
  */
 final class CopiedTree
 {
     private static final System.Logger LOGGER = System.getLogger("io.synod");
 
-    /** The cluster version to assume if a response does not report one, as with release 0.0.3. */
+    /** The cluster version to assume if a response does not report one, as when the member runs release 0.0.3. */
     private static final int UNREPORTED_VERSION = 2;
 
     private final Tree tree = new Tree();
@@ -24,7 +25,7 @@ final class CopiedTree
     private int clusterVersion;
     private TreeFollower follower;
 
-    /** Sets the follower, which receives each step once the copy is complete. Call this first. */
+    /** Sets the listener that receives each step once the copy is complete. Call this first. */
     void follow(final TreeFollower newFollower)
     {
         follower = newFollower;

@@ -10,11 +10,11 @@ import io.synod.ReplicatedStateMachine.Query;
 import io.synod.ReplicatedStateMachine.Reply;
 
 /**
- * Answers the queries of processes that copy the tree. A member keeps no state for them: each query reports what its
- * sender already has, so the next query may go to another member.
+ * Answers the queries of processes that copy the tree. A member keeps no state for these processes: each query reports
+ * what its sender already has, so the next query may go to another member.
  *
- * @param maxBytes the most bytes of steps ({@link Applied} updates) in a response. The same limit applies separately to
- *     nodes.
+ * @param maxBytes the most bytes of steps ({@link Applied} updates) in a response. The response may carry as many bytes
+ *     of tree nodes in addition.
  */
 record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
 {

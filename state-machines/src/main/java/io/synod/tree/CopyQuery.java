@@ -2,8 +2,8 @@
 package io.synod.tree;
 
 /**
- * The query with which a copy of the tree asks for new steps ({@link Applied} updates) and, until it is complete, for
- * the next nodes.
+ * The query with which a copy of the tree asks for new steps ({@link Applied} updates) and, until the copy is complete,
+ * for the next tree nodes.
  *
  * @param step       the copy's last step; {@link #NOTHING} to start a new copy.
  * @param digest     the tree's digest after that step, as a member reported it.

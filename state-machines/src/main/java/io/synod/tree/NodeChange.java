@@ -6,9 +6,9 @@ import java.util.List;
 import io.synod.annotation.Internal;
 
 /**
- * An event for the watchers of a node. {@code acl} determines who may see it; for a deletion, it is the ACL that the
- * node had before. {@code parentAcl} does the same for watchers of the parent's children, and is null if only the data
- * changed.
+ * An event for the watchers of a tree node. {@code acl} determines which of them may see the event; for a deletion, it
+ * is the node's last ACL. {@code parentAcl} determines that for the watchers of the parent's list of children, and is
+ * null if only the node's data changed.
  *
  * @hidden
  */

@@ -10,9 +10,9 @@ import java.util.Arrays;
  * @param id         never reused.
  * @param timeoutMs  how long the session outlives the last contact with its client.
  * @param attachment identifies the connection that owns the session. Requests from earlier connections are refused.
- * @param logSession the gateway's own session with the replicated log, in which that connection's commands are sent.
- *                   When a log session ends, some of its commands may be lost. Commands from the next log session are
- *                   therefore refused, so that a change is never applied without its predecessors.
+ * @param logSession the session of the gateway (the server that holds that connection) with the replicated log. The
+ *     connection's commands are accepted only in this log session. When a log session ends, some of its commands may be
+ *     lost, and the client's later changes must not be applied without them.
  * @param deadlineNs the expiry time, on the clock of {@link Sessions}.
  * @param isLost     whether the session is unusable and only waits to expire. This happens when its client may have
  *                   seen changes that the tree no longer has, as after a restore from a backup.

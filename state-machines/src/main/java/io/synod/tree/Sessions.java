@@ -77,7 +77,10 @@ final class Sessions
         return byDeadline.isEmpty() || byDeadline.first().deadlineNs() > clock.nowNs() ? null : byDeadline.first();
     }
 
-    /** Makes all sessions unusable. Each gets a full timeout, so that its client notices before the expiry. */
+    /**
+     * Makes all sessions unusable. Each gets a full timeout, so that its client learns of the loss before the session's
+     * ephemeral nodes are deleted.
+     */
     void loseAll()
     {
         for (final Session session : List.copyOf(byId.values()))

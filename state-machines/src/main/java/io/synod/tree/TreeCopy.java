@@ -77,8 +77,8 @@ public final class TreeCopy implements AutoCloseable
     }
 
     /**
-     * Starts copying, and passes each step to the follower. {@link TreeFollower#onReplaced} is called when the copy
-     * becomes complete, and when it is discarded.
+     * Starts copying, and passes each step to the given listener. {@link TreeFollower#onReplaced} is called when the
+     * copy becomes complete, and when a complete copy is discarded.
      */
     public void start(final TreeFollower follower)
     {
@@ -245,8 +245,9 @@ public final class TreeCopy implements AutoCloseable
     {
         if (step <= before)
         {
-            // The follow command always adds a step, so a copy that was already this far came from another cluster.
-            // Start over with a new query, because the pending one may be waiting for a sequence of that cluster.
+            // A follow command always adds a step. If the copy had that step before the command was sent, it is a copy
+            // of another cluster. Start over with a new query, because the pending query may be waiting for a sequence
+            // number of that other cluster.
             copy.forget();
             leastSequence = 0;
             ask();

@@ -24,9 +24,9 @@ final class TreeImport
     private static final long MAX_ZXID = 1L << 62;
 
     /**
-     * The result of importing a part. {@code error} is a {@link TreeError} code; unless it is 0, nothing has changed.
-     * {@code number} is normally the count of nodes imported so far. If a node was refused, it is instead that node's
-     * index across all parts. For {@code NOT_EMPTY}, it is the count of existing nodes.
+     * The result of importing a part. {@code error} is a {@link TreeError} code; after an error, no node of the part
+     * was imported. {@code number} is normally the count of nodes imported so far. If a node was refused, it is instead
+     * that node's index across all parts. For {@code NOT_EMPTY}, it is the count of existing nodes.
      */
     record Result(int error, int number, List<NodeChange> changes)
     {

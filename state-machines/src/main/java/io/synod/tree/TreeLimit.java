@@ -40,8 +40,8 @@ final class TreeLimit extends ShareLimit
     {
         if (!caller.prefix().isEmpty())
         {
-            // Drop the request instead of appending a refusal. The refusal would be a command for the tree, and the
-            // first such command stops members that run only the store.
+            // Drop the request instead of replacing it with a refusal command. The log may contain no command for the
+            // tree yet, and the first one stops any member that hosts only the key-value store, without a tree.
             refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
             return null;
         }

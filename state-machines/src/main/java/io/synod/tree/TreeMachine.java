@@ -42,7 +42,7 @@ public final class TreeMachine implements ReplicatedStateMachine
      * they fit until 2088.
      */
     private static final long SECONDS_FROM = 1_577_836_800L;
-    /** A restore from a backup adds at least this to the zxid: more than the transactions since any backup. */
+    /** The least that a restore adds to the zxid. Assumed to exceed the number of transactions since the backup. */
     private static final long RESTORED_GAP = 1L << 32;
 
     private final Tree tree = new Tree();
@@ -89,7 +89,7 @@ public final class TreeMachine implements ReplicatedStateMachine
         return machine;
     }
 
-    /** Sets the single follower that receives each step from now on; null for none. */
+    /** Sets the single listener that receives each step from now on; null for none. */
     @Internal
     public void follow(final TreeFollower newFollower)
     {
@@ -148,7 +148,10 @@ public final class TreeMachine implements ReplicatedStateMachine
         answer(reply);
     }
 
-    /** Writes the response. For a new session, the zxid is the session's id, and the step identifies its connection. */
+    /**
+     * Writes the response. After a command that opened a session, the zxid is the session's id, and the step is its
+     * {@link Session#attachment}.
+     */
     private void answer(final Reply reply)
     {
         answer.putLong(0, step, ByteOrder.BIG_ENDIAN);
@@ -278,7 +281,10 @@ public final class TreeMachine implements ReplicatedStateMachine
         }
     }
 
-    /** Returns an error code if the connection has lost its session, or may have lost an earlier change. */
+    /**
+     * Returns an error code if the connection no longer owns the ZooKeeper session, or if the command comes from a new
+     * {@link #logSession}, in which case a preceding change may have been lost.
+     */
     private int refusalOf(final long id, final long attachment)
     {
         final Session session = sessions.get(id);

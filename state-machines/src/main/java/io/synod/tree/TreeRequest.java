@@ -8,12 +8,13 @@ import io.synod.annotation.Internal;
 import io.synod.tree.TreeOp.Lifetime;
 
 /**
- * Commands for a {@link TreeMachine}. Each begins with a kind byte and an {@link Origin}, by which a
- * {@link TreeFollower} recognizes its own commands. Kinds and their fields never change, because members replay old
- * logs.
+ * Commands for a {@link TreeMachine}. Each begins with a kind byte and an {@link Origin}, by which the sender
+ * recognizes the command's outcome when its {@link TreeFollower} receives it. Kinds and their fields never change,
+ * because members replay old logs.
  * <p>
- * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. Commands that it would
- * apply differently are marked in their Javadoc, and must not be sent until every member runs a later release.
+ * Release 0.0.3 ignores bytes after the last field that it knows, and refuses unknown kinds. A command that it would
+ * apply differently must not be sent until every member runs a later release. The method that builds such a command
+ * says so.
  */
 @Internal
 public final class TreeRequest
@@ -117,8 +118,8 @@ public final class TreeRequest
     }
 
     /**
-     * Opens a session. The members store the password as it is and compare it in {@link #attach}. Every reader of the
-     * log sees it, so a gateway passes a hash of the password that it gave to its client.
+     * Opens a session. The members store {@code password} unchanged, and check it in {@link #attach}. Every reader of
+     * the log can see these bytes, so a gateway passes only a hash of its client's real password.
      */
     public static byte[] open(final Origin origin, final byte[] password, final int timeoutMs)
     {
@@ -249,8 +250,8 @@ public final class TreeRequest
     }
 
     /**
-     * Whether an operation may need more heap. Setting {@link Acl#OPEN} never counts, because a client may have to open
-     * a node's ACL before it can delete the children.
+     * Whether an operation may need more heap. Setting the ACL to {@link Acl#OPEN} (all rights for anyone) never
+     * counts, because a client may need to do that before it may delete the node's children.
      */
     private static boolean grows(final TreeOp op)
     {

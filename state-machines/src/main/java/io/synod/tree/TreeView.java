@@ -94,7 +94,7 @@ public record TreeView(
     }
 
     /**
-     * Whether a caller with these identities may read the node, if it exists, and all its existing ancestors. If so,
+     * Whether a caller with these identities may read every existing node along the path, from the root down. If so,
      * the path reveals no name that ACLs hide from the caller.
      */
     public boolean isVisible(final String path, final List<Identity> caller)

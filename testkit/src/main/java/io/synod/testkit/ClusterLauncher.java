@@ -99,8 +99,9 @@ public final class ClusterLauncher<P extends JavaProcess> implements AutoCloseab
     }
 
     /**
-     * Returns an unused path, in memory if possible, that {@link #close} deletes. Each start of a member needs a new
-     * path for its media driver, because the driver of a killed process still appears to be alive for a while.
+     * Returns an unused path, in shared memory if possible, that {@link #close} deletes. Each start of a member needs a
+     * new directory for its Aeron media driver, because a killed driver's directory counts as in use until its
+     * heartbeat times out.
      */
     public Path newMemoryPath()
     {

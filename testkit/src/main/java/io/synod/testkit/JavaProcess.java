@@ -65,7 +65,7 @@ public class JavaProcess
 
     /**
      * The command line of a JVM with these options, Synod's {@code --add-opens} flag, and this JVM's {@code synod.keys}
-     * property.
+     * property (the path of the key file).
      */
     public static ProcessBuilder command(
         final List<String> options, final String classPath, final String main, final String... args)

@@ -32,7 +32,10 @@ public final class MariaDb extends TestDatabase
         return Files.isExecutable(PROGRAM);
     }
 
-    /** Starts a new server. It syncs commits to disk only with {@code innodb-flush-log-at-trx-commit=1}. */
+    /**
+     * Starts a new server. It syncs commits to disk only if the settings include {@code
+     * innodb-flush-log-at-trx-commit=1}.
+     */
     public static MariaDb launch(final String... settings)
     {
         if (!isInstalled())

@@ -13,9 +13,9 @@ import picocli.CommandLine.Unmatched;
 import io.synod.protocol.ConfigException;
 
 /**
- * A placeholder for a command that is not in synod.jar. For example, gateways are left out, because their libraries are
- * several times larger than that jar. The {@code synod} script runs the real command instead. Without the script, this
- * placeholder runs, and reports how to start the real command.
+ * A placeholder for a command that is not in synod.jar. The gateways, for example, are left out because their libraries
+ * are several times larger than that jar. The {@code synod} script starts such a command from the right jar, so this
+ * placeholder runs only without the script. It reports how to start the real command.
  */
 @Command
 final class ExternalCommand implements Callable<Integer>

@@ -5,9 +5,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The heap limit of a state machine: the lowest limit of all members. A member whose heap is filling reports its limit
- * through the log. Reports are not part of the replicated state. A member repeats its report while its heap is nearly
- * full, and a restart forgets all reports.
+ * The heap limit of a state machine: the lowest limit of all members. While a member's heap is nearly full, the member
+ * keeps reporting its own limit through the log. The reports are kept outside the replicated state: each expires unless
+ * it is repeated, and a restart forgets them all.
  */
 public final class HeapShare
 {
@@ -70,7 +70,7 @@ public final class HeapShare
         used = bytes;
     }
 
-    /** Sets the bytes that the state retains, including old versions that do not count against its own limit. */
+    /** Sets the bytes that the state occupies, including old versions, which {@link #used} may leave out. */
     public void onRetained(final long bytes)
     {
         retained = bytes;
@@ -134,8 +134,8 @@ public final class HeapShare
     }
 
     /**
-     * Like {@link #ownLimit}, but other logs cannot push it below {@code MIN_LIMIT}. Use it for lasting decisions, such
-     * as how much history to keep.
+     * Like {@link #ownLimit}, but other logs cannot push it below {@code MIN_LIMIT}. Use it for decisions that outlast
+     * a shortage of heap, such as how much history to keep.
      */
     public long lastingLimit()
     {

@@ -9,10 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
- * The state of a store: its keys and values with their history, and its leases. Changes belong to the next revision
- * until {@link #commit}. Revisions from {@link #oldest} on can be read; earlier ones are <em>compacted</em>. The most
- * recently compacted changes are kept a little longer, for watches that are almost up to date. Older versions are freed
- * ("forgotten") in small steps, which has no visible effect.
+ * The state of a store: its keys and values with their history, and its leases. Each {@link #commit} turns the changes
+ * since the previous commit into one new revision. Revisions from {@link #oldest} on can be read; earlier ones are
+ * <em>compacted</em>. The most recently compacted changes are kept a little longer, for watches that are almost up to
+ * date. Older versions are freed ("forgotten") in small steps, which has no visible effect.
  */
 public final class Keyspace
 {
@@ -22,8 +22,8 @@ public final class Keyspace
     private static final int RECLAIMED_AT_ONCE = 1 << 10;
     private static final long FIRST_REVISION = 1;
     /**
-     * How far a restore from a backup advances the revision when the clock is too far behind to supply a higher one.
-     * The gap exceeds the number of changes since any backup.
+     * A restore from a backup normally takes its new revision from the clock. If that would not raise the revision, the
+     * restore adds this gap instead, which is assumed to exceed the number of changes since the backup was taken.
      */
     private static final long RESTORED_GAP = 1L << 32;
     /**
@@ -68,7 +68,7 @@ public final class Keyspace
     private long oldest = FIRST_REVISION;
     /** The revision at which the history starts: that of an empty store, or the one that the last restore jumped to. */
     private long firstRevision = FIRST_REVISION;
-    /** The maximum length of a value in bytes; 0 while the default limit applies, which all releases accept. */
+    /** The maximum length of a value in bytes, if {@link #allowValues} has raised it above the default; otherwise 0. */
     private int longestValue;
     private byte[] users = {};
     private long usersDigest;
@@ -133,8 +133,8 @@ public final class Keyspace
     }
 
     /**
-     * Approximate heap bytes, including the history. History that exceeds {@link #mostHistoryBytes} or is compacted
-     * does not count, because each change frees at least as many bytes of that history as it adds.
+     * Approximate heap bytes, including the history up to {@link #mostHistoryBytes}. Excess and compacted history is
+     * left out because it cannot make the heap grow: each change frees at least as many bytes of it as the change adds.
      */
     public long heapBytes()
     {
@@ -362,7 +362,7 @@ public final class Keyspace
         parts = 0;
     }
 
-    /** Whether the history exceeds its limit, so that the next change must compact more than its own size. */
+    /** Whether the history exceeds its limit, as after the limit was lowered. The next change compacts the excess. */
     public boolean hasTooMuchHistory()
     {
         return historyBytes > mostHistoryBytes;
@@ -419,9 +419,9 @@ public final class Keyspace
     }
 
     /**
-     * Called after a restore from a backup. Sets the revision to the current time in microseconds. This skips every
-     * revision that may have been issued since the backup, even by a cluster that was restored from a later backup. A
-     * request for an old revision is then refused as compacted.
+     * Called after a restore from a backup. Sets the revision to the current time in microseconds, which is above every
+     * revision issued since the backup. That includes the revisions of a cluster that was meanwhile restored from a
+     * newer backup. A request for any of the skipped revisions is refused as compacted.
      */
     public void advanceAfterRestore(final long timeNs)
     {

@@ -17,8 +17,8 @@ public final class Leases
     private boolean hasOwners;
 
     /**
-     * Whether the store records which client owns each lease. Once it does, releases before 0.1.0 can read neither the
-     * log nor snapshots.
+     * Whether the store records which client owns each lease. Once this is true, releases before 0.1.0 cannot read the
+     * store's log or snapshots.
      */
     public boolean hasOwners()
     {
@@ -81,8 +81,8 @@ public final class Leases
     }
 
     /**
-     * Makes all leases non-renewable after a restore from a backup, so that they expire. Each gets its full time to
-     * live once more. Its holder may have renewed it since the backup, and needs that long to notice the loss.
+     * Makes all leases non-renewable after a restore from a backup, so that they expire. Each lease first gets its full
+     * time to live once more: its holder may have just renewed it, and may rely on it for that long.
      */
     void expireAll()
     {

@@ -158,7 +158,8 @@ public final class BackupCommand extends ClientCommand
         final BackupFolder folder = kept == null ? null : new BackupFolder(file, config.clusterName(), kept);
         final Path target = folder == null ? file : folder.fileOf(Instant.now());
         checkOptions();
-        // If the backup is a directory, the single-file writer stays empty, and only its lock is used.
+        // If the backup turns out to be a directory, the single-file writer writes nothing. It serves only to lock out
+        // other backups to the same target.
         try (StopSignal stop = new StopSignal();
             BackupOutput pipe = isPiped() ?
                 new PipedBackup(new FileOutputStream(FileDescriptor.out), StandardOutput::sync, READER_TIMEOUT_NS) :

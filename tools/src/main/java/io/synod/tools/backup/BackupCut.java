@@ -29,7 +29,7 @@ record BackupCut(Map<Integer, Long> ends, String failure)
 {
     static final BackupCut UNNEEDED = new BackupCut(Map.of(), null);
 
-    /** Takes a {@link ConsistentCut} of the logs, unless none sends messages. They must all have leaders. */
+    /** Takes a {@link ConsistentCut} of the logs, if any of them sends messages. All given logs must have leaders. */
     static BackupCut take(final List<SourceLog> logs, final long timeoutNs) throws IOException, InterruptedException
     {
         final List<FutureLog> senders =
@@ -55,8 +55,8 @@ record BackupCut(Map<Integer, Long> ends, String failure)
         }
         finally
         {
-            // Abandon any read that is still waiting. A log serves one call at a time, so the read would block the next
-            // survey of the logs.
+            // Abandon any read that is still waiting. The client of a log makes one admin call at a time, so such a
+            // read would block the next request for that log's status.
             isOver.set(true);
         }
     }

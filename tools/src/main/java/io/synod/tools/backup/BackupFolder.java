@@ -61,9 +61,9 @@ record BackupFolder(Path directory, String clusterName, int kept)
     }
 
     /**
-     * Deletes each backup of this cluster that has at least {@code kept} newer backups. For a complete backup, only
-     * complete ones count as newer. The backup {@code newest} is always retained, even if the clock was set back and
-     * its name makes it look old.
+     * Deletes this cluster's old backups. A complete backup is deleted if {@code kept} complete ones are newer, and an
+     * incomplete backup if {@code kept} of either kind are newer. The backup {@code newest} is always retained, even if
+     * the clock was set back and its name makes it look old.
      */
     void removeOld(final Path newest) throws IOException
     {

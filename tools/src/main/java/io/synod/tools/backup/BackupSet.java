@@ -49,7 +49,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
     /** Whether the logs end at mutually consistent points. */
     public enum Cut
     {
-        /** The logs end at a consistent cut, so no message between them is lost or repeated; or they exchange none. */
+        /** No message between the logs is lost or repeated: they end at a consistent cut, or exchange no messages. */
         CONSISTENT,
         /** There is no consistent cut, so a transaction may be partly applied, and a message lost or repeated. */
         NONE,
@@ -93,7 +93,7 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
     }
 
-    /** Whether no log is missing and the cut is not {@code NONE}. If not, a restore needs the operator's consent. */
+    /** False if a log is missing or the cut is {@code NONE}. Restoring such a backup needs the operator's consent. */
     public boolean isComplete()
     {
         return missing.isEmpty() && cut != Cut.NONE;

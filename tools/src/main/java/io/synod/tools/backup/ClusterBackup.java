@@ -115,8 +115,8 @@ final class ClusterBackup implements AutoCloseable
         }
         for (int i = 0; i < logs.size(); i++)
         {
-            // Refresh the log's end, so that the copy reaches the cut. A log that was already copied may store a
-            // position in this log, such as a consumer offset. The copy must reach that position too.
+            // Ask again where the log ends. The copy must reach the cut, and also any position in this log that an
+            // already copied log stores, such as a consumer offset.
             copy(logs.get(i), survey.refresh(logs.get(i), logs.subList(i + 1, logs.size())), output);
         }
         if (copied.isEmpty())
@@ -193,8 +193,8 @@ final class ClusterBackup implements AutoCloseable
     }
 
     /**
-     * Reports missing logs if any member knows more named logs than the catalog listed. The list may have come from a
-     * member that has lost its disk, whose catalog is empty until a leader refills it.
+     * Reports missing logs if any member knows more named logs than the catalog listed. That can happen if the list
+     * came from a member that has lost its disk: its replica of the catalog is empty until a leader refills it.
      */
     private void checkCount()
     {

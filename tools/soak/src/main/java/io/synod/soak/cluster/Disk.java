@@ -11,7 +11,7 @@ import io.synod.testkit.JavaProcess;
 /** A member's disk. It is a tmpfs if this process may mount one, and otherwise a plain directory. */
 public final class Disk
 {
-    /** A size at which {@code synod doctor} does not warn of a filling disk. Only used pages take memory. */
+    /** Large enough that {@code synod doctor} does not warn of a filling disk. A tmpfs allocates only what is used. */
     private static final String SIZE = "size=256g";
 
     private final Path path;

@@ -92,7 +92,8 @@ public final class Installation
     {
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
-        // Use the JVM's class data archive to start faster. The last release's script uses it only for some commands.
+        // Use the JVM's class data archive to start faster. Pass the option from here, because the last release's synod
+        // script does so only for some commands.
         final Path archive = home.resolve("lib/synod.jsa");
         final boolean isShared = archive.toFile().length() > 0 && !arguments.get(0).equals("node");
         builder.environment().put("SYNOD_JAVA_OPTS",

@@ -20,7 +20,7 @@ public final class Member
     private static final long EXIT_SECONDS = 120;
     private static final int PROBE_TIMEOUT_MS = 5000;
 
-    /** Short segments make a member notice a full disk soon. Long timeouts avoid elections on a busy machine. */
+    /** Small segments make a member notice a full disk soon. Long timeouts avoid elections on a busy machine. */
     private static final String OPTIONS = """
         namedLogs=true
         retention.age=1440min

@@ -76,7 +76,10 @@ public final class Ledger
         losses.add(new Loss(log -> log.equals(name) || log.startsWith(name + "/"), Long.MIN_VALUE, droppedNs));
     }
 
-    /** Permits the loss of the records confirmed after the backup began, and the resulting repeated deliveries. */
+    /**
+     * Notes a restore from a backup. Permits the loss of the records confirmed after the backup began, and a second
+     * delivery of the records delivered since then.
+     */
     public synchronized void announceRestore(final long backupNs, final long stoppedNs)
     {
         losses.add(new Loss(log -> true, backupNs, stoppedNs));

@@ -38,7 +38,7 @@ final class Receipts
         if (guarantee == Guarantee.EXACTLY_ONCE_UNTIL_RESTORED)
         {
             // Allow one more copy of each record delivered since the backup began. Include the latest batch, whose
-            // transaction may still have been open at that time.
+            // transaction may still have been open when the backup began.
             deliveredNs.forEach((id, timeNs) ->
                 announcedRepeats.merge(id, timeNs >= backupNs || latest.contains(id) ? 1 : 0, Integer::sum));
         }

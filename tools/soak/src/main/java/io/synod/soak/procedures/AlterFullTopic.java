@@ -13,7 +13,7 @@ final class AlterFullTopic implements Procedure
 {
     private static final int RECORD_LENGTH = 100_000;
 
-    /** The records amount to three times the topic's size cap. */
+    /** The records amount to three times the size cap that {@code topic alter} sets. */
     private static final int RECORDS = 500;
     private static final long FREED_BYTES = 8 << 20;
 

@@ -11,7 +11,7 @@ import io.synod.soak.rig.Rig;
 /**
  * Two of the three members are lost for good under load, and the operator recovers from the survivor, as described in
  * docs/operating/recovery.md. If the report of {@code synod recover} lists partly applied transactions or batches, the
- * operator restores a backup instead, because the workloads cannot correct them.
+ * operator restores a backup instead, because the workloads cannot repair such partial writes.
  */
 final class Recover implements Procedure
 {

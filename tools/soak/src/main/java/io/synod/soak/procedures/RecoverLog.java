@@ -10,8 +10,8 @@ import io.synod.soak.rig.Rig;
 
 /**
  * Two replicas of one log are damaged, and the operator recovers the log from the third, as described in
- * docs/operating/membership.md. No record may be lost, because the two members are killed in turn, and the survivor
- * takes part in the writes in between.
+ * docs/operating/membership.md. No record may be lost: the two members are killed one after the other, and every write
+ * between the two kills needs the survivor's vote, so the survivor is up to date.
  */
 final class RecoverLog implements Procedure
 {

@@ -52,7 +52,7 @@ final class ReplaceMember implements Procedure
 
     /**
      * Waits up to 10 seconds for the member to report that it is ready. Polls often, so that the caller sees the member
-     * just as it becomes ready. That is when Kubernetes would evict the next pod.
+     * just as it becomes ready. In a rolling restart, Kubernetes would stop the next member at that moment.
      */
     private static boolean becomesReady(final Member member) throws InterruptedException
     {

@@ -41,8 +41,8 @@ final class RestoreThrough extends Restore
     }
 
     /**
-     * Returns the {@code --through} option. If the backup's snapshot is newer than {@code lastGood}, the option names
-     * the earliest point that can be restored instead.
+     * Returns the {@code --through} option. It names {@code lastGood}, unless the backup's snapshot is newer; in that
+     * case it names the earliest point that can be restored.
      */
     @Override
     String restoreOptions(final String check)

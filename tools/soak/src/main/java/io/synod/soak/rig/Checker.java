@@ -32,8 +32,9 @@ public final class Checker
     /** The recovery steps that the current check has printed, so that none is printed twice. */
     private final Set<String> printed = new HashSet<>();
     /**
-     * The count of drops and restores as of two checks ago. A stopped client is excused only if the count has grown
-     * since. One check is not enough, because a client may notice a loss only after a lease has expired.
+     * The count of drops and restores at the end of the check before last. A stopped client is excused only if the
+     * count has grown since. The excuse lasts for two checks, because a client may notice a loss only after a lease has
+     * expired.
      */
     private int lossesBeforePreviousCheck;
     private int lossesBeforeThisCheck;
@@ -131,8 +132,8 @@ public final class Checker
     }
 
     /**
-     * Whether the other database has committed rows that this one lacks. The rows are counted several times, because
-     * the databases also differ briefly while a transaction commits.
+     * Whether the other of the two databases has committed rows that the given one lacks. The rows are counted several
+     * times, because the databases also differ briefly while a transaction commits.
      */
     private boolean isCommittedElsewhere(final String database)
     {

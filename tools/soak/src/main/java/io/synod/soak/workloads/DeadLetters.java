@@ -39,9 +39,9 @@ final class DeadLetters implements Workload
         }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
-            // In the first listener, a failure stops only its partition and yields a message, but no exception. After
-            // an unexpected failure, run a second listener that stops entirely, so that the operator sees the
-            // exception.
+            // The first listener stops only the partition that has failed, and reports the failure only as text. If
+            // that failure was unexpected, run a second listener, which stops entirely and throws an exception for the
+            // operator.
             for (final boolean isConfined : List.of(true, false))
             {
                 new Inspector(Orders.open(application.client(GRANT), TOPIC), isConfined)

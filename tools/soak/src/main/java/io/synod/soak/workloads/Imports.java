@@ -20,9 +20,9 @@ import io.synod.support.Causes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Appends pairs of commands atomically to a named log, as a producer with a stable identity. Each time it opens the
- * producer, it sends different commands under the last numbers that the producer has used. The log must discard them as
- * duplicates, or the ledger reports records that were never sent.
+ * Appends pairs of commands atomically to a named log, as a producer that numbers its commands. After each opening of
+ * the producer, it reuses the last few numbers for bogus commands. The log must discard those as duplicates; if it
+ * keeps one, the audit finds a record that the ledger does not know.
  */
 final class Imports implements Workload
 {
@@ -77,7 +77,8 @@ final class Imports implements Workload
             }
             catch (final ExecutionException | SynodException ex)
             {
-                // While a second application process runs, each one fences the other's producer, and opens it again.
+                // While two application processes run, each fences the other's producer. The fenced one reopens its
+                // own.
                 final boolean isFenced = Causes.hasReason(ex, Reason.PRODUCER_FENCED);
                 if (!isFenced && !Causes.hasReason(ex, Reason.UNSUPPORTED))
                 {
@@ -94,7 +95,8 @@ final class Imports implements Workload
             {
                 Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
             }
-            // After a timeout, the producer's last number is out of date, so stop. Reopening the producer corrects it.
+            // The loop ends early after a timeout, which leaves lastNumber() out of date until the producer is
+            // reopened.
             for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
             {
                 final String id = application.newId();

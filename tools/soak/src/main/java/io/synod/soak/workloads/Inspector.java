@@ -34,8 +34,8 @@ final class Inspector
     private final Map<Integer, Long> unfinished = new HashMap<>();
     private final Map<Integer, Long> finishedThrough = new HashMap<>();
     /**
-     * The thread that paused each partition. That thread must get no further record from the partition. Another thread,
-     * which has lost its lease on the partition, may still get one record.
+     * The thread that paused each partition. That thread must get no further record from the partition. Other threads
+     * are not checked, because one that has just lost its lease on the partition may still get one record.
      */
     private final Map<Integer, Thread> pausedBy = new HashMap<>();
     private final Set<String> rejected = new HashSet<>();

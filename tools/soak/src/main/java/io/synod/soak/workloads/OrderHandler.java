@@ -70,7 +70,7 @@ final class OrderHandler<P>
 
     /**
      * Consumes the orders until the writer finds an unexpected stored position. The calling task then starts again at
-     * the stored positions. That task must be named after the group.
+     * the stored positions. The task's name must equal {@code group}.
      */
     void consume(final Application application, final String group) throws Exception
     {

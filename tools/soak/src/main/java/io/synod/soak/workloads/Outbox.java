@@ -67,7 +67,7 @@ final class Outbox implements Workload
 
         /**
          * Sends records until a permanent error, such as the one that follows a restore from a backup. The next call
-         * starts with nothing to resend, because the ledger expects lost records to stay lost.
+         * resends nothing, because the ledger expects the records that a restore has lost to stay lost.
          */
         void run() throws Exception
         {

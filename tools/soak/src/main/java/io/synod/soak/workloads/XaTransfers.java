@@ -140,8 +140,8 @@ public final class XaTransfers implements Workload
 
     private boolean ship(final List<String> ids, final Task.Body advance) throws Exception
     {
-        // Report the delivery before and after the commit, so that the ledger knows whether a backup can have preceded
-        // the commit.
+        // Report the delivery both before and after the commit. After a restore, the ledger uses the reports to tell
+        // whether the backup may lack this commit, in which case the orders may be written again.
         final Runnable report =
             () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), String.join(",", ids)));
         report.run();
