@@ -35,7 +35,7 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
             }
             final CompletableFuture<?> grown =
                 wanted == parts.partitions() ? CompletableFuture.completedFuture(null) : grow(parts);
-            // Start the groups on the added partitions again, because more groups may have been created meanwhile.
+            // Call startGroups even if grow has called it, because more groups may have been created since.
             return grown.thenCompose(done -> startGroups(parts));
         }).thenCompose(started -> new TopicSettings(assembly).align());
     }
@@ -89,8 +89,9 @@ record TopicGrowth(TopicAssembly assembly, int wanted)
     }
 
     /**
-     * Starts existing groups at the first record of each added partition. Consumers also do this when they claim a
-     * partition, but consumers of release 0.1.0 would use their configured start instead.
+     * Sets the offset of each existing consumer group to the first record of each added partition, unless the group has
+     * an offset there. Consumers also do this when they claim a partition, but consumers of release 0.1.0 would use
+     * their configured start instead.
      */
     private CompletableFuture<?> startGroups(final TopicParts parts)
     {

@@ -54,7 +54,7 @@ record TopicSettings(TopicAssembly assembly)
 
     /**
      * Copies the template's settings to the other logs, until a listing shows that they all agree. One round is not
-     * enough, because a concurrent change may have been overwritten with older settings.
+     * enough, because it may overwrite the settings of a concurrent change with older ones.
      */
     CompletableFuture<TopicParts> align()
     {

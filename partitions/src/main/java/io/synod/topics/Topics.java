@@ -75,8 +75,8 @@ public final class Topics
      * @param options    the replicas and the retention of each partition. An existing topic keeps its options, which
      *                   {@link Topic#info} returns. A warning is logged if they differ from those set here.
      * @return a future that fails with {@link Reason#LOG_EXISTS} if the topic exists with another number of partitions,
-     *         if it exists without the {@link AtomicAppender#targetOptions} passed here, or if another log has one of
-     *         the names that the topic needs. It fails like {@link #open} if the topic is damaged.
+     *     if {@code options} come from {@link AtomicAppender#targetOptions} and the existing topic lacks them, or if
+     *     another log has one of the names that the topic needs. It fails like {@link #open} if the topic is damaged.
      */
     public CompletableFuture<Topic> create(final String name, final int partitions, final LogOptions options)
     {
@@ -250,8 +250,8 @@ public final class Topics
     }
 
     /**
-     * Confirms that a log is really missing, by looking it up and listing the topic again. A single listing also omits
-     * logs that are created concurrently, and logs that the credentials do not cover.
+     * Confirms that a log is really missing, by looking it up and listing the topic again. One listing is no proof,
+     * because it may omit logs that are created concurrently, and logs that the credentials do not cover.
      */
     private CompletableFuture<Optional<TopicGap>> confirmGap(final TopicParts listed)
     {
@@ -267,7 +267,7 @@ public final class Topics
      * partition is missing or has no leader; the lag of that partition is then {@link PartitionStatus#UNKNOWN}.
      *
      * @param name    the topic's name.
-     * @param timeout how long to wait for the end of each partition.
+     * @param timeout how long to wait for each partition to report its end sequence.
      * @return the groups, in the order of their names.
      */
     public CompletableFuture<List<GroupStatus>> groups(final String name, final Duration timeout)

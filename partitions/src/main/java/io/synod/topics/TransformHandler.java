@@ -22,8 +22,8 @@ import io.synod.support.Causes;
 final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
 {
     /**
-     * How long a close waits for a request. It is safe to give up, because the input position stored with the outputs
-     * shows what was committed.
+     * How long the handler waits for the cluster's reply before it checks whether the listener is being closed. It is
+     * safe to stop waiting then, because the input position stored with the outputs shows what was committed.
      */
     private static final long CLOSE_WAIT_MS = 1000;
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -113,9 +113,10 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
     }
 
     /**
-     * Returns the exception that stops the listener, normally a {@link Delivery.Aborted}. The appender may belong to a
-     * different client than the listener. If only the appender's client was closed, an abort would be mistaken for a
-     * normal close of the listener. The failure itself is then returned, which is fatal under every error policy.
+     * Returns the exception that stops the listener, normally a {@link Delivery.Aborted}. A {@link Reason#CLOSED}
+     * failure is special, because the appender's client may be closed while the listener's own client is still open.
+     * Wrapped in {@code Aborted}, it would look like a normal close of the listener. To prevent that, it is returned
+     * unwrapped, which stops the listener under every error policy.
      */
     private RuntimeException stopFor(final SynodException failure)
     {

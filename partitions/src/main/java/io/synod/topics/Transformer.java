@@ -71,8 +71,8 @@ public final class Transformer<T>
     }
 
     /**
-     * Whether the stored position covers a record. A record that replaces a lost one may have the same sequence, but
-     * has a different log id or a later time.
+     * Whether the stored position covers a record. Comparing sequences is not enough: after the input has lost records,
+     * new records may reuse their sequences. Such a record has a different log id or a later time.
      */
     private static boolean covers(final LogPosition stored, final LogPosition after)
     {
@@ -106,8 +106,8 @@ public final class Transformer<T>
 
     /**
      * Reads the stored position, and then checks that the input's log is still usable. The check fails if the input was
-     * restored or dropped. The appender keeps working in those cases, but its position no longer matches the records
-     * that the consumer has buffered.
+     * restored or dropped. The appender keeps working in those cases, but the stored position no longer matches the
+     * records that the consumer has buffered.
      */
     private CompletableFuture<Void> readPosition(final int partition)
     {

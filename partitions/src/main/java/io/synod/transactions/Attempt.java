@@ -245,8 +245,8 @@ final class Attempt extends Reads implements AsyncTransaction
     }
 
     /**
-     * Divides the reads and writes into one part per partition, ordered by partition number. Returns null if a split
-     * has divided a key range since it was read.
+     * Divides the reads and writes into one part per partition, ordered by partition number. Returns null if a key
+     * range that the attempt has read now lies in several partitions, because its partition was split.
      */
     synchronized List<TxnPart> parts()
     {

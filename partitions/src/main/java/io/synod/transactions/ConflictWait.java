@@ -15,10 +15,10 @@ import io.synod.transactions.protocol.Verdict;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * A transaction's place in the queue for contended keys. After a conflict, the transaction claims all keys that it has
- * touched, and waits until they have no locks and no claims with an earlier ticket. A claim is a short reservation:
- * partitions reject later transactions that conflict with it. A ticket is a timestamp that orders the queue. The
- * transaction keeps its ticket across attempts, so it eventually becomes the first in the queue.
+ * A transaction's place in the queue for contended keys. The queue is ordered by tickets, which are timestamps. A claim
+ * is a temporary reservation of keys: partitions reject later transactions that conflict with it. After a conflict, the
+ * transaction claims all keys that it has touched, and waits until they have no locks and no claims with an earlier
+ * ticket. It keeps its ticket across attempts, so it eventually becomes the first in the queue.
  */
 final class ConflictWait
 {
@@ -86,8 +86,8 @@ final class ConflictWait
     }
 
     /**
-     * Whether the claims need renewing. They are not renewed in every round, because each renewal is a command, and a
-     * long queue would slow down the transaction at its head.
+     * Whether the claims need renewing. They are not renewed in every round, because each renewal is a command in the
+     * partition's log. The renewals of many waiting transactions would slow down the one whose turn it is.
      */
     boolean isRenewalDue()
     {

@@ -65,7 +65,8 @@ record GapCheck(StoreClient client)
 
     /**
      * Checks the partition {@code named}, which the partition {@code link} refers to. If the check fails, this method
-     * asks {@code link} again before it reports a gap, because a restore may have undone the split meanwhile.
+     * asks {@code link} again before it reports a gap, because a restore may meanwhile have undone the split that
+     * created {@code named}.
      */
     private CompletableFuture<Void> check(
         final PartitionLink link,

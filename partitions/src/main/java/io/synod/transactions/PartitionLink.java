@@ -91,9 +91,9 @@ final class PartitionLink
     }
 
     /**
-     * Submits a command, unless {@code isOutdated} is true once the log is open. The reply updates the estimate of the
-     * partition's time. Replies to queries do not, because they have the time of the last log entry, which is old in an
-     * idle log.
+     * Opens the log if necessary, and then submits a command unless {@code isOutdated} is true. The reply updates the
+     * estimate of the partition's time. Replies to queries do not, because they have the time of the last log entry,
+     * which is old in an idle log.
      */
     CompletableFuture<Response> submit(
         final FieldWriter command, final BooleanSupplier isAbandoned, final BooleanSupplier isOutdated)

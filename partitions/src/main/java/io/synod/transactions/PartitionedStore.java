@@ -82,7 +82,7 @@ public final class PartitionedStore
      *
      * @param logs      of a client or a node.
      * @param name      a valid name for a log. The partitions are the logs {@code name/partition-N}.
-     * @param options   of each partition's log. Its state machine is set here.
+     * @param options the options of each partition's log. This method sets the state machine in them.
      * @param splitKeys the first key of each partition but the first.
      * @return a future that fails with {@link Reason#NO_SUCH_LOG} if a partition of an existing store was dropped or
      *         replaced. Such a partition is never created again.
@@ -184,8 +184,8 @@ public final class PartitionedStore
 
     /**
      * Runs a function as a transaction, on the calling thread, and repeats it until it commits. If the function throws,
-     * nothing is written, and the exception is rethrown once its reads have proved consistent. An interrupt ends the
-     * call like a timeout, and the thread's interrupt status stays set.
+     * nothing is written, and the exception is rethrown once the store has checked that the function's reads were
+     * consistent. An interrupt ends the call like a timeout, and the thread's interrupt status stays set.
      *
      * @param function may run several times.
      * @param <T>      the type of its result.

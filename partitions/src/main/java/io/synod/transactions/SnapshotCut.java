@@ -17,7 +17,8 @@ import io.synod.transactions.protocol.Stamp;
  * Chooses the transactions that a snapshot read sees, from the reports that {@link SnapshotOpening} has collected. It
  * chooses each transaction that some partition had applied when that partition was first queried, and all transactions
  * that a chosen one depends on. A transaction may depend on anything that a partition had applied when the transaction
- * acquired its locks there. So each chosen transaction was decided before the first round of queries ended.
+ * acquired its locks there. Each chosen transaction was therefore decided by the time that all partitions had sent
+ * their first report.
  */
 final class SnapshotCut
 {

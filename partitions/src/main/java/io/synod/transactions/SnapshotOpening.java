@@ -133,8 +133,9 @@ final class SnapshotOpening
     }
 
     /**
-     * Returns whether a partition still has its traces, and was neither split nor restored since the first round.
-     * Traces do not show dependencies through keys that a split has moved, and a restore reuses sequences.
+     * Returns whether a partition still has its traces, and was neither split nor restored since the first round. A
+     * split matters because traces do not show dependencies through the keys that it has moved. A restore matters
+     * because the log then reuses sequences.
      */
     private boolean continues(final int partition, final Map<Integer, Progress> reports)
     {

@@ -22,7 +22,10 @@ final class SplitRun
     private final StoreClient client;
     private final byte[] key;
     private int target = Wire.NOBODY;
-    /** Whether the owner may have made its offer. A target accepts only one, so a retry then needs a new target. */
+    /**
+     * Whether the owner may have offered its keys to the target. If so, a retry needs a new target, because a target
+     * accepts only one offer.
+     */
     private boolean wasOffered;
 
     SplitRun(final StoreClient client, final byte[] key)
@@ -43,7 +46,10 @@ final class SplitRun
         return result;
     }
 
-    /** Drops the target unless it has keys. It can have keys from an offer meant for an older log of its name. */
+    /**
+     * Drops the target unless it has keys. Even without an offer from this split, the target may have accepted an offer
+     * that was meant for an older log with the same name.
+     */
     private CompletableFuture<Void> dropUnusedTarget()
     {
         return client.describe(client.link(target), result::isDone).thenCompose(found ->
@@ -75,7 +81,8 @@ final class SplitRun
                 // would wait for it forever.
                 return client.describe(client.link(target), result::isDone).thenApply(waiting -> false);
             }
-            // After a restore, another split may have reused the target's number for the owner. Skip such a target.
+            // Skip a target that has the owner's number. A restore can remove the target, and another split can then
+            // give its number to the partition that now owns the key.
             final boolean hasTarget = target != Wire.NOBODY && target != owner.number && !wasOffered;
             return new GapCheck(client).checkTarget(owner, found, result::isDone)
                 .thenCompose(whole -> (hasTarget ? offer(owner) : createTarget()).thenApply(done -> false));

@@ -28,7 +28,7 @@ import io.synod.transactions.protocol.Wire;
 
 /**
  * The state that all transactions of one client share: the links to the partitions, and a cache of each partition's
- * first key. The cache may be stale. A partition rejects keys beyond its limit, and reports which partition follows it.
+ * first key. The cache may be stale. A partition rejects keys beyond its key range, and names the next partition.
  */
 final class StoreClient
 {
@@ -158,9 +158,9 @@ final class StoreClient
     }
 
     /**
-     * Fails unless all members support range deletes and adds. Only the client can check this. A leader of release
-     * 0.1.0 would append a command that only upgraded replicas can apply. A coordinator does not know its participants'
-     * releases.
+     * Fails unless all members support range deletes and adds (increments). Only the client can check this: a leader of
+     * release 0.1.0 would append the command unchecked, although only upgraded replicas can apply it, and a coordinator
+     * does not know which releases its participants run.
      */
     CompletableFuture<Void> checkUpgraded(final BooleanSupplier isAbandoned)
     {

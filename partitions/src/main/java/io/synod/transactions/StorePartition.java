@@ -32,7 +32,7 @@ public record StorePartition(
      * A transaction that holds locks.
      *
      * @param transactionId its id, for {@link PartitionedStore#outcome}.
-     * @param age           how long it had held the locks at the partition's last log entry.
+     * @param age the time from when it took the locks to the partition's last log entry.
      * @param awaitedLogs   the partitions whose vote or decision it waits for.
      */
     public record Waiting(String transactionId, Duration age, List<String> awaitedLogs)

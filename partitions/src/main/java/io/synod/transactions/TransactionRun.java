@@ -245,8 +245,8 @@ final class TransactionRun<T> extends Run<T>
 
     /**
      * Waits before the next attempt. Normally the transaction claims its keys, and waits in the queue for them. If its
-     * function is slow, it only backs off: its claims would stall other transactions, and would still expire before it
-     * commits.
+     * function is slow, it only backs off: claims would stall other transactions without helping this one, because they
+     * would expire before it commits.
      */
     private CompletableFuture<?> awaitAfterConflict()
     {

@@ -23,8 +23,8 @@ import io.synod.transactions.protocol.Span;
 
 /**
  * The buffered changes of one attempt at a transaction: writes, range deletes and adds (numeric increments). A key has
- * at most one write or add. If the attempt's earlier changes determine a key's value, an add is converted to a write.
- * So no add lies in a deleted range.
+ * at most one write or add. If the attempt's earlier changes determine a key's value, an add is converted to a write. A
+ * range delete determines the values of its keys, so no add lies in a deleted range.
  */
 final class WriteBuffer
 {
@@ -144,7 +144,9 @@ final class WriteBuffer
         length = 0;
     }
 
-    /** Returns the key's value after the attempt's writes and range deletes; null if it depends on the stored one. */
+    /**
+     * Returns the key's value after the attempt's writes and range deletes; null if they do not determine the value.
+     */
     KeyWrite known(final byte[] key)
     {
         final KeyWrite write = writes.get(key);

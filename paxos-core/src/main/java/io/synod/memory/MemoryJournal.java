@@ -287,8 +287,8 @@ public final class MemoryJournal implements Journal
     }
 
     /**
-     * Replays one record, for a caller that replays another journal in lockstep. Returns the record. The next {@link
-     * #place} or {@link #stage} applies to it.
+     * Returns one record, and makes the next {@link #place} or {@link #stage} apply to it. With this, a caller can
+     * replay this journal record by record alongside another journal.
      */
     public MemoryRecord replayOne(final int index)
     {

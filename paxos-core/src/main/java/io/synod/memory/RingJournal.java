@@ -246,7 +246,7 @@ public final class RingJournal implements Journal
     @Override
     public void replay(final RecordHandler handler)
     {
-        // A new journal is empty, and a used one has not kept enough records.
+        // Nothing to replay: a new journal is empty, and a used one has overwritten records that a replay would need.
     }
 
     private long copy(final Entry entry)

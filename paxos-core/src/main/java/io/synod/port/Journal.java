@@ -21,7 +21,7 @@ public interface Journal extends JournalRecords
     /** Returned by {@link #openBody} if there is no space. */
     int NO_SPACE = -1;
 
-    /** Requests space for a body of this length, for a later {@link #openBody}. Returns whether it is available now. */
+    /** Prepares space for a later {@link #openBody} of this length. Returns whether the space is available now. */
     default boolean prepareSpace(final int maxLength)
     {
         return true;
@@ -68,7 +68,7 @@ public interface Journal extends JournalRecords
 
     long appendPromise(long ballot);
 
-    /** Appends a hint for the next restart: this member has the decided entries of all slots through this one. */
+    /** Appends a hint for the next restart: this member has the decided entries of all slots through the given slot. */
     long appendDecidedMark(long decidedThrough);
 
     /**

@@ -25,8 +25,8 @@ public interface JournalRecords
     void dropStaged();
 
     /**
-     * Removes the entries above {@code slot} that were accepted at a ballot below {@code ballot}. Any other entries
-     * above the slot are known to be decided, and are kept.
+     * Removes the entries above {@code slot} that were accepted at a ballot below {@code ballot}. An entry above {@code
+     * slot} that has at least this ballot is known to be decided, and is kept.
      */
     void dropAbove(long slot, long ballot);
 

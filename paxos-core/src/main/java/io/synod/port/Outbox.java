@@ -35,10 +35,10 @@ public interface Outbox
     boolean sendAccepted(int to, long ballot, long acceptedThrough);
 
     /**
-     * Reports to a leader which slot this member needs next. Sent after an out-of-order accept, and while recovered
-     * slots are staged (stored, but not accepted until slot {@code recoveryEnd} arrives). An {@code expectedSlot} of
-     * {@code Slot.NONE} means that this member has nothing from the leader's stream. If {@code isReport} is true, the
-     * message only reports progress in staging, and does not indicate a loss.
+     * Tells a leader which slot this member needs next. It is sent after an accept has arrived out of order, and while
+     * recovered slots are staged (stored, but not accepted until the leader's last recovered slot arrives). An {@code
+     * expectedSlot} of {@code Slot.NONE} means that this member has nothing from the leader's stream. If {@code
+     * isReport} is true, no accept was lost, and the message only shows how far staging has progressed.
      */
     boolean sendGap(int to, long ballot, long expectedSlot, boolean isReport);
 

@@ -20,8 +20,8 @@ public final class BufferCrc
     private static final int CHUNK_LENGTH = 2048;
 
     /**
-     * The size of the copy buffer while only short ranges are copied. It suffices for frame headers, and most instances
-     * checksum nothing else. It is small because a node has a dozen instances per log.
+     * The size of the copy buffer until a longer range has to be copied. It is small to save heap, because a node has a
+     * dozen {@code BufferCrc} instances per log. Most of them checksum only frame headers, which fit.
      */
     private static final int SHORT_CHUNK_LENGTH = 256;
 

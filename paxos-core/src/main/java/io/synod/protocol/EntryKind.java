@@ -29,7 +29,8 @@ public final class EntryKind
 
     /**
      * The first entry that a cluster decides after it was restored from a backup. State machines then skip ahead in the
-     * numbers that they issue, such as fencing tokens, so that none repeats. Members of the first release reject it.
+     * numbers that they issue, such as fencing tokens, so that none repeats. Releases before 0.0.3 reject this kind of
+     * entry.
      */
     public static final byte RESTORED = 7;
 

@@ -94,7 +94,8 @@ public final class Heartbeat extends LogExtent
      * Sets the fields that describe the link to one receiver. Each is 0 if there is nothing to report.
      *
      * @param newSentNs        the sender's monotonic clock.
-     * @param newEchoNs the {@code sentNs} of the receiver's last heartbeat, plus the time since that arrived.
+     * @param newEchoNs the {@code sentNs} of the last heartbeat that the sender got from the receiver, plus the time
+     *     since that heartbeat arrived. The receiver computes the round-trip time from it.
      * @param newSendingLength the length of the longest entry that may still be in flight to the receiver.
      */
     public Heartbeat link(final long newSentNs, final long newEchoNs, final int newSendingLength)
@@ -119,8 +120,8 @@ public final class Heartbeat extends LogExtent
     }
 
     /**
-     * Sets the fields of a <i>standing</i> heartbeat. Such a heartbeat is not repeated once the receiver has echoed its
-     * serial number, and stays valid as long as the sender's {@link Pulse}s arrive.
+     * Sets the fields of a <i>standing</i> heartbeat. The sender repeats such a heartbeat only until the receiver has
+     * echoed its serial number. It then stays valid as long as the sender's {@link Pulse}s arrive.
      *
      * @param newSerial       increases whenever the content for this receiver changes; 0 for an ordinary heartbeat.
      * @param newEchoedSerial the serial of the last heartbeat that the sender got from the receiver.

@@ -9,9 +9,9 @@ import io.synod.annotation.Internal;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
- * The layout of a producer's state, little-endian. A producer is a named client whose commands are numbered, and so
- * deduplicated, across sessions. The layout is the same in the entry that opens the producer's session, in snapshots,
- * and in the response to the client.
+ * The layout of a producer's state, little-endian. A producer is a named client whose command numbers continue from one
+ * session to the next, so that duplicates are detected across sessions. The layout is the same in the entry that opens
+ * the producer's session, in snapshots, and in the response to the client.
  * <pre>
  *    0       8          16           24           32         40     41      42     43      48
  *   +-------+----------+------------+------------+----------+------+-------+------+-------+- - - - - - - - - - - - -+
@@ -40,7 +40,7 @@ public final class ProducerDescriptor
     public static final int MAX_RUNS = 16;
     public static final long MAX_EXPIRY_NS = 366 * 24 * 3600 * 1_000_000_000L;
 
-    /** The highest epoch or first command number that a client may choose. Counting on from it cannot overflow. */
+    /** The highest epoch or first command number that a client may choose. Later increments cannot overflow. */
     public static final long MAX_START = 1L << 61;
 
     /** The highest valid epoch or command number. */

@@ -14,8 +14,8 @@ public final class Proposal
     public static final long WINDOW_FULL = -2;
 
     /**
-     * The journal has been full for a while, and no other member can take over. Retry when there is free space. Reads
-     * still work.
+     * The journal has been full for at least 400 ms, and no other member can take over. Retry when there is free space.
+     * Reads still work.
      */
     public static final long JOURNAL_FULL = -3;
 

@@ -20,7 +20,7 @@ public final class Pulse
     private long linkId;
     private long revocations;
 
-    /** Sets the link id. It is constant while the sender hears the receiver's pulses, and changes after each gap. */
+    /** Sets the link id. It changes whenever the sender hears the receiver's pulses again after an interruption. */
     public Pulse linkId(final long newLinkId)
     {
         linkId = newLinkId;

@@ -64,8 +64,8 @@ public final class Group
     }
 
     /**
-     * Loads a snapshot's {@link MembershipDescriptor}, which is empty if the initial membership still applied. {@code
-     * slot} is the snapshot's slot, at or after the entry that established the membership.
+     * Loads a snapshot's {@link MembershipDescriptor}, which is empty if the membership had never changed when the
+     * snapshot was taken. {@code slot} is the snapshot's slot, at or after the entry that established the membership.
      */
     public void load(final DirectBuffer newDescription, final long slot)
     {

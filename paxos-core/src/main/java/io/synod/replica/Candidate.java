@@ -19,9 +19,9 @@ final class Candidate extends ReplicaPart
     private static final int RECOVERED_PER_STEP = 64;
 
     /**
-     * How many fetches of one slot from a reachable peer may be lost before the campaign gets its normal timeout back.
-     * Until then, the timeout is multiplied by {@code MAX_FETCH_TIMEOUTS}, because one fetch may exceed the normal
-     * timeout, and a new campaign would have to fetch all entry bodies again.
+     * While a campaign fetches a slot from a reachable peer, its timeout is multiplied by {@code MAX_FETCH_TIMEOUTS},
+     * unless more than this many fetches of the slot were lost. One fetch may take longer than the normal timeout, and
+     * a new campaign would have to fetch all entry bodies again.
      */
     private static final int TOLERATED_LOSSES = 3;
     private static final int MAX_FETCH_TIMEOUTS = 8;

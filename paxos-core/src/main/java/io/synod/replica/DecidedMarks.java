@@ -10,8 +10,8 @@ import io.synod.role.Learner;
 /**
  * Writes <em>decided marks</em>, which record {@code decidedThrough} in the journal. It also writes a checkpoint of the
  * acceptor to each journal segment, so that older segments can be deleted. Until a restarted member reaches a majority,
- * it knows only its last mark. So a mark is written at least once a second while the log advances, every {@code
- * intervalSlots} slots, and after each membership change.
+ * it knows only the slots up to its last mark to be decided. So a mark is written at least once a second while the log
+ * advances, every {@code intervalSlots} slots, and after each membership change.
  */
 final class DecidedMarks
 {

@@ -27,7 +27,10 @@ final class Follower extends ReplicaPart
      * It is {@code NONE} if no such message is due.
      */
     private long gapBallot = Ballot.NONE;
-    /** Whether an entry was out of order since the last {@code gap} message. If not, the next reports no loss. */
+    /**
+     * Whether an entry has arrived out of order since the last {@code gap} message. If none has, the next {@code gap}
+     * message only reports progress, not a loss.
+     */
     private boolean hasMissed;
 
     Follower(final ReplicaPart replica)
@@ -110,8 +113,9 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Returns the {@code decidedThrough} in the leader's last heartbeat. On a busy link, heartbeats may overtake
-     * accepts. Returns {@code Slot.NONE} if the leader's release is too old to measure round trips.
+     * Returns the {@code decidedThrough} in the leader's last heartbeat. It may be higher than the value in the current
+     * accept, because heartbeats can overtake accepts on a busy link. Returns {@code Slot.NONE} if the round-trip time
+     * to the leader has not been measured, as with a leader that runs an old release.
      */
     private long decidedByHeartbeat(final long ballot)
     {
@@ -153,9 +157,9 @@ final class Follower extends ReplicaPart
     }
 
     /**
-     * Delays this member's campaign if its leader has just stepped down in favor of a candidate. Such a leader's
-     * heartbeat still reports a live leader, and arrives sooner than a distant candidate's prepare. Called before
-     * {@link #links} processes the heartbeat.
+     * Delays this member's campaign if its leader has just stepped down in favor of a candidate. The former leader's
+     * heartbeat shows this: it names another ballot or none, but still has {@code leaderAlive} set. That heartbeat
+     * arrives sooner than a distant candidate's prepare. Called before {@link #links} processes the heartbeat.
      */
     void deferToSuccessor(final int from, final Heartbeat heartbeat)
     {

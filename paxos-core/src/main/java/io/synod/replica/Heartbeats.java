@@ -106,8 +106,8 @@ final class Heartbeats extends ReplicaPart
             {
                 return 0;
             }
-            // A heartbeat is still needed if the peer's node is alive but its replica is not running, or if messages
-            // were lost.
+            // A peer that is not heard may still need a heartbeat: its node may be alive while its replica is not
+            // running, or messages may have been lost. Rest for only a leader timeout in that case.
             restNs = isNeeded ? config.timing().leaderTimeoutNs() : restNs;
         }
         return restNs;
@@ -135,7 +135,7 @@ final class Heartbeats extends ReplicaPart
         }
     }
 
-    /** Sends the heartbeats that are due. Returns 0 if nothing was sent and nothing is left for the next call. */
+    /** Sends the heartbeats that are due. Returns 0 if none was sent and no decision is left for the next call. */
     int work()
     {
         final long nowNs = step.nowNs();

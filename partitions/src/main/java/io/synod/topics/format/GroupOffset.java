@@ -33,7 +33,10 @@ public record GroupOffset(int logId, long sequence, long timeNs, boolean mayBeAh
         return new GroupOffset(logId, sequence, LogPosition.UNKNOWN_TIME, false);
     }
 
-    /** The first record of a log. Unlike {@link GroupKeys#BEGINNING}, this offset detects deletions by retention. */
+    /**
+     * The first record of a log. Unlike {@link GroupKeys#BEGINNING}, this offset lets a consumer notice that retention
+     * has deleted records before it read them.
+     */
     public static GroupOffset first(final int logId)
     {
         return of(logId, 1);

@@ -9,7 +9,8 @@ import java.util.regex.Pattern;
 import io.synod.ListenerStatus;
 
 /**
- * What has gone wrong for one group in one partition since the group was created or reset. It is stored as text:
+ * What has gone wrong for one group in one partition since the group was created or reset. {@code overtaken} counts the
+ * records that retention deleted before the group had read them. The errors are stored as text:
  * <pre>
  * SKIPPED DEAD_LETTERS OVERTAKEN [(stopped|retrying) SEQUENCE ATTEMPTS CAUSE]
  * </pre>

@@ -7,12 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The header that a numbered producer adds to each record: three decimal numbers, separated by slashes. It is text, so
- * that release 0.1.0 reads the record.
+ * The header on each record of a producer whose application numbers its records. It has three decimal numbers,
+ * separated by slashes. It is text, so that release 0.1.0 can read the record.
  *
- * @param number     the application's number.
+ * @param number the number that the application gave this record.
  * @param partitions the number of partitions among which the producer divides its records.
- * @param since      the first number sent with this partition count. All earlier numbers were acknowledged by then.
+ * @param since the first record number sent with this partition count. All earlier records had been acknowledged when
+ *     that record was sent.
  */
 public record ProducerMark(long number, int partitions, long since)
 {

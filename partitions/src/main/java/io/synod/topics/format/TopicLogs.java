@@ -27,7 +27,7 @@ public record TopicLogs(String topic)
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
 
-    /** The key prefix of the properties that all partitions share, and that can be altered like the retention. */
+    /** The key prefix of the properties that hold a gateway's settings. All partitions have the same values. */
     private static final String CONFIG = "topic.config.";
     private static final String PARTITIONS = "topic.partitions";
     private static final String INITIAL_PARTITIONS = "topic.initialPartitions";
@@ -108,7 +108,10 @@ public record TopicLogs(String topic)
         return topic + GROUPS;
     }
 
-    /** Sets the number of partitions. If the options have a lower number, it is kept as the initial number. */
+    /**
+     * Returns the options for creating partition 0 with this partition count. If {@code options} already contain a
+     * lower count, that count is kept as the topic's initial count.
+     */
     public static LogOptions firstOptions(final LogOptions options, final int partitions)
     {
         return (count(options, PARTITIONS).isPresent() ? grownTo(options, partitions) : options)

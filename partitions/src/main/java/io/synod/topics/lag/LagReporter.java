@@ -84,7 +84,7 @@ final class LagReporter
         }
     }
 
-    /** Reads the groups locally, so that an idle log stays idle. The store has no watches or leases to close. */
+    /** Reads the groups locally, so that an idle log stays idle. A store without watches or leases needs no closing. */
     private CompletableFuture<StoredGroups> readGroups(final OrderedLog log)
     {
         return StoredGroups.read(Store.on(log, context.executor(), SystemNanoClock.INSTANCE), "", Consistency.LOCAL);

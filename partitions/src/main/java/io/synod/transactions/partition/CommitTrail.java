@@ -26,8 +26,8 @@ final class CommitTrail
     private int length;
     private long position;
     /**
-     * The trail contains all commits after this position. The value is {@link #UNKNOWN} at the start and after a
-     * snapshot is loaded, until the next command.
+     * The trail contains all commits after this position. The value is {@link #UNKNOWN} from the start of the state
+     * machine, or from the loading of its state from a snapshot, until the next command.
      */
     private long completeAfter = UNKNOWN;
 

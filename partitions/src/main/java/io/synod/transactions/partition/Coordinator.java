@@ -156,8 +156,8 @@ final class Coordinator
     }
 
     /**
-     * Returns a transaction's outcome. An unknown transaction may still arrive, so an abort is recorded before it is
-     * reported. The record prevents a later commit.
+     * Returns a transaction's outcome. If this partition has no record of the transaction, its commit command may still
+     * arrive. An abort is therefore recorded before it is reported, so that a late commit command is rejected.
      */
     PartitionVerdict resolve(final Stamp id, final long timeNs)
     {

@@ -17,8 +17,8 @@ import io.synod.transactions.protocol.ReadPoint;
 
 /**
  * Retains old versions of keys for snapshot reads, limited by time and by a share of the free heap. A replica starts to
- * retain them when it first serves such a read. So a reader need not append a command, and a store without snapshot
- * reads needs no extra heap.
+ * retain them when it first serves such a read. Each replica decides this locally, so a reader need not append a
+ * command. A store without snapshot reads needs no extra heap.
  */
 final class KeyHistory
 {
@@ -109,8 +109,8 @@ final class KeyHistory
 
     /**
      * Returns a key as a snapshot read sees it; null if the key does not exist in the snapshot. The snapshot may
-     * include a change to the key but omit an earlier one. The transactions that made the two changes then held their
-     * locks at the same time, which is possible only if both changes are adds (increments).
+     * include a change to the key but omit an earlier one. That happens only if the two transactions held their locks
+     * at the same time, and therefore only if both changes are adds (increments).
      */
     static KeyValue at(final Version newest, final ReadPoint point)
     {

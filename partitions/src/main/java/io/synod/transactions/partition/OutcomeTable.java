@@ -12,9 +12,9 @@ import io.synod.transactions.protocol.Stamp;
 /**
  * The outcomes of transactions that this partition has coordinated, and that clients may still ask for. A transaction's
  * id contains a timestamp. An outcome is kept until its client has seen it, or until {@link #KEEP_NS} after that
- * timestamp. A commit command is accepted only within the much shorter {@link #ACCEPT_NS}. Therefore a recent id
- * without a record has not committed, and an abort is remembered for as long as a delayed commit command could be
- * accepted.
+ * timestamp. A commit command is accepted only within the much shorter {@link #ACCEPT_NS} of that timestamp. So an
+ * abort is remembered for as long as a delayed commit command could be accepted. If a client asks about an id that is
+ * younger than {@code KEEP_NS} and has no record, that transaction has not committed.
  */
 final class OutcomeTable
 {

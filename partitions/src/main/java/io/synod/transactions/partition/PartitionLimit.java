@@ -16,10 +16,10 @@ import io.synod.store.engine.ShareLimit;
 import io.synod.transactions.protocol.Wire;
 
 /**
- * Checks clients' rights for a partition, and enforces its heap limit. A full heap is reported by appending a command
- * to the log, after which all replicas reject growth for a while. The single-log store instead has its leader replace a
- * command with a rejection. That is impossible here, because a prepare arrives inside a batch of messages that must all
- * be applied.
+ * Checks clients' rights for a partition, and enforces its heap limit. A member reports a full heap by appending a
+ * command to the log. For the next three seconds, all replicas reject transactions that may need more heap. In the
+ * single-log store, the leader instead replaces a client's command with a rejection. That is impossible here, because a
+ * prepare message arrives inside a batch of messages that must all be applied.
  */
 final class PartitionLimit extends ShareLimit
 {

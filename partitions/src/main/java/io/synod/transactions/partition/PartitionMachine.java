@@ -38,7 +38,7 @@ final class PartitionMachine implements MessagingMachine
     private static final long SWEEP_TIMER = 2;
     private static final long ALARM_INTERVAL_NS = 1_000_000_000L;
     private static final int MAX_SHORT_LENGTH = 1024;
-    /** {@link #isShort} is false above this many locks and claims, because a command is compared with all of them. */
+    /** Above this many locks and claims, no command is quick to apply, because each is compared with them all. */
     private static final int MAX_SHORT_SEARCH = 128;
 
     final LockTable locks = new LockTable();
@@ -190,8 +190,8 @@ final class PartitionMachine implements MessagingMachine
     }
 
     /**
-     * Applies the decisions of a recovery. The split is cancelled first, because releasing the last lock would
-     * otherwise make it start copying keys.
+     * Applies the decisions of a recovery. Any split in progress is cancelled first, because releasing the last lock
+     * would otherwise make the split start copying keys.
      */
     private void recover(final RecoveryOrder order)
     {

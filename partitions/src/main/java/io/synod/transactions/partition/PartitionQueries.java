@@ -18,8 +18,8 @@ import io.synod.transactions.protocol.TxnPart;
 import io.synod.transactions.protocol.Verdict;
 
 /**
- * Serves a partition's reads. Reads of the current state wait for prepared writes, because a client may learn that a
- * transaction has committed before this partition does.
+ * Serves a partition's reads. A read of the current state waits while a prepared transaction has locked its keys for
+ * writing, because a client may learn that a transaction has committed before this partition does.
  */
 record PartitionQueries(PartitionKeys keys, LockTable locks, ClaimTable claims)
 {

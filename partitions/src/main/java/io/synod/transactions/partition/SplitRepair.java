@@ -88,8 +88,9 @@ final class SplitRepair
      */
     private void handOver(final PartitionCopy source, final PartitionCopy target)
     {
-        // Search the messages of all partitions, because `source` may not be the real sender. It is only the target's
-        // predecessor in key order, and a later split of the sender may have created it.
+        // Search the messages of all partitions, because `source` may not have sent the keys. `source` is merely the
+        // target's predecessor in key order. If the real sender was split again later, `source` may be the partition
+        // which that second split created.
         final MessageLink link = store.values().stream().map(partition -> partition.links.get(target.number))
             .filter(found -> found != null && found.missed().stream().anyMatch(message -> message[0] == Wire.HAND_OVER))
             .findFirst().orElse(null);

@@ -14,8 +14,8 @@ import io.synod.support.FieldWriter;
  * @param next        the partition that starts at the span's limit, or {@link Wire#NOBODY}.
  * @param splitTarget the partition to which it is moving keys, or {@link Wire#NOBODY}.
  * @param open        the oldest transactions that hold locks here.
- * @param isUnused whether no split has ever offered it keys. Always false in a reply from release 0.1.0, which lacks
- *     this field.
+ * @param isUnused true if the partition owns no keys, and has not accepted a split's offer of keys. Always false in a
+ *     reply from release 0.1.0, which lacks this field.
  * @param isMoving whether the split's target has accepted, so that the split cannot be cancelled. Always false in a
  *     reply from release 0.1.0.
  */

@@ -28,8 +28,8 @@ public record Progress(Span span, int next, long restoredAt, long sequence, long
      * one of the messages that a command delivers. Positions increase, and are the same on all replicas.
      *
      * @param participants   the other partitions, if this one is the coordinator.
-     * @param preparedAt the position at which the transaction took its locks; 0 if that was before the replica's
-     *     snapshot.
+     * @param preparedAt the position at which the transaction took its locks; 0 if the replica loaded the prepared
+     *     transaction from a snapshot of its state machine.
      * @param revisionBefore the partition's revision at that position.
      * @param committedAt    the position at which it was applied; 0 while it is prepared.
      * @param revision the revision of its changes; 0 if there are none.

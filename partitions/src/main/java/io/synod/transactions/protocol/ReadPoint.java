@@ -17,8 +17,8 @@ import io.synod.support.FieldWriter;
 public record ReadPoint(long restoredAt, long revision, List<Long> later)
 {
     /**
-     * Writes the later revisions as 4-byte offsets from {@code revision}. This keeps the query short, although there
-     * may be one for each transaction that held locks.
+     * Writes the later revisions as 4-byte offsets from {@code revision}. This keeps the query small, although the list
+     * may have a revision for each transaction that held locks.
      */
     public void write(final FieldWriter out)
     {

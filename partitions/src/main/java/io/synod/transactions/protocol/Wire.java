@@ -8,9 +8,9 @@ import io.synod.support.FieldWriter;
 
 /**
  * The type codes of the commands and queries that clients send to a partition, and of the messages between partitions.
- * Each constant's comment lists the fields that follow the code. The codes of commands and queries differ from those of
- * the plain store, because a partition also serves that store's queries. A reply starts with a {@link PartitionVerdict}
- * and the replicated time.
+ * Each constant's comment lists the fields that follow the code. The codes of commands and queries differ from the
+ * codes of the single-log {@code Store}, because a partition also serves the queries of a {@code Store} client. A reply
+ * starts with a {@link PartitionVerdict} and the replicated time.
  */
 public final class Wire
 {
@@ -49,7 +49,10 @@ public final class Wire
     public static final int FORBIDDEN = 0x66;
     /** Query: span, maximum number of keys. Returns the keys, and a {@link ReadMark} for the range that they cover. */
     public static final int READ = 0x70;
-    /** Query: whether this is the only part, the {@link TxnPart}. Validates a read-only transaction without locks. */
+    /**
+     * Query: a flag that is set if the transaction has only one part, then the {@link TxnPart}. Validates a read-only
+     * transaction without locks.
+     */
     public static final int CHECK = 0x71;
     /** Query: id. Waits for the decision. */
     public static final int OUTCOME = 0x72;
