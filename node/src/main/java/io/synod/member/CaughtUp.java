@@ -12,10 +12,10 @@ import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
 
 /**
- * Detects when this member has caught up after startup, because only then is it safe to stop another member. This
- * member must have the leader's log and have applied it. If it is a learner that is to become a voter, it must have
- * been promoted. It also needs a two-way link to every running voter: after an address change, the leader may reach
- * this member long before other followers do.
+ * Detects when this member has caught up after startup. Only then is it safe to stop another member, as in a rolling
+ * restart. This member must have received and applied the leader's log. If it is a learner that is to become a voter,
+ * it must have been promoted. It also needs a two-way link to every running voter: after an address change, the leader
+ * may reach this member long before other followers do.
  */
 final class CaughtUp
 {

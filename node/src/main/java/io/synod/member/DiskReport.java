@@ -35,8 +35,8 @@ final class DiskReport
     private static final long IDLE_INTERVAL_NS = TimeUnit.MINUTES.toNanos(5);
 
     /**
-     * The longest interval for log 0. It reports the whole node's free space, so one slow measurement must not delay
-     * the next for long.
+     * The longest pause between measurements of log 0. The pause grows with the time that a measurement takes, but log
+     * 0 reports the whole node's free space, which must stay up to date.
      */
     private static final long MAX_MAIN_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
 
@@ -84,7 +84,10 @@ final class DiskReport
         metrics.set(Metric.BACKUP_TIME, config.directory().resolve(BACKUP).toFile().lastModified());
     }
 
-    /** If the number of completed backups has changed, records the time of the last backup, also on disk. */
+    /**
+     * If the number of completed backups has changed, stores the current time in a metric, and as the modification time
+     * of the {@link #BACKUP} file.
+     */
     void recordBackups(final long number)
     {
         if (number == backups)

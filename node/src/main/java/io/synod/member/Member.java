@@ -94,8 +94,8 @@ public final class Member implements AutoCloseable
         links = new AeronResponseLinks(wiring, config);
         life = journal.life();
         snapshots = new MemberSnapshots(config, wiring.writers(), wiring.reports());
-        // Keep disk space free for snapshots from the start. The syncer thread may create a segment before the replica
-        // thread sets this value.
+        // Tell the syncer how much disk space to leave free for snapshots. The replica thread updates the amount later,
+        // but the syncer thread may create a segment before the first update.
         journal.syncer().leaveFree(snapshots.store.lackingReserve());
         snapshots.store.beforeEachFile(length -> journal.freeSpaceToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }

@@ -53,7 +53,7 @@ public final class MemberDuty
     private long leaveDeadlineNs;
     /** Null until the cluster is formed. */
     private ReplicaState state;
-    /** This adapter and the next pass frames to {@link #startup}, and after formation to the membership manager. */
+    /** Both adapters pass frames to {@link #startup} until the cluster forms, and then to the membership manager. */
     private HelloAdapter hellos;
     private AdmissionAdapter admissions;
     /** Null for log 0. */
@@ -109,7 +109,10 @@ public final class MemberDuty
         return workCount;
     }
 
-    /** Lets the node's pulses replace this log's heartbeats while it is idle. Call this before the first iteration. */
+    /**
+     * Lets the node's pulses (heartbeats that all its logs share) replace this log's own heartbeats while the log is
+     * idle. Call this before the first iteration.
+     */
     public void enableStandingHeartbeats(final StandingLinks newStanding)
     {
         standing = newStanding;
@@ -172,8 +175,8 @@ public final class MemberDuty
             return 1;
         }
         final long missing = startup.missing();
-        // If no member is missing, keep the previous set. In that case, formation waits because a member has a stale
-        // identity for a peer: that of the peer's old data directory.
+        // Formation can be incomplete although no member is missing: some member may still know a peer by the peer's
+        // old data directory. Keep reporting the previous set while that lasts.
         if (missing != MemberSet.EMPTY)
         {
             membersNotMet = missing;

@@ -248,7 +248,10 @@ final class ReplicaState
         return isActive;
     }
 
-    /** Configures the replica for a named log, in which the node's pulses replace the heartbeats of an idle replica. */
+    /**
+     * Configures the replica for a named log. While such a log is idle, the node's pulses (heartbeats that all its logs
+     * share) replace the replica's own heartbeats.
+     */
     void enableStandingHeartbeats(final StandingLinks standing)
     {
         replica.enableStandingHeartbeats(standing);
@@ -258,8 +261,8 @@ final class ReplicaState
     /** Returns how long the member may sleep after an idle iteration; see {@link Replica#restNs}. */
     long restNs()
     {
-        // The order matters. Read the applier's progress before publish(), and ask the replica after it, because
-        // publish() can make the replica ready to lead.
+        // The order matters. Call retention.restNs(), which reads the applier's progress, before publish(). Call
+        // replica.restNs() after publish(), because publish() can make the replica ready to lead.
         final long retentionNs = retention.restNs();
         // Publish the metrics before sleeping. Without periodic heartbeats, the loss of a peer causes no work, so
         // work() would not publish it.

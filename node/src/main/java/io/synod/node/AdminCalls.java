@@ -36,7 +36,7 @@ final class AdminCalls implements AutoCloseable
     private static final long SEARCH_NS = 700_000_000L;
 
     private final AdminPoller poller;
-    /** Removed members that a shared connection still includes. Calls do not wait for them. */
+    /** Removed members that are still on the connection, if it is shared with a log. Calls do not wait for them. */
     private long removed = MemberSet.EMPTY;
 
     // Written by the polling thread, during a call.

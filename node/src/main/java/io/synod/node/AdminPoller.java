@@ -31,7 +31,7 @@ sealed interface AdminPoller extends AutoCloseable
     @Override
     void close();
 
-    /** Uses the polling thread of a log's futures, whose connection follows the membership automatically. */
+    /** Uses the polling thread and the connection of a {@link LogFutures}. The connection follows the membership. */
     record Shared(LogFutures futures) implements AdminPoller
     {
         @Override
@@ -69,7 +69,7 @@ sealed interface AdminPoller extends AutoCloseable
         }
     }
 
-    /** Polls a dedicated connection on the calling thread, so that it does not depend on a node that may stall. */
+    /** Polls a dedicated connection on the calling thread, so that calls work even if a node in this process stalls. */
     final class Caller implements AdminPoller
     {
         private final IdleStrategy idle = PollingThreads.newBlockingIdleStrategy();

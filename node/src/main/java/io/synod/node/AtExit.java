@@ -40,8 +40,9 @@ public final class AtExit
     }
 
     /**
-     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each, or 1 second if {@link
-     * System#exit} was called from a Synod callback, because such a callback never returns.
+     * Registers resources to close when the JVM exits. The hook waits up to 5 seconds for each. It waits only 1 second
+     * if a Synod callback has called {@link System#exit}, because that callback never returns, and a resource may be
+     * waiting for it.
      *
      * @param parts the resources in closing order, usually the reverse of the order in which they were opened. A
      *     resource that is already closed is closed again, which is harmless for all Synod classes.

@@ -225,8 +225,8 @@ public final class ClusterAdmin implements AutoCloseable
     /** Returns null if no leader has replied in time. */
     private Positioned askForPosition(final Sender request, final long timeoutNs) throws InterruptedException
     {
-        // Retry on all other result codes; for example, a full journal may have space later. OLDER_MEMBER is final,
-        // because such a cluster has no saved positions.
+        // Accept only the final results below, and retry on any other; for example, a full journal may have space
+        // later. OLDER_MEMBER is final, because a cluster with a member of an older release has no saved positions.
         return calls.askLeader(request, Positioned.class,
             reply -> reply.result() == 0 || reply.result() == Proposal.OLDER_MEMBER ||
                 reply.result() == Proposal.NOT_OWNER || reply.result() == Proposal.NO_CHANGE, timeoutNs);

@@ -60,7 +60,10 @@ public abstract class FutureLog implements OrderedLog
         return futures().client().commands();
     }
 
-    /** Checks the right to read, then the query's length. If either check fails, no client is started. */
+    /**
+     * Checks the right to read, then the query's length. Both checks come before the log's client is created, which
+     * happens on first use.
+     */
     private <T> CompletableFuture<T> ask(final byte[] query, final Consistency consistency, final Outcome<T> outcome)
         throws InterruptedException
     {
@@ -129,7 +132,7 @@ public abstract class FutureLog implements OrderedLog
     @Override
     public CompletableFuture<Long> endSequence()
     {
-        // Checks the right to read, because the members would silently drop the request of a client that lacks it.
+        // starts() checks the right to read. The members would silently drop the request of a client that lacks it.
         starts();
         return futures().client().endSequence();
     }

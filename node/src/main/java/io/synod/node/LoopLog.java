@@ -44,7 +44,7 @@ public final class LoopLog extends FutureLog
     private final Handle handle = new NodeHandle();
     private final LoopPolling polling;
     private final Runnable wake;
-    /** False if nothing can wake the loop when responses arrive. The node's futures are then used instead. */
+    /** False if nothing can wake the loop when responses arrive. The node's {@link LogFutures} is then used instead. */
     private final boolean isNotified;
     private final LogFutures futures;
     private volatile boolean isClosed;
@@ -68,7 +68,8 @@ public final class LoopLog extends FutureLog
 
     /**
      * Opens the log on an event loop. Do not call this from the loop's thread. If the node's media driver runs on
-     * separate threads, it cannot wake the loop, and the log uses the node's ordinary futures instead.
+     * separate threads, it cannot wake the loop. In that case, requests and callbacks run as they do on the node, not
+     * on the loop.
      *
      * @param node the node. Closing the log leaves the node open, and closing the node closes the log.
      * @param loop a single-threaded executor, such as a Netty {@code EventLoop}, that outlives the log. The member's

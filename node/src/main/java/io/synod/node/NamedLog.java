@@ -52,7 +52,7 @@ final class NamedLog extends FutureLog
     @Override
     public void close()
     {
-        // An unused log has no resources to release.
+        // Nothing leaks: a log has no resources while it is not in use.
     }
 
     @Override

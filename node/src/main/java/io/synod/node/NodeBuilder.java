@@ -118,8 +118,8 @@ public final class NodeBuilder
     }
 
     /**
-     * Lets a leader answer linearizable queries for a while without asking a majority; see
-     * {@link NodeSetup#withReadLease(Duration)}.
+     * Lets a leader answer linearizable queries without asking a majority, for the duration of the lease; see {@link
+     * NodeSetup#withReadLease(Duration)}.
      */
     public NodeBuilder readLease(final Duration lease)
     {

@@ -39,8 +39,8 @@ import static io.synod.options.OptionType.TEXT;
  * {@code docs/reference/options.md} are derived from these declarations.
  * <p>
  * To add an option of a member, declare it with {@link #member} and read it with {@link NodeSetup#get}. Do not use
- * {@link #config} for a new option: the components of {@link NodeConfig} are released API, and cannot change. {@code
- * OptionsPageTest} regenerates {@code options.md}.
+ * {@link #config} for a new option: that needs a new component in {@link NodeConfig}, whose components are released API
+ * and cannot change. {@code OptionsPageTest} regenerates {@code options.md}.
  */
 final class NodeOptions
 {

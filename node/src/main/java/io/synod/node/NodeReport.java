@@ -70,7 +70,8 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
             final List<Problem> errors = new ArrayList<>();
             ErrorLogReader.read(file.errors(), (count, firstMs, lastMs, text) -> errors.add(
                 new Problem(count, Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs), text)));
-            // The counter has only errors that ended a thread of the node. The error log also has the media driver's.
+            // The "errors" counter counts only errors that ended a thread of the node. The error log also has the media
+            // driver's errors, so report the larger number.
             final long written = errors.stream().mapToLong(Problem::count).sum();
             counters.computeIfPresent("errors", (name, counted) -> Math.max(counted, written));
             return new NodeReport(

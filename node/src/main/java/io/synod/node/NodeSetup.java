@@ -153,8 +153,9 @@ public final class NodeSetup
      * The member with the lowest id must be in that majority, and needs this option; it waits a few seconds for the
      * others. Members that start later, with empty directories, are admitted automatically.
      * <p>
-     * The member with the lowest id must not lose its directory until every member has joined once. Otherwise it may
-     * form a second cluster with the members that have not joined, while those that have are down.
+     * The member with the lowest id must not lose its directory until every member has joined once. Otherwise, at a
+     * time when the members of the first cluster are down, it may form a second cluster with the members that never
+     * joined.
      *
      * @param isEnough true to start with a majority.
      * @return a copy.
@@ -165,8 +166,8 @@ public final class NodeSetup
     }
 
     /**
-     * Lets a leader answer linearizable queries for a while without confirming its leadership with a majority. The cost
-     * is that a new leader waits for the length of the lease before it acknowledges commands. All members need the
+     * Lets a leader answer linearizable queries for the length of a lease without confirming its leadership with a
+     * majority. The cost is that a new leader waits equally long before it acknowledges commands. All members need the
      * option; leaders use the smallest value among them. Leases assume that clocks run at almost the same rate, and
      * that machines are not suspended: a leader that is paused together with its clock may return stale results when it
      * resumes.

@@ -19,7 +19,7 @@ final class PendingChange
     private static final long ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long PAUSE_MS = 100;
 
-    /** How long a new member may take to apply for admission. */
+    /** How long to wait for a new member's join request to reach the leader. */
     private static final long APPLICANT_NS = TimeUnit.SECONDS.toNanos(3);
 
     /** How long a leadership transfer may take before the leader is asked again. */
@@ -106,7 +106,7 @@ final class PendingChange
         final boolean isVoter = MemberSet.contains(leader.voters, id);
         if (result == MemberChangeResult.NO_APPLICANT)
         {
-            // The new member may already have replaced the voter, in which case it no longer applies for admission.
+            // The new member may already have replaced the voter, in which case it no longer asks to join.
             return mayBeDone && order.change() == MemberChange.ADMIT && isVoter &&
                 MemberSet.contains(heardBy(leader), id);
         }

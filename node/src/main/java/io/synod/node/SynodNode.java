@@ -498,8 +498,8 @@ public final class SynodNode extends MainLog
     /**
      * Stops the node, first transferring leadership if this member is the leader. The data stays in its directory.
      * <p>
-     * Waits for running handlers to return, and at most a few seconds for appenders that another thread is closing. If
-     * an appender's handler calls this, that appender closes when the handler returns.
+     * Waits for running handlers to return. Also waits, for at most a few seconds, for appenders that another thread is
+     * closing. If an appender's handler calls this, that appender closes when the handler returns.
      *
      * @throws IllegalStateException if called from a subscription's handler or from the state machine, which would
      *         deadlock.

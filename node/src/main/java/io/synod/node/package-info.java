@@ -8,6 +8,6 @@
  *   ClusterAdmin ---&gt; client.aeron
  * </pre>
  *
- * May import: everything below it.
+ * May import: the other packages of this module, and the modules that this module depends on.
  */
 package io.synod.node;

@@ -2,8 +2,8 @@
 package io.synod.process;
 
 /**
- * Decides when a leader polls its clients. While entries are in flight it waits briefly, so that the next entry
- * contains more commands. An entry costs the same number of system calls regardless of its length, so many short
+ * Decides when a leader polls its clients for commands. While entries are in flight it waits briefly, so that the next
+ * entry contains more commands. An entry costs the same number of system calls regardless of its size, so many small
  * entries would keep all members busy.
  */
 final class BatchDelay
@@ -36,8 +36,8 @@ final class BatchDelay
     }
 
     /**
-     * Starts the next wait if the poll found frames. After an empty poll, a wait would make an idle node spin, because
-     * the thread cannot sleep during a wait.
+     * Starts the next wait, but only if the poll found frames. The thread cannot sleep during a wait, so waiting after
+     * empty polls would make an idle node spin.
      */
     void onPolled(final long nowNs, final int frames)
     {

@@ -159,8 +159,9 @@ final class DutyCycle implements Agent
     }
 
     /**
-     * Whether a leader has entries in flight, or many logs have work. The media driver then runs until it is out of
-     * work. If it moved only one datagram per step, frames would queue up until every campaign times out.
+     * Whether a leader has entries in flight, or many logs have work. While this is true, each step runs the media
+     * driver until it is out of work. With only one datagram per step, frames would queue up for so long that every
+     * election would time out.
      */
     private boolean isBusy()
     {

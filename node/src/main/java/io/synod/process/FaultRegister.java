@@ -17,8 +17,8 @@ import io.synod.support.Daemon;
  * registered actions.
  * <p>
  * The fault may be that memory has run out, or that the error log cannot be written. So the failing thread records the
- * fault without allocating. A thread that was started in advance then starts the actions and, if logging failed, logs
- * the fault. It retries until there is enough memory.
+ * fault without allocating. A helper thread, which was started in advance, starts the actions. It also logs the fault
+ * if the failing thread could not. It retries both steps for a few seconds, as memory may become available.
  */
 final class FaultRegister implements AutoCloseable
 {

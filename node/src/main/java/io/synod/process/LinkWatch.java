@@ -25,8 +25,8 @@ final class LinkWatch
 {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
     /**
-     * A peer's probe that is younger than this shows that the peer's datagrams still arrive. A peer that does not hear
-     * this member probes it once per interval, so an older probe may predate the failure.
+     * A probe received from a peer within this time shows that the peer's datagrams still arrive. A peer that does not
+     * hear this member sends a probe once per interval, so after a longer gap the link may have failed.
      */
     private static final long RECENT_NS = INTERVAL_NS * 3 / 2;
     private static final int TIMEOUT_MS = 300;

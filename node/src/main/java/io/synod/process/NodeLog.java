@@ -72,7 +72,7 @@ final class NodeLog
      * @param reasonToWait why the member waits for others before it participates; null if it need not wait.
      * @param advice       the text to log if the members still have not found each other after a long wait.
      * @param refusedFrom  the sender of the last rejected datagram.
-     * @param calls        calls the logger, which may block.
+     * @param calls        the queue on whose thread the logger is called, because the logger may block.
      */
     NodeLog(
         final int memberId,

@@ -187,7 +187,7 @@ public final class NodeProcess implements AutoCloseable
         }
         else
         {
-            // In this mode no thread waits for the fsync, so the syncer wakes nobody.
+            // With durability WRITTEN, no thread waits for the fsync, so the syncer wakes nobody.
             addRunner(member.newSyncer(() -> {}), new NapIdleStrategy(new Sleeper(), WokenIdleStrategy.MAX_SLEEP_NS));
         }
     }
@@ -266,8 +266,8 @@ public final class NodeProcess implements AutoCloseable
         StartChecks.checkRights(memberConfig.directory());
         if (!Files.exists(memberConfig.directory()))
         {
-            // Check the address before creating the directory, so that a failed startup leaves nothing behind. The path
-            // may be meant for a restore.
+            // Check the address before creating the directory, so that a failed startup leaves nothing behind. The
+            // operator may want to restore a backup to this path.
             StartChecks.checkAddress(memberConfig);
         }
         StartChecks.makeDirectory(memberConfig.directory());

@@ -17,9 +17,10 @@ import io.synod.transport.client.AlarmKind;
  * driver, which runs on the same thread. This class then reads incoming probes (diagnostic requests) in the driver's
  * place, so that the member can still report the problem.
  * <p>
- * All threads write with system calls, never with stores into a mapped file. A thread blocked in such a store cannot
- * reach a safepoint, so the JVM would freeze at the next garbage collection. That can still happen when a thread reads
- * a mapped part of the journal that is not in memory, and the disk's reads hang too.
+ * This works only while the JVM keeps running. So all threads write with system calls, never with stores into a mapped
+ * file: a thread blocked in such a store cannot reach a safepoint, and the JVM would freeze at the next garbage
+ * collection. The JVM can still freeze when a thread reads a mapped part of the journal that is not in memory, and the
+ * disk's reads hang too.
  */
 final class StallWatch
 {

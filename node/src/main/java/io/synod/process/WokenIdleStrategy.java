@@ -8,9 +8,9 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Sleeper;
 
 /**
- * An idle strategy that uses the configured strategy for a while after the last work, and then sleeps until another
- * thread wakes it. Some threads, such as a follower's applier, have little to do. If they only yielded, they would
- * delay the others whenever there are more threads than cores.
+ * An idle strategy that uses the configured strategy for {@link #AWAKE_NS} after the last work, and then sleeps until
+ * another thread wakes it. Some threads, such as a follower's applier, have little to do. If they kept yielding instead
+ * of sleeping, they would delay the busy threads whenever there are more threads than cores.
  */
 final class WokenIdleStrategy implements IdleStrategy
 {
@@ -20,7 +20,7 @@ final class WokenIdleStrategy implements IdleStrategy
     /** Bounds the sleep, because some kinds of work do not wake the thread. */
     static final long MAX_SLEEP_NS = 8_000_000L;
 
-    /** The longest sleep once the thread has had no work for a while. */
+    /** The longest sleep once the thread has had no work for a quarter of a second. */
     private static final long REST_NS = 100_000_000L;
 
     private final IdleStrategy awake;

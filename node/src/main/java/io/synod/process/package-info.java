@@ -9,7 +9,7 @@
  *   FaultRegister   MetricsFile   NodeObserver: reads the metrics; notifies NodeLog and listeners (a CallQueue each)
  * </pre>
  *
- * May import: logs and everything below it, client.futures.
+ * May import: logs, the packages beneath logs in {@code docs/internals/architecture.md}, and client.futures.
  */
 @Internal
 package io.synod.process;

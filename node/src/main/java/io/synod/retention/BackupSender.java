@@ -188,8 +188,8 @@ public final class BackupSender implements AutoCloseable
     }
 
     /**
-     * The number of completed backups. A provisional backup, which may be only one part of a backup of several logs,
-     * counts once the client has confirmed it.
+     * The number of completed backups. A client marks a backup as provisional if it may be only one part of a backup of
+     * several logs. Such a backup counts only once the client has confirmed it.
      */
     public long completed()
     {

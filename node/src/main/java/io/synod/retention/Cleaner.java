@@ -173,7 +173,10 @@ final class Cleaner extends RetentionPart
         return true;
     }
 
-    /** Erases truncated files, normally at most once per {@link #DELAY_NS}, so a busy log recycles most of them. */
+    /**
+     * Erases the records that remain in truncated files. Expiry causes this at most once per {@link #DELAY_NS}, so that
+     * a busy log can reuse most of those files before they are erased.
+     */
     private boolean erase()
     {
         if (untilErasureNs() > 0)
@@ -217,8 +220,8 @@ final class Cleaner extends RetentionPart
     }
 
     /**
-     * Returns how long the replica may sleep until commands expire. Expired commands that are still needed set no
-     * deadline, because their release wakes the replica.
+     * Returns how long the replica may sleep until commands expire. There is no deadline for commands that have expired
+     * but are still needed, because the event that ends that need wakes the replica.
      */
     private long restUntilExpiryNs()
     {

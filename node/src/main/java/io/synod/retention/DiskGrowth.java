@@ -56,8 +56,8 @@ public final class DiskGrowth
 
     /**
      * How fast the disk fills up, in bytes per second; {@link #UNKNOWN} at first. It is 0 if the log will be truncated
-     * before the disk is full. The retention is null if the log is never truncated; {@code logLength} is its current
-     * size.
+     * before the disk is full. {@code retention} is null if the log is never truncated. {@code logLength} is the log's
+     * current size.
      */
     public long filledPerSecond(final RetentionConfig retention, final long logLength, final long freeBytes)
     {

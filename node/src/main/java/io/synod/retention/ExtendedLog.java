@@ -18,8 +18,8 @@ import io.synod.snapshot.SnapshotHead;
  * session, append the given commands, and close the session. They have the time of the last real entry, so no timer
  * expires among them. The slots must be read in order.
  * <p>
- * Before those, one more entry closes the session that appeared last in the real log, because the session table may be
- * full. That is harmless, as clients of the old cluster cannot use their sessions after a restore.
+ * The session table may be full, so the very first added entry closes the session that appeared last in the real log.
+ * That is harmless, because no client can keep using its session after the backup is restored.
  */
 final class ExtendedLog implements BackupSource.Log
 {

@@ -8,10 +8,10 @@ import io.synod.protocol.Slot;
 import io.synod.snapshot.SnapshotInfo;
 
 /**
- * Truncates the log of a member whose disk has no space for the next journal file. Truncation normally waits for a
- * second snapshot, but that never becomes due in a log that cannot grow. So the log is truncated up to the newest
- * snapshot, once that snapshot has been read back and verified. If that frees nothing, a new snapshot is taken
- * immediately, replacing the older ones.
+ * Truncates the log of a member whose disk has no space for the next journal file. The log is normally truncated only
+ * up to the second newest snapshot, and no further snapshot becomes due while the log cannot grow. So on a full disk
+ * the log is truncated up to the newest snapshot, once that snapshot has been read back and verified. If that frees
+ * nothing, a new snapshot is taken immediately, replacing the older ones.
  */
 final class FullDisk extends RetentionPart
 {

@@ -20,8 +20,8 @@ public record RetentionConfig(long bytes, long ageNs, long snapshotInterval, lon
     private static final long DEFAULT_SNAPSHOT_INTERVAL = 256L << 20;
 
     /**
-     * The snapshot interval is at most the disk size divided by this. The log spans three intervals, and snapshots need
-     * space too.
+     * The snapshot interval is at most the disk size divided by this. The log grows to three intervals before it is
+     * truncated, and the snapshots need space as well.
      */
     private static final int DISK_PART = 8;
 

@@ -17,8 +17,8 @@ import io.synod.transport.client.TruncationBlocker;
 
 /**
  * The replica thread's part of log retention. It takes snapshots, and truncates the log up to the older of the two
- * newest snapshots. If truncation cannot wait for a second snapshot, a single verified one is enough. It also fetches a
- * snapshot from a peer if this member needs slots that no peer's log still has.
+ * newest snapshots. If truncation cannot wait for a second snapshot, as on a full disk, a single verified one is
+ * enough. It also fetches a snapshot from a peer if this member needs slots that no peer's log still has.
  */
 @Internal
 public final class RetentionManager extends RetentionPart
@@ -85,7 +85,8 @@ public final class RetentionManager extends RetentionPart
     /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
-        // With a state machine, truncation waits for two snapshots, unless the limits have changed.
+        // Changed limits make the cleaner truncate at once. Otherwise a log with a state machine is truncated only when
+        // it has two snapshots.
         final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
         config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
         truncation.retain(config, maxBytes);
@@ -120,7 +121,7 @@ public final class RetentionManager extends RetentionPart
         {
             return 0;
         }
-        // Once a second: check a full disk, repeat the released sequence, and update the blocker.
+        // Once a second: check a full disk, resend the released sequence to the peers, and update blocker().
         final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
             log.isOutOfSpace() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
@@ -128,8 +129,8 @@ public final class RetentionManager extends RetentionPart
     }
 
     /**
-     * Keeps new journal files from using the space that the next snapshot needs. On a full disk, that space mostly
-     * comes from deleting an older snapshot, and must stay reserved while the new one is written.
+     * Keeps new journal files from using the space that the next snapshot needs. On a full disk, an older snapshot is
+     * usually deleted to make room. The journal must not take the freed space while the new snapshot is being written.
      */
     private void reserveSpace()
     {

@@ -142,8 +142,8 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
     }
 
     /**
-     * The sender of the current request, as an owner of named subscriptions. A client without credentials is anonymous
-     * and owns none. It can therefore keep its subscription names when it later gets credentials.
+     * The sender of the current request, as an owner of named subscriptions. A client without credentials is anonymous,
+     * and the names that it uses get no owner. So it can keep using them when it later gets credentials.
      */
     public Claimant claimant()
     {

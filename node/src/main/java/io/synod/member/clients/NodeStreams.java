@@ -16,8 +16,8 @@ public final class NodeStreams implements AutoCloseable
 {
     final ReplyStreams replies;
     /**
-     * The streams that carry commands to subscribers. Named logs share them, and only their feeder thread sends on a
-     * shared stream.
+     * The streams that carry commands to subscribers. Named logs share these streams. Only the feeder thread of the
+     * named logs sends on a shared stream.
      */
     final ReplyStreams commands;
     final Senders senders = new Senders();

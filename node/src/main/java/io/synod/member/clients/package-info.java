@@ -2,7 +2,8 @@
 /**
  * Connects a member to its clients: the Aeron streams for responses, and subscriptions in the same process.
  * <p>
- * May import: member.config, member.storage, server, retention, feed, handle, and the modules below this one.
+ * May import: member.config, member.storage, server, retention, feed, handle, and the modules that this module depends
+ * on.
  */
 @Internal
 package io.synod.member.clients;

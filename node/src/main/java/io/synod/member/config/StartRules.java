@@ -4,7 +4,7 @@ package io.synod.member.config;
 /**
  * How a member with an empty directory starts.
  *
- * @param isJoining        whether it applies to an existing cluster for admission.
+ * @param isJoining        whether it asks to join an existing cluster.
  * @param autoReplace whether it takes its old place in the cluster, without an operator, if its directory was lost.
  * @param startsByMajority whether a majority of the members may form the cluster without the rest.
  * @param listenNs how long a member without configured peers listens for a running cluster before it forms one.

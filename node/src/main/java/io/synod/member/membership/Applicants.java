@@ -46,7 +46,7 @@ final class Applicants
         }
     }
 
-    /** How long an applicant has been applying, since its first application or {@link #restartWait}. */
+    /** How long an applicant has been waiting, since its first request or since {@link #restartWait}. */
     long waitedNs(final int id, final long nowNs)
     {
         return nowNs - sinceNs[id];

@@ -8,9 +8,10 @@ import io.synod.protocol.Slot;
 import io.synod.quorum.Group;
 
 /**
- * Starts a member that has an empty directory and no {@code --join}. Normally it forms the cluster with the others. If
- * they formed the cluster without it, it applies for admission. If the cluster has recorded another data directory for
- * it, that directory was lost. The member then stops, unless {@code autoReplace} lets it ask for its old place.
+ * Starts a member that has an empty directory and no {@code --join}. Normally the member forms the cluster with the
+ * others. If the others have already formed the cluster, the member asks to be admitted. If the cluster knows this
+ * member id by another data directory, that directory must have been lost. In that case the member stops, unless {@code
+ * autoReplace} lets it ask for its old place.
  */
 public final class FirstStart implements StartupPhase
 {
@@ -45,8 +46,8 @@ public final class FirstStart implements StartupPhase
         {
             return 0;
         }
-        // Apply for admission while still trying to form the cluster. If the cluster has meanwhile formed and includes
-        // this data directory, its members answer the application too.
+        // Ask to be admitted while still trying to form the cluster. If the cluster has meanwhile formed with this data
+        // directory, its members answer that request as well.
         final boolean isAsking = (autoReplace || isExpected) && !formation.isFormed();
         return (isLate ? 0 : formation.work(nowNs)) + (isAsking ? joining.work(nowNs) : 0);
     }
@@ -91,8 +92,8 @@ public final class FirstStart implements StartupPhase
     }
 
     /**
-     * Called if a peer has another digest for this member. Either this member lost its old directory, or it was absent
-     * when the cluster formed.
+     * Called if the data directory digest that a peer has for this member is not {@code ownDigest}. Either this member
+     * lost its old directory, or it was absent when the cluster formed.
      */
     private void takePlace(final int from, final long digest)
     {

@@ -15,8 +15,8 @@ import io.synod.transport.aeron.MemberAddresses;
  * Forms the cluster at first startup. Members exchange hellos that carry the identities (digests) of their data
  * directories. The member with the lowest id, the founder, decides the membership: it persists the identities once it
  * has heard from all members, or from a majority if that is allowed. The others participate only after they have
- * adopted that list. A member whose directory is wiped later has a new identity, and must not vote as its old self
- * ({@code docs/internals/protocol.md} 1, [OldIdentity]).
+ * adopted the founder's list of identities. A member whose directory is wiped later has a new identity, and must not
+ * vote as its old self ({@code docs/internals/protocol.md} 1, [OldIdentity]).
  */
 public final class Formation implements StartupPhase
 {
@@ -49,7 +49,7 @@ public final class Formation implements StartupPhase
     private long waitingNs;
     private boolean isWaiting;
 
-    /** If the file exists, the cluster has already formed, and the membership is read from it. */
+    /** If the {@code members} file exists, the cluster has already formed, and the membership is read from it. */
     public Formation(
         final int memberId,
         final MemberAddresses addresses,
@@ -221,8 +221,8 @@ public final class Formation implements StartupPhase
     }
 
     /**
-     * Forms the cluster once enough members are present. Only the founder calls this. Otherwise two members could
-     * persist different memberships, if only one of them heard from a third in time.
+     * Forms the cluster once enough members are present. Only the founder calls this. If two members did, and one of
+     * them heard from a third member too late, they could persist different memberships.
      */
     private void found()
     {

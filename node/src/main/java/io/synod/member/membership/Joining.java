@@ -10,8 +10,8 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * Applies to a cluster for admission, and starts with the membership in the reply. If a {@link MembershipFile} exists,
- * the membership is read from it and no application is sent. The file exists once the member was admitted, or the
+ * Asks to join a cluster, and starts with the membership in the reply. If a {@link MembershipFile} exists, the
+ * membership is read from it and no join request is sent. That file exists if this member has joined before, or if the
  * membership has changed since the cluster formed.
  */
 public final class Joining implements StartupPhase
@@ -26,7 +26,7 @@ public final class Joining implements StartupPhase
     private KnownMembers members;
     private long askedNs = Long.MIN_VALUE / 2;
 
-    /** Reads the file, if any. {@code requester} sends an application to a peer, and returns false if it cannot. */
+    /** Reads the file, if any. {@code requester} sends a join request to a peer, and returns false if it cannot. */
     public Joining(
         final int memberId,
         final long peers,

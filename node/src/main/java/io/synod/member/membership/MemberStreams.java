@@ -17,7 +17,10 @@ import io.synod.transport.client.ClusterMembers;
  */
 final class MemberStreams
 {
-    /** An unreachable member is tried at its other address once per this many calls of {@link #findPeers}. */
+    /**
+     * Once per this many calls of {@link #findPeers}, the stream to an unreachable member switches between the member's
+     * address in the log and its configured address.
+     */
     private static final int INTERVALS_PER_ADDRESS = 8;
 
     private final int memberId;
@@ -120,7 +123,7 @@ final class MemberStreams
         }
     }
 
-    /** Opens a stream to a non-member that has sent an application. */
+    /** Opens a stream to a non-member that has sent a join request. */
     void openToNonMember(final int id, final String address)
     {
         if (ownsStreams)

@@ -25,8 +25,8 @@ import io.synod.transport.PeerIdentity;
 public record MembersFile(Path directory)
 {
     /**
-     * The digest of a member that was absent when the others formed the cluster. Like a member that has lost its disk,
-     * it counts as a voter but cannot vote, and it is admitted in the same way.
+     * The digest of a member that was absent when the others formed the cluster. Such a member is treated like one that
+     * has lost its disk: it counts as a voter, but cannot vote until it has been admitted.
      */
     static final long NOT_MET = 1;
 

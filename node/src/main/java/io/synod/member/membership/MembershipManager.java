@@ -33,9 +33,9 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * Manages membership changes on a member: tracks applicants, proposes operators' changes, promotes the learners that
- * replace voters, and writes each new membership to its file. The safety rules are in the core ({@code
- * docs/internals/protocol-membership.md} 11).
+ * Manages membership changes on a member: tracks applicants (nodes that ask to join or to change their address),
+ * proposes operators' changes, promotes the learners that replace voters, and writes each new membership to its file.
+ * The safety rules are in the core ({@code docs/internals/protocol-membership.md} 11).
  */
 public final class MembershipManager implements Admissions, HelloInbox
 {
@@ -177,8 +177,9 @@ public final class MembershipManager implements Admissions, HelloInbox
     }
 
     /**
-     * Executes the changes that the node's other threads have requested. Call this after the replica's iteration: until
-     * then a replica that has slept has a stale time, and a leadership transfer would time out immediately.
+     * Executes the changes that the node's other threads have requested. Call this after the replica's iteration, which
+     * updates the replica's clock. After a sleep that clock is stale, so a leadership transfer that started before the
+     * update would time out immediately.
      */
     public int carryOutOrders()
     {
@@ -272,8 +273,8 @@ public final class MembershipManager implements Admissions, HelloInbox
         final long others = view.isLeaderAlive() ? MemberSet.EMPTY : group.peersOf(memberId);
         for (int id = MemberSet.first(others); id != MemberSet.NOBODY; id = MemberSet.next(others, id))
         {
-            // A named log uses the node's addresses, and need not announce any. It sends the message only to silent
-            // peers, because their reply may reveal that this replica was removed.
+            // A named log uses the node's addresses, so it need not announce any. It still sends the announcement to
+            // silent peers, because their reply may reveal that this replica was removed.
             if (!isNamed || !view.isHeard(id))
             {
                 sender.sendApplication(id, ownAddress, false);
@@ -379,7 +380,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         }
     }
 
-    /** Proposes a member's new address, if the address in its application differs from the one in the log. */
+    /** Proposes a member's new address, if the one that it has announced differs from the one in the log. */
     private void proposeAddress(final int id)
     {
         final MemberTable table = table();
@@ -473,9 +474,9 @@ public final class MembershipManager implements Admissions, HelloInbox
             return Proposal.NO_CHANGE;
         }
         table.remove(id);
-        // If the member may not be removed yet, return MEMBERSHIP_OLD, because clients of all releases retry on that
-        // code. Skip the check for the last voter, whose replicas of named logs have nowhere to move. Its removal is
-        // rejected by propose(), with the real reason.
+        // The node can delay a removal until the member's replicas of named logs have moved elsewhere. Return
+        // MEMBERSHIP_OLD meanwhile, because clients of all releases retry on that code. Skip this check for the last
+        // voter, as its replicas have nowhere to move: propose() rejects that removal with the real reason.
         final boolean mayGo = table.voters() == MemberSet.EMPTY || control.removable.test(id);
         return mayGo ? propose(table, MemberSet.NOBODY) : Proposal.MEMBERSHIP_OLD;
     }
@@ -484,12 +485,12 @@ public final class MembershipManager implements Admissions, HelloInbox
     {
         if (!applicants.isThere(id, nowNs))
         {
-            // An admitted learner stops sending applications once it has found the leader.
+            // An admitted learner stops sending join requests once it has found the leader.
             return table.isLearner(id) && view.isHeard(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         if (MemberSet.contains(table.members(), id) && table.digest(id) == applicants.digest(id))
         {
-            // Already admitted: it sends applications only to find the leader.
+            // Already admitted: it sends join requests only to find the leader.
             return table.isLearner(id) ? Proposal.NO_CHANGE : Proposal.NO_APPLICANT;
         }
         table.learn(id, isNextVoter);

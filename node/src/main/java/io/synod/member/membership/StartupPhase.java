@@ -27,7 +27,7 @@ public interface StartupPhase extends HelloInbox, Admissions
     @Override
     default void onAdmission(final int from, final long fromSlot, final long formation, final DirectBuffer description)
     {
-        // Only matters to a member that may have to apply for admission.
+        // Only matters to a member that may have to ask to join.
     }
 
     @Override

@@ -8,7 +8,7 @@
  *   MembersFile, MembershipFile                               what it stores
  * </pre>
  *
- * May import: member.config, member.metrics, and the modules below this one.
+ * May import: member.config, member.metrics, and the modules that this module depends on.
  */
 @Internal
 package io.synod.member.membership;

@@ -16,7 +16,10 @@ import io.synod.protocol.MemberSet;
  */
 public final class DecisionLatencies
 {
-    /** The ring keeps at least this many samples of decided slots, to measure peers slower than the quorum. */
+    /**
+     * The samples are kept in a ring. At least this many stay there after their slots are decided, so that a peer that
+     * accepts later than the quorum can still be measured.
+     */
     private static final int SLOW_PEER_SAMPLES = 15;
 
     private final MemberMetrics metrics;

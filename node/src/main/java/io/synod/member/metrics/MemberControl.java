@@ -50,7 +50,7 @@ public final class MemberControl
         }
     }
 
-    /** Makes this replica start an election as soon as its log is formed, unless another founder has started one. */
+    /** Makes this replica campaign as soon as its log is formed, unless another initial member has done so. */
     public void leadFirst()
     {
         leadsFirst = true;

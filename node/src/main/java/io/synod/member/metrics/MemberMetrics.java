@@ -159,7 +159,10 @@ public final class MemberMetrics
         return members;
     }
 
-    /** Publishes the summary of the node's named logs, with all notes, worst first. Only for the metrics of log 0. */
+    /**
+     * Publishes the summary of the node's named logs, with all notes on their problems and lags, worst first. Only for
+     * the metrics of log 0.
+     */
     public void namedLogs(final NamedLogsStatus status)
     {
         namedLogs = status;
@@ -241,7 +244,7 @@ public final class MemberMetrics
     /** The measurements of the links to peers. Thread-safe; not in shared memory. */
     public List<LinkStatus> links()
     {
-        // Leave out removed members, whose streams stay open for a while.
+        // Leave out removed members, whose streams are not closed at once.
         final long current = get(Metric.MEMBERS);
         return links.get().stream()
             .filter(link -> current == MemberSet.EMPTY || MemberSet.contains(current, link.peerId())).toList();

@@ -10,15 +10,15 @@ import org.agrona.concurrent.NanoClock;
  * Syncs the journal on the replica thread while that thread is idle. With few commands in flight, the replica thread
  * would otherwise just wait for the syncer thread, and each of the two would have to wake the other.
  * <p>
- * The syncer thread takes over under load, and for a while after a slow fsync, so that a slow disk does not keep
- * delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes take
- * longer than the leader's fsync, and the replica thread must be free to receive them.
+ * The syncer thread takes over under load, and for seconds to minutes after a slow fsync, so that a slow disk does not
+ * keep delaying heartbeats. A leader that needs other members' votes always leaves the fsync to the syncer: the votes
+ * take longer than the leader's fsync, and the replica thread must be free to receive them.
  */
 public final class InlineSync
 {
     /** An fsync that takes at least this long is slow. This is a third of the default heartbeat interval. */
     static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** The syncer takes over for this time, multiplied by the square of (fsync duration / {@link #SLOW_NS}). */
+    /** After a slow fsync, the syncer takes over for this time * (fsync duration / {@link #SLOW_NS}) squared. */
     static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(2);
     static final long MAX_PAUSE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long MAX_SLOWNESS = 1000;

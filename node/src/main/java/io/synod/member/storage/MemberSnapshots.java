@@ -73,8 +73,9 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /**
-     * The maximum size of a snapshot without a state machine. No space is reserved for a state machine's snapshot. Such
-     * a snapshot can reuse the space of an older one, which is obsolete once the log is truncated up to the newest.
+     * The maximum size of a snapshot that holds only the client sessions, as it does without a state machine. Disk
+     * space is reserved only for this much. A state machine's snapshot can instead reuse the space of an older
+     * snapshot, which is obsolete once the log is truncated up to the newest one.
      */
     private long longestSessions()
     {

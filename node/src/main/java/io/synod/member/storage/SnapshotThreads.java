@@ -22,7 +22,7 @@ public final class SnapshotThreads
 {
     static final int MAX_WORKING = 4;
 
-    /** The limit of all threads. Those stuck in a state machine count here, but not toward {@link #MAX_WORKING}. */
+    /** The maximum number of threads. Unlike {@link #MAX_WORKING}, it includes those stuck in a state machine. */
     static final int MAX_THREADS = 32;
 
     private static final long STOP_TIMEOUT_MS = TimeUnit.SECONDS.toMillis(5);
