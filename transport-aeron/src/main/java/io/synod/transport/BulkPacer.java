@@ -15,7 +15,7 @@ import io.synod.codecs.peer.SnapshotPieceDecoder;
 @Internal
 public final class BulkPacer
 {
-    /** The allowed backlog in a stream, as the time needed to send it. It covers several polls of an idle sender. */
+    /** The allowed backlog in a stream, as the time needed to send it. It outlasts an idle sender's pauses. */
     private static final double BACKLOG_SECONDS = 0.05;
     private static final int MIN_BACKLOG = 16 << 10;
     private static final int MAX_CREDIT = 1 << 20;
@@ -23,8 +23,8 @@ public final class BulkPacer
     /** The bytes of bulk frames that may be sent despite a backlog. Each byte of an accept earns one byte of credit. */
     private long credit;
     /**
-     * Whether a bulk frame is waiting. Credit is earned only then, as in deficit round robin. Otherwise a former leader
-     * could flood the stream with credit saved up from its accepts.
+     * Whether a bulk frame is waiting. Credit is earned only while one waits, as in deficit round robin. Otherwise a
+     * leader could save up credit from its accepts, and later flood the stream with bulk frames.
      */
     private boolean isWaiting;
 

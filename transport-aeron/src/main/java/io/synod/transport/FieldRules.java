@@ -29,7 +29,7 @@ public final class FieldRules
         return slot >= Slot.FIRST && slot <= MAX_SLOT;
     }
 
-    /** Whether a number is a slot or {@link Slot#NONE}, which is the last decided slot of an empty log, for example. */
+    /** Whether a number is a slot or {@link Slot#NONE}. For example, an empty log's last decided slot is NONE. */
     public static boolean isSlotOrNone(final long slot)
     {
         return slot >= Slot.NONE && slot <= MAX_SLOT;
@@ -55,7 +55,7 @@ public final class FieldRules
         return Ballot.memberId(ballot) == memberId ? FrameError.NONE : FrameError.BALLOT_OWNER;
     }
 
-    /** Checks that the ballot of a value's first proposal is valid, and not above the accepting {@code ballot}. */
+    /** Checks that a value's first ballot is valid, and not above the {@code ballot} at which it is accepted. */
     static FrameError checkOrigin(final long ballot, final long originBallot)
     {
         if (!Ballot.isValid(originBallot))

@@ -7,8 +7,9 @@ import io.synod.codecs.peer.FrameHeaderEncoder;
 import io.synod.protocol.BufferCrc;
 
 /**
- * Computes a frame's CRC32C, excluding the checksum field, which has the same offset in every schema. Frames between
- * members also exclude an entry's body, which has a separate checksum and should not be read twice. Not thread-safe.
+ * Computes a frame's CRC32C, excluding the checksum field, which has the same offset in every schema. For frames
+ * between members, it also excludes an entry's body, which has a separate checksum and should not be read twice. Not
+ * thread-safe.
  */
 public final class FrameChecksum
 {

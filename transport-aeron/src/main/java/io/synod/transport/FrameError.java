@@ -103,7 +103,7 @@ public enum FrameError
     /** The id or the name of a subscription is invalid. */
     SUBSCRIPTION,
 
-    /** A channel is empty, too long or not ASCII, or a list of members is not ASCII. */
+    /** An Aeron channel URI is empty, too long or not ASCII, or a list of members is not ASCII. */
     CHANNEL,
 
     /** Acknowledged requests are missing or not consecutive, or their sequences do not increase. */

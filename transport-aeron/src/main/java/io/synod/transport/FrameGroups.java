@@ -15,8 +15,8 @@ public final class FrameGroups
     }
 
     /**
-     * Reads the log's id without validating the frame. Returns 0 for a frame that is too short, which the main log (id
-     * 0) then rejects.
+     * Reads the log's id without validating the frame. If the frame is too short, returns 0, so that the frame goes to
+     * the main log (id 0) and is rejected there.
      */
     public static int of(final DirectBuffer buffer, final int offset, final int length)
     {

@@ -13,7 +13,7 @@ final class FrameHead extends HeadWriter
     /** Offset of a message's block. */
     static final int BLOCK = FrameHeaderEncoder.ENCODED_LENGTH;
 
-    /** The length of the longest head, which is that of a promise full of entry headers. It fits into one datagram. */
+    /** The length of the longest head: a promise with the maximum number of entry headers. It fits one datagram. */
     static final int MAX_LENGTH = BLOCK + PromiseEncoder.BLOCK_LENGTH + PromiseEncoder.HeadersEncoder.HEADER_SIZE +
         PromisePart.MAX_HEADERS * PromiseEncoder.HeadersEncoder.sbeBlockLength();
 

@@ -9,7 +9,7 @@ import io.synod.codecs.peer.HelloDecoder;
 
 /**
  * Decodes the hello messages from which members learn each other's incarnations (the identities of their data
- * directories). It makes the same checks as {@link PeerAdapter}, except that of the sender's incarnation.
+ * directories). It makes the same checks as {@link PeerAdapter}, but does not check the sender's incarnation.
  */
 public final class HelloAdapter extends CountedFrames
 {

@@ -10,8 +10,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Decodes peers' frames and passes them to the protocol core. Each frame is validated completely first. A valid frame
- * causes exactly one call, and an invalid frame is counted and dropped. No frame contents can cause an exception or an
- * allocation. Not thread-safe.
+ * causes exactly one call, and an invalid frame is counted and dropped. Whatever a frame contains, this class neither
+ * throws nor allocates. Not thread-safe.
  */
 public final class PeerAdapter extends CountedFrames
 {

@@ -17,7 +17,7 @@ import io.synod.quorum.Group;
  */
 public final class PeerIdentity
 {
-    /** Length of an array of digests, with one element for each possible member id. */
+    /** Length of an array of incarnation digests, with one element for each possible member id. */
     public static final int DIGESTS_LENGTH = Ballot.MAX_MEMBER_ID + 1;
 
     final MemberIdentity own;

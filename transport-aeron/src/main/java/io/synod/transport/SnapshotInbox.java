@@ -19,6 +19,6 @@ public interface SnapshotInbox
     /** Called with bytes of a peer's snapshot. The buffer is valid only during the call. */
     void onSnapshotPiece(int from, SnapshotPart part, DirectBuffer buffer, int index, int length);
 
-    /** Called when a peer's application no longer needs the commands up to a sequence. */
+    /** Called when the application running on a peer no longer needs the commands up to a sequence. */
     void onReleased(int from, long throughSequence);
 }

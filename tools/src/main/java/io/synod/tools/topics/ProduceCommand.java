@@ -154,9 +154,9 @@ final class ProduceCommand extends TopicCommand.OneTopic
     }
 
     /**
-     * Sends a record. If it is the first for its partition, or the longest so far, the next line waits until it is
-     * acknowledged. Only the cluster knows the length limit and the access rights. Without this wait, later lines could
-     * be stored before this record's refusal arrives.
+     * Sends a record. The cluster may refuse the first record for a partition (missing access rights) or the longest
+     * record so far (length limit), and this command cannot check either itself. So the next line waits until such a
+     * record is acknowledged. Otherwise later lines could be stored before the refusal arrives.
      */
     private void send(final Topic topic, final Optional<EncodedRecord> encoded) throws InterruptedException
     {

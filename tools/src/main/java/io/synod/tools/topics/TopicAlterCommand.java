@@ -54,7 +54,8 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
             return printError("the topic '" + name + "' has " + before.partitions() + " partitions, and cannot have " +
                 "fewer, so nothing was changed");
         }
-        // Change the options first: unlike adding partitions, it needs only the catalog to be available.
+        // Change the options first: that needs only the catalog of logs to be available, while adding partitions also
+        // needs the topic's own logs.
         if (!settings.isEmpty())
         {
             await(topics.alter(name, settings::applyTo));

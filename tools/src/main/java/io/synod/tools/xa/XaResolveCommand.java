@@ -106,8 +106,8 @@ final class XaResolveCommand extends XaStoreCommand
     }
 
     /**
-     * Finds the application in this store, other than {@code finder}, that owns the branch. Returns empty if there is
-     * none, or if the credentials are restricted to a key prefix.
+     * Finds the application in this store that owns the branch. It skips {@code finder}, the application that reported
+     * the branch. Returns empty if there is no owner, or if the credentials are restricted to a key prefix.
      */
     private Optional<String> otherApplicationOf(final Store store, final BranchRecord record, final String finder)
         throws InterruptedException, ExecutionException, TimeoutException

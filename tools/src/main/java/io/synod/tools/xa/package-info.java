@@ -2,7 +2,7 @@
 /**
  * {@code synod xa}: lists and resolves XA transactions.
  * <p>
- * May import: tools.cli, and the modules below tools.
+ * May import: tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.xa;

@@ -67,10 +67,10 @@ final class AeronFrames
     }
 
     /**
-     * Returns the number of term bytes that a datagram's data and padding frames occupy, or 0 for a heartbeat. Returns
-     * {@link #INVALID} unless the frames fill the datagram, are consecutive, and belong to one stream. Every frame is
-     * checked, because the driver reads only the first frame's ids, but subscribers identify the sender by the ids in
-     * each frame.
+     * Returns the number of term bytes that a datagram's data and padding frames occupy, or 0 for an Aeron heartbeat.
+     * Returns {@link #INVALID} unless the frames fill the datagram, are consecutive, and belong to one stream. The
+     * driver reads only the first frame's ids, but subscribers identify the sender by the ids in each frame. So every
+     * frame is checked, or a later frame could pose as another sender's.
      */
     static int termBytes(final DirectBuffer datagram, final int length)
     {

@@ -27,7 +27,7 @@ final class Burst
         /** The socket buffer is full. The burst is kept. */
         BLOCKED,
 
-        /** The kernel or the device refused to segment the burst, so each datagram was sent alone, or lost. */
+        /** The kernel or the device refused to segment the burst. Its datagrams were sent singly, if possible. */
         REJECTED
     }
 

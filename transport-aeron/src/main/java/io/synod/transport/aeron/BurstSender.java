@@ -61,7 +61,7 @@ final class BurstSender
         }
     }
 
-    /** Defers a stream's sending to the end of this cycle. Returns false if the caller must send its own datagram. */
+    /** Defers a stream's sending to the end of this cycle. Returns false if the caller must send the datagram now. */
     boolean tryDefer(final SendEndpoint endpoint, final StreamFlow flow)
     {
         if (isGathering || !burst.isEmpty())

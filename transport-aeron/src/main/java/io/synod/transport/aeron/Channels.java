@@ -83,8 +83,8 @@ final class Channels
     }
 
     /**
-     * Returns a shorter term length, to save memory. The result is at most {@code termLength}. Within that limit it is
-     * at least twice the receiver window, because only half a term can be in flight.
+     * Returns a shorter term length, to save memory. It is at least twice the receiver window, because only half a term
+     * can be in flight. However, it never exceeds {@code termLength}.
      */
     static int shortTermLength(final int termLength, final TransportConfig config)
     {

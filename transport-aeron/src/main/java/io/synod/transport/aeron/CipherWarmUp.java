@@ -12,12 +12,12 @@ import io.synod.transport.keys.SessionPair;
 /**
  * Makes the JIT compile AES-GCM before the first burst of traffic. HotSpot uses the CPU's AES and carry-less
  * multiplication instructions only in code that C2 has compiled, which takes thousands of calls. Until then, the cipher
- * is about 50 times slower. A short datagram advances the JIT's call counters as much as a long datagram, and costs far
- * less.
+ * is about 50 times slower. The warm-up mostly encrypts small datagrams, which advance the JIT's call counters as much
+ * as large ones and cost far less.
  * <p>
  * One background thread works in short slices, and only while a media driver with credentials is open. It stops after a
- * fixed number of slices, or after {@link #MAX_DATAGRAMS} datagrams. Only compiled code is fast enough to reach that
- * count before the slices run out.
+ * fixed number of slices, or after {@link #MAX_DATAGRAMS} datagrams. Reaching that count first shows that the cipher
+ * has been compiled, because uncompiled code is too slow for it.
  */
 final class CipherWarmUp
 {
@@ -27,8 +27,8 @@ final class CipherWarmUp
 
     private static final long SLICE_NS = TimeUnit.MICROSECONDS.toNanos(500);
     /**
-     * The pause between slices, which leaves the CPU to the compilers. It must be short: HotSpot drops a queued method
-     * that is not called for 50 ms.
+     * The pause between slices, which leaves the CPU to the compilers. It must be short: HotSpot drops a method from
+     * its compile queue if it is not called for 50 ms.
      */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final int MAX_LENGTH = 8192;

@@ -17,12 +17,13 @@ import io.synod.transport.client.LinkSink;
 
 /**
  * Manages a client's streams to and from the members. There are two request streams to each member, which reconnect
- * automatically: one for commands, and a <em>prompt</em> stream for all other requests. Members that share the client's
- * media driver respond through shared memory. All others respond to one port of the client's host, either directly or,
- * if the client is behind NAT, on a return route (see {@link ResponsePath}).
+ * automatically: one for commands, and a <em>prompt</em> stream for all other requests, which must not queue behind
+ * commands. Members that share the client's media driver respond through shared memory. All others respond to one port
+ * of the client's host, either directly or, if the client is behind NAT, on a return route (see {@link ResponsePath}).
  * <p>
- * All methods must be called on the driver's thread. Another thread may use only the sinks from {@link #link} and
- * {@link #promptLink}, and not during {@link #advance}, {@link #close} or {@link TransportDriver#workForClient}.
+ * All methods must be called on the driver's thread. The exception is the sinks from {@link #link} and {@link
+ * #promptLink}: another thread may use them, but not during {@link #advance}, {@link #close} or {@link
+ * TransportDriver#workForClient}.
  */
 @Internal
 public final class ClientChannels implements AutoCloseable
@@ -55,7 +56,7 @@ public final class ClientChannels implements AutoCloseable
     private int lastStreamId;
     /** Null while the port is unknown. */
     private String responseChannel;
-    /** Null while the port is unknown, and if the media driver is external. */
+    /** Null while the response port is unknown. Always null if the media driver is external. */
     private RouteRequests routes;
 
     /**
@@ -88,9 +89,9 @@ public final class ClientChannels implements AutoCloseable
     }
 
     /**
-     * Creates the channels for clients inside a member whose listen address differs from its advertised one. They
-     * receive their responses at the member's port, because no other port may be reachable. The driver must already
-     * listen there.
+     * Creates the channels for clients inside a member whose listen address differs from its advertised one. These
+     * clients receive their responses at the member's port, because no other port may be reachable. The driver must
+     * already listen there.
      */
     public ClientChannels(
         final TransportDriver driver,
@@ -209,7 +210,7 @@ public final class ClientChannels implements AutoCloseable
         return stream.current();
     }
 
-    /** Returns the sink for commands to a member, which may be slow to read them. Always the same object. */
+    /** Returns the sink for commands to a member. The member may be slow to read them. Always the same object. */
     public LinkSink link(final int memberId)
     {
         stream(memberId);

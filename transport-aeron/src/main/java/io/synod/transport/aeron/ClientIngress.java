@@ -27,7 +27,7 @@ public final class ClientIngress implements AutoCloseable
 
     private final Semaphore longTerms = new Semaphore(MAX_GROWN_STREAMS);
     private final Semaphore noLongTerms = new Semaphore(0);
-    /** The links that are being opened. Each poll advances all of these, but only one of the open links. */
+    /** The links that are being opened. Each poll advances all of them, whereas the open links take turns. */
     private final List<ResponseLink> opening = new ArrayList<>();
     private final List<ResponseLink> open = new ArrayList<>();
     private final StreamClaims claims = new StreamClaims();
@@ -127,9 +127,10 @@ public final class ClientIngress implements AutoCloseable
 
     /**
      * Begins to open a response stream to the client whose request is being handled. The channel and the stream id come
-     * from the client and are untrusted. Only the channel's endpoint is used. A stream is rejected if members listen to
-     * it, or if it is open for other credentials. A channel is {@code aeron:udp?endpoint=host:port}, {@code aeron:ipc}
-     * or a confirmed return route, as in {@link ClientChannels#responseChannel}.
+     * from the client and are untrusted. Only the channel's endpoint is used. A stream is rejected if its id is one
+     * that members listen on, or if a client with other credentials has it open. A channel is {@code
+     * aeron:udp?endpoint=host:port}, {@code aeron:ipc} or a confirmed return route, as in {@link
+     * ClientChannels#responseChannel}.
      *
      * @return a link that is not connected yet, or null if the channel or the stream id is rejected.
      */

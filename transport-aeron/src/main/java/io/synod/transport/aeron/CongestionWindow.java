@@ -8,9 +8,10 @@ import java.util.concurrent.TimeUnit;
  * retransmissions included, and are <i>cleared</i> once they have arrived or are lost. A <i>round</i> ends when all
  * bytes that were in flight at its start are cleared.
  * <p>
- * Loss means congestion if a queue has built up, or if it is too frequent for random loss. The window then shrinks to
- * 70 %, as in CUBIC (RFC 9438). While there is a queue, the window grows by half a datagram per round, so TCP flows
- * keep their share. Without a queue, growth accelerates until the window doubles in each round.
+ * Loss counts as congestion if a queue has built up in the network (round trips have become longer), or if loss is too
+ * frequent to be random. The window then shrinks to 70 %, as in CUBIC (RFC 9438). While there is a queue, the window
+ * grows by half a datagram per round, so that TCP flows on the same path keep their share. Without a queue, growth
+ * accelerates until the window doubles in each round.
  * <p>
  * Belongs to the driver's sender thread, but any thread may read {@link #length()} and {@link #roundTrip}.
  */
@@ -26,7 +27,10 @@ final class CongestionWindow
     private static final int RANDOM_LOSS_PERCENT = 4;
     /** The loss rate is measured over at least this many datagrams. */
     private static final int LOSS_SPAN_DATAGRAMS = 100;
-    /** The bounds of the threshold above which an extra delay indicates a queue, as in HyStart++ (RFC 9406). */
+    /**
+     * A round trip indicates a queue if it exceeds the base round trip by a threshold. These constants bound that
+     * threshold, as in HyStart++ (RFC 9406).
+     */
     private static final long MIN_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(4);
     private static final long MAX_QUEUE_NS = TimeUnit.MILLISECONDS.toNanos(16);
     /** A window that is not used is halved at this interval, because the path may have changed. */

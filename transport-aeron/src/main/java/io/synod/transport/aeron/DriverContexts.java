@@ -41,8 +41,8 @@ final class DriverContexts
     static final long EXTERNAL_DRIVER_TIMEOUT_MS = 10_000;
 
     /**
-     * Space for 32768 counters, enough for a thousand clients. The whole buffer is written at launch, so Aeron's
-     * default of 8 MiB would take 40 MiB of memory, including the labels.
+     * Space for 32768 counters, enough for a thousand clients. Aeron's default is 8 MiB, plus 32 MiB for the counters'
+     * labels. All of that would take memory, because the whole buffer is written at launch.
      */
     private static final int COUNTER_VALUES_LENGTH = 4 << 20;
 
@@ -89,7 +89,7 @@ final class DriverContexts
             // Unwritten pages take no memory. Channels that need all pages up front override this option.
             .termBufferSparseFile(true)
             // Reject a stream if the file system is full, because writing to it would kill the process later. Disable
-            // low-space warnings: each has a different byte count, so they would fill a log that deduplicates errors.
+            // low-space warnings: each has a different byte count, so they would flood the deduplicating error log.
             .performStorageChecks(isSpaceKnown(directory))
             .lowStorageWarningThreshold(0)
             // A stream is connected only if the other side receives it, not if a local spy subscription does.
@@ -111,7 +111,7 @@ final class DriverContexts
             // A closed stream's last frames can still be retransmitted for this long.
             .publicationLingerTimeoutNs(TimeUnit.SECONDS.toNanos(2))
             // Request lost frames immediately, and then every 10 ms. With Aeron's default of 100 us, gaps in fifty
-            // streams keep a whole thread busy, and the retransmissions get lost too.
+            // streams keep a whole thread busy, and even the retransmissions get lost.
             .nakUnicastDelayNs(NAK_DELAY_NS)
             .nakUnicastRetryDelayRatio(NAK_RETRY_RATIO)
             // Look up the names of silent peers again, because they may have moved.

@@ -32,7 +32,7 @@ final class DriverDirectory
     private static final String DRIVER = "driver";
     private static final int ATTEMPTS = 100;
 
-    /** The free space needed in {@code /dev/shm}: enough for one of three members, with busy peers and some clients. */
+    /** The free space needed in {@code /dev/shm}: enough for a busy member with two peers and some clients. */
     private static final long MEMORY_NEEDED = 512L << 20;
     private static final Path MEMORY = Path.of("/dev/shm");
 
@@ -322,8 +322,8 @@ final class DriverDirectory
         {
             if (lock != null)
             {
-                // A new process may be about to lock the directory. Rename it first, so that the process notices and
-                // creates another directory.
+                // A starting process may have just created this directory, and be about to lock it. Rename the
+                // directory before deleting it, so that the other process sees that it is gone and creates a new one.
                 final Path renamed = Files.move(candidate, newName(candidate.getParent(), prefix));
                 deleteDriverFile(renamed.resolve(DRIVER));
                 IoUtil.delete(renamed.toFile(), true);
@@ -332,8 +332,8 @@ final class DriverDirectory
     }
 
     /**
-     * Whether an older Synod release, which holds no lock, is using the directory. Such a process may have just created
-     * it, and put nothing in it yet.
+     * Whether an older Synod release, which holds no lock, is using the directory. That is possible even if the
+     * directory is empty, because it may have just been created.
      */
     private static boolean isOfEarlierVersion(final Path candidate, final long pid) throws IOException
     {
@@ -391,13 +391,16 @@ final class DriverDirectory
         return true;
     }
 
-    /** Deletes {@code cnc.dat}. It may be a link that {@link #restore} created, and IoUtil skips dangling links. */
+    /** Deletes {@code cnc.dat}. IoUtil would skip it if it is a dangling link, left by {@link #restore}. */
     static void deleteDriverFile(final Path driver) throws IOException
     {
         Files.deleteIfExists(driver.resolve(CncFileDescriptor.CNC_FILE));
     }
 
-    /** Deletes {@code cnc.dat} if it is a link from {@link #restore}, because the driver skips dangling links. */
+    /**
+     * Deletes {@code cnc.dat} if it is a link from {@link #restore}. The link is about to dangle, and the driver's own
+     * cleanup skips dangling links.
+     */
     void forgetLink()
     {
         if (Files.isSymbolicLink(Path.of(driver, CncFileDescriptor.CNC_FILE)))

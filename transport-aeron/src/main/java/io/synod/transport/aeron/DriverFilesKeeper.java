@@ -22,8 +22,8 @@ import io.synod.support.Daemon;
  * also removes files in {@code /tmp} that look old.
  * <p>
  * Existing mappings stay valid, so open streams continue. But new streams need the directories, and new clients in this
- * process need {@code cnc.dat}. That file cannot be recreated, so this class keeps it open, and replaces it with a
- * symbolic link to the open descriptor. A dedicated thread checks once a second.
+ * process need {@code cnc.dat}. That file cannot be recreated, so this class keeps it open. If it is removed, a
+ * symbolic link to the open descriptor takes its place. A dedicated thread checks once a second.
  */
 final class DriverFilesKeeper implements AutoCloseable
 {

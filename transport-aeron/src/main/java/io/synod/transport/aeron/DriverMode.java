@@ -6,8 +6,8 @@ public enum DriverMode
 {
     /**
      * On the thread that calls {@link TransportDriver#doWork()}. This is the fastest mode on machines with few cores,
-     * because no other thread must be woken. The JDK allocates 144 bytes whenever two consecutive datagrams have
-     * different senders, and in this mode it does so on the calling thread.
+     * because no other thread must be woken. The drawback is garbage on the calling thread: the JDK allocates 144 bytes
+     * whenever two consecutive datagrams have different senders.
      */
     INVOKER,
 

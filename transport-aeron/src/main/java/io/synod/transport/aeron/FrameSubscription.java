@@ -89,7 +89,8 @@ final class FrameSubscription implements AutoCloseable
         }
         else if (flags != FrameDescriptor.UNFRAGMENTED)
         {
-            // Allow twice the maximum frame length, because a fragment's header is at most as long as its payload.
+            // The distance between the offsets includes the fragments' headers. Allow twice the maximum frame length,
+            // because a fragment's header is at most as long as its payload.
             final int limit = 2 * TransportConfig.maxFrameLength(buffer.capacity());
             if (header.termOffset() - firstOffsets.get(header.sessionId()) > limit)
             {

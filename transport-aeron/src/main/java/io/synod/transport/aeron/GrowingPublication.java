@@ -15,15 +15,15 @@ import org.agrona.concurrent.NanoClock;
  * term, so another publication takes over once it is connected and all frames of the previous publication are
  * delivered. The receiver must read the older of the two first.
  * <p>
- * The threads are those of {@link RenewedPublication}: the <i>sender</i> thread calls {@link #toSend()}, and the
- * <i>owner</i> thread calls everything else.
+ * As with {@link RenewedPublication}, two threads use this class: the <i>sender</i> thread calls {@link #toSend()}, and
+ * the <i>owner</i> thread calls everything else.
  */
 final class GrowingPublication implements AutoCloseable
 {
     /** The term length for a distant receiver, which allows about 50 MB/s at a round trip of 80 ms. */
     static final int FAR_TERM_LENGTH = 8 << 20;
 
-    /** The terms shrink after they were not needed for this time. It is also the pause after a failure to resize. */
+    /** The terms shrink after they were not needed for this time. A failed resize is also retried after this time. */
     static final long SHRINK_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 
     /**

@@ -26,9 +26,9 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
-     * After a yield this slow, the thread stops yielding for a while. A yield to a thread that never blocks, such as a
-     * JIT compiler, lasts a whole time slice even if work arrives. A sleeping thread gets the CPU back as soon as it is
-     * woken.
+     * After a yield this slow, the thread sleeps instead of yielding for the next {@link #NO_YIELD_NS}. A yield to a
+     * thread that never blocks, such as a JIT compiler, lasts a whole time slice even if work arrives. A sleeping
+     * thread gets the CPU back as soon as it is woken.
      */
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long NO_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(50);

@@ -12,16 +12,17 @@ import io.synod.transport.BulkPacer;
 
 /**
  * Sends to one target over two streams that differ in the length of their terms (Aeron's fixed-size stream buffers).
- * Most frames take the stream with short terms, which needs less memory and stays in the CPU's caches: Aeron fills each
- * term completely before reusing it, so even short frames soon touch all of a stream's memory. The stream with long
- * terms is used for frames that do not fit into a short term, and while a distant target needs more bytes in flight.
+ * Aeron fills each term completely before reusing it, so even small frames soon touch all of a stream's memory. Most
+ * frames therefore take the stream with short terms, which needs less memory and stays in the CPU's caches. The stream
+ * with long terms is used for frames that do not fit into a short term, and while a distant target needs more bytes in
+ * flight.
  * <p>
  * If a frame overtook an earlier one on the other stream, the protocol would treat that as a loss. So only one stream
- * is in use at a time, and the other stream takes over only when no frame is left to overtake.
+ * is in use at a time, and the other stream takes over only when the earlier frames can no longer be overtaken.
  */
 final class OutgoingPair implements AutoCloseable
 {
-    /** After this much silence, a receiver that is not stalled has read everything. */
+    /** If nothing has been sent for this long, a receiver that is not stalled has read everything. */
     static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** How long a distant path keeps the long terms after it last needed them. A switch costs a round trip. */

@@ -19,8 +19,8 @@ import io.synod.transport.BulkPacer;
 final class OutgoingStream implements AutoCloseable
 {
     /**
-     * The stream is reopened this long after a disconnect, which Aeron notices after five seconds. The total of ten
-     * seconds is how long a receiver keeps the buffers of a silent stream.
+     * The stream is reopened this long after Aeron reports a disconnect, which itself takes five seconds of silence.
+     * Together that is ten seconds, the time for which a receiver keeps the buffers of a silent stream.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(5);
 

@@ -116,9 +116,9 @@ public final class OwnHost
     }
 
     /**
-     * Returns the address at which remote members reach this machine, if the name {@code host} resolves to a loopback
-     * address here. Returns null if the name resolves normally, or if all members are on this machine. {@code option}
-     * describes the setting that supplied {@code host}, for the error message.
+     * If this machine's name, {@code host}, resolves to a loopback address here, returns the address at which remote
+     * members reach this machine. Returns null if the name resolves normally, or if all members are on this machine.
+     * {@code option} describes the setting that supplied {@code host}, for the error message.
      */
     static String addressForOthers(
         final HostNames names, final String host, final MemberAddresses members, final String option)

@@ -29,8 +29,8 @@ final class PathFlow
     private static final int SHORT_ALLOWANCE = 8 << 10;
     private static final int PROBES_PER_WINDOW = 8;
     /**
-     * A distant path gets many probes, because its queues may be short. After each echo, the sender sends at once as
-     * many bytes as lie between two probes.
+     * A distant path gets many probes, to keep bursts small enough for its routers' queues. An echo frees the window
+     * space of all bytes since the previous probe, and the sender then sends that many bytes at once.
      */
     private static final int PROBES_PER_FAR_WINDOW = 64;
     private static final int MIN_DATAGRAMS_PER_PROBE = 3;
@@ -142,7 +142,7 @@ final class PathFlow
         return TimeUnit.NANOSECONDS.toMicros(nowNs) << Integer.SIZE | probedThrough & LOW_BITS;
     }
 
-    /** Handles a probe's echo. Ignores an echo that has been overtaken, or that no probe can have caused. */
+    /** Handles a probe's echo. Ignores it if a later probe was already echoed, or if its value is impossible. */
     void onEcho(final long value, final long nowNs)
     {
         final long through = probedThrough - (probedThrough - value & LOW_BITS);

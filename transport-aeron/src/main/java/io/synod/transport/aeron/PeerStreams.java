@@ -22,7 +22,7 @@ final class PeerStreams implements AutoCloseable
 {
     /**
      * The term buffer length of the heartbeat stream. Half a term may be in flight, which is several hundred
-     * heartbeats. That many are needed because heartbeats also confirm linearizable reads.
+     * heartbeats. Heartbeats can be that frequent because the leader also sends them to confirm linearizable reads.
      */
     private static final int HEARTBEATS_TERM_LENGTH = 256 << 10;
     private static final String OPTION = "peerTermLength";
@@ -80,7 +80,8 @@ final class PeerStreams implements AutoCloseable
 
     /**
      * Whether a frame may overtake other frames. Heartbeats and pulses (one heartbeat for a whole node) may. During a
-     * {@link HeartbeatFlood}, the standing heartbeats of idle logs stay in order: pulses keep those logs alive.
+     * {@link HeartbeatFlood}, the standing heartbeats of idle logs may not. Their delay does no harm, because pulses
+     * keep those logs alive.
      */
     private boolean isUrgent(final int templateId)
     {

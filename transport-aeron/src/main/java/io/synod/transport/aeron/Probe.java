@@ -38,7 +38,7 @@ public final class Probe
     public static final int NOBODY = -1;
 
     static final int LENGTH = 512;
-    /** The maximum length of an encrypted probe. It allows for a client with the longest possible name and grants. */
+    /** The maximum length of an encrypted probe, with room for a client's longest possible name and access rights. */
     static final int MAX_SEALED_LENGTH = 3 * LENGTH;
     static final int MAGIC = 0x53594E4F;
     static final int QUERY = '?' << 24;
@@ -63,7 +63,7 @@ public final class Probe
     /**
      * The state that a member reports about itself.
      *
-     * @param notMet a bit set of the members that it must hear from before it participates.
+     * @param notMet a bit set of the peers that it still has to hear from before it participates.
      * @param alarm  its most severe alarm; null if it has none.
      */
     public record Reply(int memberId, String clusterName, long notMet, Alarm alarm)

@@ -27,7 +27,7 @@ import io.synod.transport.keys.Session;
  * forwards the datagrams of {@link ReturnRoute}s.
  * <p>
  * Aeron's poller would read only one datagram per cycle. So {@link #receive} handles all datagrams itself, and keeps
- * reading while long datagrams arrive.
+ * reading as long as the datagrams are large.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link ReceivedStream} is dropped. It counts as one of
  * Aeron's invalid packets, unless it could be an ordinary duplicate.
@@ -378,8 +378,8 @@ public class ReceiveEndpoint extends ReceiveChannelEndpoint
         {
             return 0;
         }
-        // Compare the counters before and after the call: nothing else shows that Aeron has dropped a datagram outside
-        // its window. No other thread writes them.
+        // Aeron silently drops a datagram outside its window, and only increments one of these counters. So compare
+        // them before and after the call. No other thread writes them.
         final long dropped = overRuns.get() + underRuns.get();
         final int received = super.onDataPacket(header, buffer, length, source, transportIndex);
         if (received == 0)

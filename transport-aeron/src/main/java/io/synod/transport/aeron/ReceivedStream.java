@@ -25,8 +25,8 @@ final class ReceivedStream
     private final int termLength;
     /**
      * Pairs of start and limit positions, sorted, that neither overlap nor touch. The first pair stands for everything
-     * before the first gap, so that a datagram at the start of that gap never needs a new pair. Null until Aeron has an
-     * image of the stream.
+     * before the first gap, even if nothing is stored yet. So the next datagram in order never needs a new pair, and is
+     * never dropped for lack of one. Null until Aeron has an image of the stream.
      */
     private long[] ranges;
     private int count = 1;

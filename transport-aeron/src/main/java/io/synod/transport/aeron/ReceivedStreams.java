@@ -8,7 +8,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 /**
  * The incoming streams of one socket. A stream is known from its first setup frame on, and for at least as long as
  * Aeron has an image (receive buffers) of it. Aeron does not announce the end of an image, but it sends status messages
- * until then. Belongs to the driver's receiver thread.
+ * as long as the image exists, so their absence shows that it is gone. Belongs to the driver's receiver thread.
  */
 final class ReceivedStreams
 {

@@ -14,11 +14,17 @@ import io.aeron.driver.media.ImageConnection;
  */
 final class ReceiverFeedback
 {
-    /** The window is the configured length times (round-trip time / this span). That allows 100 MB/s by default. */
+    /**
+     * If the round-trip time exceeds this span, the configured window is scaled up by the ratio of the two. With the
+     * default window, that allows 100 MB/s.
+     */
     static final long WINDOW_SPAN_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final long MAX_ROUND_TRIP_NS = TimeUnit.SECONDS.toNanos(1);
-    /** Below this round-trip time, Aeron's short delay before a NAK is kept, because the delay tolerates reordering. */
+    /**
+     * Below this round-trip time, a new gap is not requested at once. Aeron's short delay before a NAK then gives
+     * reordered datagrams time to arrive.
+     */
     private static final long MIN_EAGER_ROUND_TRIP_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long MIN_REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final int MAX_CREDIT = 1024;

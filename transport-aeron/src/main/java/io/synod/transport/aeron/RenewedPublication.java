@@ -9,9 +9,9 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * A publication that is replaced by a new one to the same target if it has had no receiver for a while. There are two
- * reasons. A receiving media driver that once lacked memory or files for a stream ignores that session forever, and
- * accepts only a new session (Aeron up to 1.51). Also, the host name may have come to resolve to another address.
+ * A publication that is replaced by a new one to the same target if it has had no receiver for {@code renewAfterNs}.
+ * There are two reasons. First, a receiving media driver that once lacked memory or files for a publication ignores it
+ * forever, but accepts a new one (Aeron up to 1.51). Second, the host name may have come to resolve to another address.
  * <p>
  * It is also replaced, by a publication with shorter datagrams, if the path silently drops long datagrams. Aeron cannot
  * split a frame that is already in its buffer, so the frames that were not delivered are lost.

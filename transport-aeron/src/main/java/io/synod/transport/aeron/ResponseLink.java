@@ -22,8 +22,8 @@ import io.synod.transport.client.LinkSink;
 public final class ResponseLink implements LinkSink, AutoCloseable
 {
     /**
-     * A link without a receiver gets a new publication after this time. By default, a silent client is removed sooner.
-     * So this renews only the links to clients that still send, but do not receive.
+     * A link without a receiver gets a new publication after this time. By default, the member disconnects a silent
+     * client sooner than that. So this renews only the links to clients that still send, but do not receive.
      */
     private static final long RENEW_AFTER_NS = TimeUnit.SECONDS.toNanos(10);
 

@@ -11,7 +11,8 @@ import java.util.concurrent.atomic.AtomicReference;
  * Chooses how one member's responses reach a client: directly, at the address that the client names, or on a <em>return
  * route</em>. A return route leads from the member's socket back to the source address of the client's datagrams, and
  * so passes through NAT. The client uses the route if the member sees a source address other than the client's own, or
- * if no direct response arrives. Once a direct response has arrived, no more route requests are sent.
+ * if no direct response arrives. It asks for the route, and keeps it open, with <em>route requests</em>. These stop
+ * once a direct response has arrived.
  * <p>
  * The client's thread makes all calls, except for {@link #onAnswer} and {@link #isAt}.
  */
@@ -29,14 +30,14 @@ final class ResponsePath
     static final long KEEP_ALIVE_NS = TimeUnit.MILLISECONDS.toNanos(500);
     static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
     /**
-     * The route is abandoned after this many unanswered route requests. A stopped member would have disconnected the
-     * request stream by then, so the member must have been downgraded to a release without routes.
+     * The route is abandoned after this many unanswered route requests. If the member had stopped, the request stream
+     * would have disconnected by then. So the member must be running, but downgraded to a release without routes.
      */
     static final int MAX_UNANSWERED = 32;
 
     /**
      * The most that one call of {@link #advance} adds to the time waited for a direct response. A long pause between
-     * calls must not count, because a client that is not polled reads no responses.
+     * calls must not count, because the client reads no responses during the pause.
      */
     private static final long MAX_STEP_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -145,8 +146,8 @@ final class ResponsePath
         {
             take(answer.getAndSet(null), nowNs);
         }
-        // Request a route after address translation or silence. If the member is on another machine, also send a first
-        // request at once, to learn which source address it sees.
+        // Request a route if the member sees a translated (NAT) address, or if no direct response arrives. If the
+        // member is on another machine, also send a first request at once, to learn which source address it sees.
         final boolean isNeeded = isTranslated || silentNs >= DIRECT_WAIT_NS || !isLoopback && cookie == 0;
         if (isNeeded && nowNs - requestAtNs >= 0)
         {

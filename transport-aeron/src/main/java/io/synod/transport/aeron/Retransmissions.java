@@ -16,7 +16,10 @@ final class Retransmissions
     private static final long WAITING = Long.MAX_VALUE;
     private static final int START = 0;
     private static final int LIMIT = 1;
-    /** The path's count of sent bytes after the range was sent, or {@link #WAITING}. */
+    /**
+     * The path's total of sent bytes just after the range was resent, or {@link #WAITING}. The range is cleared once
+     * the path's total of cleared bytes reaches this mark.
+     */
     private static final int MARK = 2;
     private static final int REPEATS = 3;
     private static final int FIELDS = 4;

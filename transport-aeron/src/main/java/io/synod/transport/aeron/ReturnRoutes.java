@@ -116,8 +116,8 @@ final class ReturnRoutes
     }
 
     /**
-     * Whether a route can be deleted. It is kept for a while after it expires, because its endpoint may still be
-     * opening, and the client may return.
+     * Whether a route can be deleted. An expired route is kept for another {@link #EXPIRY_NS}, because its endpoint may
+     * still be opening, and the client may return.
      */
     private static boolean isUnused(final ReturnRoute route, final long nowNs)
     {

@@ -26,8 +26,8 @@ final class RoundTrip
 
     /**
      * Adds a positive sample. If several samples in a row are far above the base value although the path is idle, the
-     * route has changed, and the base value follows immediately. After a silence, one such sample is enough even on a
-     * busy path: a peer that has just come back is catching up, so the path would not become idle.
+     * network route has changed, so the base value is raised at once. After a silence, one such sample is enough, even
+     * on a busy path. That is because a returning peer has to catch up, so the path would not become idle.
      */
     void add(final long sampleNs, final boolean isIdle, final long nowNs)
     {

@@ -77,7 +77,10 @@ final class RouteRequests implements ResponsePath.Network, AutoCloseable
         return directHosts.contains(host);
     }
 
-    /** Sends a route request. Retries use each secret in turn, and also plain text if the key file allows it. */
+    /**
+     * Sends a route request. Successive attempts encrypt it with each secret of the key file in turn. If the key file
+     * allows plain text, every second attempt is unencrypted.
+     */
     @Override
     public void send(final RouteMessage request, final InetSocketAddress member, final int attempt)
     {

@@ -65,9 +65,9 @@ final class RouteSockets
     }
 
     /**
-     * Forwards what a client sends back on its route to the route's {@link RoutedEndpoint}. The datagram is still
-     * encrypted, and ends at the buffer's position. Returns false if the datagram is not forwarded, and the receiving
-     * socket must handle it.
+     * Forwards a client's feedback (status messages, NAKs) to the {@link RoutedEndpoint} of that client's route. The
+     * datagram is still encrypted, and ends at the buffer's position. Returns false if the datagram is not forwarded,
+     * and the receiving socket must handle it.
      */
     boolean forward(final ByteBuffer datagram, final InetSocketAddress source, final DatagramChannel socket)
     {

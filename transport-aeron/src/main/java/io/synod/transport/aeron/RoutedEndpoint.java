@@ -54,7 +54,7 @@ final class RoutedEndpoint extends SendEndpoint
     @Override
     public void checkForReResolution(final long nowNs, final DriverConductorProxy conductorProxy)
     {
-        // Do nothing: Aeron would connect the member's socket to the route's alias.
+        // Do nothing. Aeron's implementation would connect the member's socket to the route's alias.
     }
 
     @Override

@@ -51,10 +51,10 @@ final class SealedSockets
     }
 
     /**
-     * Claims a response stream for a client's session, so that only that client can decrypt it. The address that a
-     * client names could belong to anyone. The session is selected by the stream's id, which is random and travels
-     * encrypted. The socket could not select it, because all streams to one address share a socket. Run the returned
-     * task to release the claim.
+     * Claims a response stream for a client's session, so that only that client can decrypt it. This matters because
+     * the address that a client names could belong to anyone. The claim is made per stream id, which is random and
+     * travels encrypted. It cannot be made per socket, because all streams to one address share a socket. Run the
+     * returned task to release the claim.
      */
     Runnable replyIn(final Session session, final int streamId, final int port)
     {

@@ -30,10 +30,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The media driver's sending socket, which is polled less often than in stock Aeron. It receives only feedback such as
- * status messages and NAKs. But a member has one such socket for each peer and client, and polling them all in each
- * cycle would take longer than polling the socket that receives commands. So a sending socket is read only when a
- * selector reports a datagram, or at intervals if there is no selector. The intervals are measured in time rather than
- * cycles, because a cycle may take milliseconds on a busy CPU.
+ * status messages and NAKs, and a member has one such socket for each peer and client. Polling them all in each cycle
+ * would take longer than polling the socket that receives commands. So a sending socket is read only when a selector
+ * reports a datagram, or at intervals if there is no selector. The intervals are measured in time rather than cycles,
+ * because a cycle may take milliseconds on a busy CPU.
  * <p>
  * A datagram that fails the checks of {@link AeronFrames} or {@link SentStream} is dropped, and counted as one of
  * Aeron's invalid packets. Data is sent and retransmitted through {@link StreamFlow}, which controls congestion. A
@@ -267,8 +267,8 @@ public class SendEndpoint extends SendChannelEndpoint
         {
             return true;
         }
-        // Find the stream's intended receiver. If this driver is a client's, its sessions with members all carry the
-        // client's own name.
+        // Find the stream's intended receiver. On a client's driver, that is a member. The client's own party is used
+        // in that case, because the client's sessions with members all carry the client's name.
         final Party receiver = flow.stream.session == null ? sealed.sessions.keys().party() :
             flow.stream.session.party();
         return receiver.name().equals(sender.party().name());

@@ -16,8 +16,8 @@ import static io.aeron.logbuffer.FrameDescriptor.FRAME_ALIGNMENT;
 /**
  * Tracks where the frames of an outgoing stream start, in order to validate NAKs. Aeron retransmits from any offset
  * that a NAK names. From an offset inside a payload it would read the payload as frames, and send a client's bytes as
- * if they were this member's. Aeron retransmits less than a term, so one term (one of Aeron's fixed-size stream
- * buffers) of offsets is enough. Belongs to the driver's sender thread.
+ * if they were this member's. Aeron never retransmits data that is more than one term (one of its fixed-size stream
+ * buffers) behind, so older offsets are not kept. Belongs to the driver's sender thread.
  */
 final class SentStream
 {

@@ -15,7 +15,7 @@ final class SetupBudget
     /** Hosts share counters by their hash, so that forged addresses take no memory. */
     private static final int COUNTERS = 1 << 12;
     private static final int MAX_CREDIT = 1024;
-    /** A mask for the powers of four. Setup frames number 1, 4, 16 and so on need no credit. */
+    /** A mask for the powers of four. The 1st, 4th, 16th and so on of a stream's setup frames need no credit. */
     private static final int EVEN_BITS = 0x5555_5555;
 
     private final AtomicIntegerArray credits = new AtomicIntegerArray(COUNTERS);

@@ -55,8 +55,8 @@ final class StreamFlow
     private final AtomicLong sentPosition = new AtomicLong();
     private volatile long deliveredPosition;
     /**
-     * The value of {@link #sentPosition} when the last echoed probe was sent. It counts as delivered if the receiver's
-     * echoes report no position (releases up to 0.0.3).
+     * The value of {@link #sentPosition} when the last echoed probe was sent. Receivers of releases up to 0.0.3 report
+     * no position in their echoes, so for them this position counts as delivered.
      */
     private volatile long assumedPosition;
     private volatile boolean isStuck;
@@ -100,7 +100,7 @@ final class StreamFlow
             stream.onSend(datagram);
             path.window.onStream(stream.mtuLength());
             final int sent = socket.emit(datagram, stream.session, to);
-            // Aeron's heartbeats serve as a timer while no data is sent.
+            // While no data is sent, only Aeron's heartbeats reach this method, so they trigger probes and resends.
             if (deliveredPosition() < sentPosition.getPlain() && isReliable)
             {
                 probe();
@@ -194,7 +194,8 @@ final class StreamFlow
         final long lost = retransmissions.onNak(start, limit, path.window.cleared());
         if (lost > 0)
         {
-            // Cap the loss at the window: padding at the end of a term can be longer than all recently sent data.
+            // Cap the loss at the window. A lost range may include the padding at the end of a term, which is not sent,
+            // and can be longer than all recently sent data.
             path.onLost(Math.min(lost, path.window.length()), clock.nanoTime());
             resendWaiting();
         }
@@ -275,7 +276,7 @@ final class StreamFlow
     {
         lastProbe = path.nextProbe(clock.nanoTime());
         probedPosition = sentPosition.getPlain();
-        // Aeron ignores the reception delta of a request, so it can carry the round-trip time to ReceiverFeedback.
+        // Aeron ignores a probe's receptionDelta, so that field carries the round-trip time to ReceiverFeedback.
         probe.sessionId(publication.sessionId())
             .streamId(publication.streamId())
             .echoTimestampNs(lastProbe)
@@ -301,8 +302,8 @@ final class StreamFlow
     }
 
     /**
-     * Whether the receiver's echoes report its position; those of releases up to 0.0.3 do not. The result is true until
-     * data has been sent and a later echo lacks the position. Any thread may call this.
+     * Whether the receiver's echoes report its position; those of releases up to 0.0.3 do not. The result starts as
+     * true, and becomes false when a probe sent after some data is echoed without a position. Any thread may call this.
      */
     boolean reportsDelivery()
     {

@@ -38,7 +38,7 @@ final class StreamSource
         return isFirst;
     }
 
-    /** The source of the latest datagram. Aeron keeps using the first, which is wrong once a NAT mapping changes. */
+    /** The source of the latest datagram. Aeron only uses the first datagram's, even after a NAT mapping changes. */
     InetSocketAddress address()
     {
         return address;

@@ -26,9 +26,9 @@ import io.synod.protocol.ConfigException;
  *                             user name, the process id and a random suffix. It is deleted on close, or by a later
  *                             launch if the process was killed. If a directory is given, a lock file with the same name
  *                             plus {@code .lock} remains next to it.
- * @param peerTermLength       the term length in bytes between members, for frames that are too long for 1 MiB terms.
- *                             The default of 16 MiB allows frames up to 2 MiB, which fits a batch of slightly more than
- *                             1 MiB with its headers.
+ * @param peerTermLength       the maximum term length in bytes between members. Most frames take a second stream with 1
+ *                             MiB terms. The default of 16 MiB allows frames up to 2 MiB, which fits a batch of
+ *                             slightly more than 1 MiB with its headers.
  * @param requestTermLength    the maximum term length in bytes from a client to a member, which limits the command
  *                             length. The default of 16 MiB allows frames up to 2 MiB. Terms are normally 1 MiB, and
  *                             grow only while a client sends frames above 128 KiB.
@@ -46,9 +46,9 @@ import io.synod.protocol.ConfigException;
  * @param socketBufferLength   the kernel's socket buffer size in bytes. The system may grant less
  *                             ({@code net.core.rmem_max}). Ignored with {@link DriverMode#EXTERNAL}.
  * @param receiverWindowLength how many bytes a sender may be ahead of its receiver. It is capped at half the granted
- *                             socket buffer, so that two senders cannot overrun it. For a distant sender it is
- *                             multiplied by the round-trip time in units of 5 ms, up to half a term. Ignored with
- *                             {@link DriverMode#EXTERNAL}.
+ *                             socket buffer, so that two senders cannot overrun it. If the round-trip time exceeds 5
+ *                             ms, the window is scaled up in proportion, to at most half a term. Ignored with {@link
+ *                             DriverMode#EXTERNAL}.
  * @param keys the key file that encrypts and authenticates every datagram. If empty, any host that can reach a member
  *     has full access. Not supported with {@link DriverMode#EXTERNAL}.
  */

@@ -34,8 +34,8 @@ public final class TransportDriver implements AutoCloseable
         "or peer cannot be reached: free some space, or allow fewer clients (maxConnections)";
 
     /**
-     * The driver is run again at once if it has moved this many bytes. The value is more than one command's traffic,
-     * and less than a full datagram.
+     * The driver is run again at once if it has sent or received this many bytes. A single small command stays below
+     * this value, and a full datagram exceeds it.
      */
     private static final int MANY_BYTES = 1024;
     private static final int MAX_INVOCATIONS = 8;
@@ -64,7 +64,7 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent clientAgent;
     private int leastBytes = MANY_BYTES;
     private boolean isClosed;
-    /** Whether the Aeron client had an error. Only its next invocation shows whether the error has closed it. */
+    /** Whether the Aeron client had an error. Only running it once more shows whether the error has closed it. */
     private boolean hasFailed;
 
     private TransportDriver(
@@ -235,8 +235,9 @@ public final class TransportDriver implements AutoCloseable
     }
 
     /**
-     * Runs the driver repeatedly while it moves enough bytes, because each run handles only one short datagram per
-     * socket or stream. Commands that are received together are also processed together, which saves system calls.
+     * Runs the driver repeatedly while it moves enough bytes, because a single run handles only one datagram per socket
+     * or stream if the datagrams are small. Commands that are received together are also processed together, which
+     * saves system calls.
      */
     private int driveRepeatedly()
     {

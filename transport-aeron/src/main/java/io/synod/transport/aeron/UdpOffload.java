@@ -92,7 +92,7 @@ final class UdpOffload
         set(socket, SOL_UDP, UDP_SEGMENT, length);
     }
 
-    /** Lets one read return several datagrams of a sender. Returns false before Linux 5.0. */
+    /** Lets one read return several datagrams of a sender. Returns false on kernels older than Linux 5.0. */
     static boolean tryCoalesce(final DatagramChannel socket)
     {
         try
