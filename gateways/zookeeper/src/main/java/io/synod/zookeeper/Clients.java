@@ -138,7 +138,7 @@ final class Clients implements TreeChannel.Listener
     /** Keeps the active sessions alive, and checks timeouts. Called every {@link #TOUCH_MS}. */
     void touch()
     {
-        // Catch up to keep the statistics current. Responses do not rely on this, as they call catchUp() themselves.
+        // Take the tree's new steps, only to keep the statistics current: requests call catchUp() themselves.
         treeChannel.catchUp();
         all().forEach(Connection::onSecond);
         if (isStalled())

@@ -25,9 +25,9 @@ import io.synod.tree.TreeRequest;
 import io.synod.tree.TreeView;
 
 /**
- * One client connection. Responses are sent in request order. A write is sent to the members immediately, and later
- * requests wait until this gateway has seen its result. That result is a <em>step</em>: the update of the tree by one
- * applied command ({@link Applied}).
+ * One client connection. Responses are sent in request order. A write is sent to the members immediately, but later
+ * requests are answered only once this gateway has seen the write's result. That result is a <em>step</em>: the update
+ * of the tree by one applied command ({@link Applied}).
  * <p>
  * A started request is answered as soon as all earlier requests are, even if the client is not reading. If its response
  * were built later, it would wrongly reflect later writes. To bound memory, the connection instead stops starting
@@ -233,8 +233,9 @@ final class Connection
         }
         else if (handshake.isResuming() && knownStep == 0)
         {
-            // Send a no-op first, to obtain knownStep. The resume command could get stuck in an isolated member's
-            // queue. Without knownStep, it would later take the session from the server that the client has moved to.
+            // Send a no-op first, to obtain knownStep. The resume command could get stuck in an isolated member's queue
+            // while the client moves to another server. knownStep makes that stale command fail, instead of taking the
+            // session back.
             treeChannel.send(TreeRequest::hello, step -> onMembersReached(step, frame));
         }
         else

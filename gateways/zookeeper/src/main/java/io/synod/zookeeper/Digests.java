@@ -12,7 +12,7 @@ import io.synod.tree.Identity;
 /** Authenticates ZooKeeper's {@code digest} scheme: a user name and a password. */
 final class Digests
 {
-    /** The superuser's digest, or null if there is none. A record would print this secret, so this is a class. */
+    /** The superuser's digest, or null if there is none. Digests is not a record, whose toString() would print it. */
     private final String superDigest;
 
     Digests(final String superDigest)

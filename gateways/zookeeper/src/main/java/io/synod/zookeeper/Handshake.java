@@ -36,7 +36,7 @@ record Handshake(long lastZxid, int timeoutMs, long session, byte[] password, bo
 
     /**
      * Returns the command that opens or resumes the session. Resuming fails if another connection has taken the session
-     * since tree update number {@code knownStep}.
+     * since the tree applied the update with the number {@code knownStep}.
      */
     byte[] command(final TreeRequest.Origin origin, final long knownStep, final Upgrade upgrade)
     {

@@ -39,7 +39,7 @@ final class Reports
         private String word()
         {
             final String last = names.get(names.size() - 1);
-            // ZooKeeper has no four-letter word for "leader", so use "conf", which reveals the same addresses.
+            // ZooKeeper has no four-letter word for the report "leader". Use "conf", which reveals the same addresses.
             return last.equals("lead") ? "conf" : last;
         }
     }

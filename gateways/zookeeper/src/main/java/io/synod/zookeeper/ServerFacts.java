@@ -61,7 +61,7 @@ final class ServerFacts
         return node == null ? "observer" : isAlone() ? "standalone" : leads() ? "leader" : "follower";
     }
 
-    /** The {@code mntr} figures that ZooKeeper reports only with several servers. Solr checks the leader's. */
+    /** The {@code mntr} figures that ZooKeeper reports only with several servers. Solr checks them on the leader. */
     Map<String, Object> ensemble()
     {
         final String role = role();

@@ -11,9 +11,9 @@ import io.synod.support.MessageDigests;
  * SHA-256 hash of the password, which they store and compare as opaque bytes. If a client presents a verifier as its
  * password, the gateway hashes it again, so a stolen verifier is useless.
  * <p>
- * Gateways of release 0.0.3 pass passwords through unchanged, and their sessions must stay usable. A fixed tag at the
- * start therefore marks the passwords that are to be hashed. Only the remaining 96 bits are random, because ZooKeeper's
- * C client stores exactly 16 bytes.
+ * Gateways of release 0.0.3 pass passwords through unchanged, and their sessions must stay usable. So a 16-byte
+ * password is hashed only if it starts with a fixed tag. ZooKeeper's C client stores exactly 16 bytes, so the tag
+ * cannot make the password longer, and leaves 96 random bits.
  */
 final class SessionPasswords
 {

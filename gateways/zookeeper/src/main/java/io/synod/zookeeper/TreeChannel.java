@@ -45,8 +45,8 @@ final class TreeChannel implements TreeFollower
     /** This many queued steps wake the connection thread, because each retains an old version of the tree. */
     private static final int MAX_UNSEEN = 64;
     /**
-     * The limit on undecided commands. The log blocks its caller at 4,096; the margin is for the few commands that
-     * ignore this limit.
+     * The limit on undecided commands. At 4,096 of them, submitting to the log would block. The margin is for the few
+     * commands that ignore this limit.
      */
     static final int MAX_PENDING = 3_000;
     static final int MAX_PENDING_BYTES = 16 << 20;

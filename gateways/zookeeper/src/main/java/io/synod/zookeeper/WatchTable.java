@@ -11,7 +11,7 @@ import java.util.function.BiConsumer;
 
 import io.synod.tree.Acl;
 
-/** Maps each path to the connections that watch it. Each has a bit mask of the modes in which it watches. */
+/** Maps each path to the connections that watch it. Each connection has a bit mask of its watch modes. */
 final class WatchTable
 {
     /** The watch ends with its first event. */
@@ -76,7 +76,7 @@ final class WatchTable
         }
     }
 
-    /** Notifies each watcher of the path, unless it is already in {@code notified}, and adds it to that set. */
+    /** Notifies the path's watchers that are not in {@code notified} yet, and adds them to that set. */
     void trigger(final int type, final String path, final long zxid, final List<Acl> acl,
         final Set<Connection> notified)
     {

@@ -26,7 +26,7 @@ final class Confirmations
     private final Source<?> source;
     private final Map<Integer, LastCheck> checks = new ConcurrentHashMap<>();
 
-    /** A partition's last check. Callers that wait for the lock share one check, to open fewer subscriptions. */
+    /** A partition's last check. A check opens a subscription, so the callers that wait for the lock share one. */
     private static final class LastCheck
     {
         private final ReentrantLock lock = new ReentrantLock();

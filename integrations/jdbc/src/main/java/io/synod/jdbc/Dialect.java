@@ -21,9 +21,9 @@ enum Dialect
         }
 
         /**
-         * Takes an advisory lock until the transaction ends. The lock's key is the id of the (sub)transaction that
-         * changed the row. With the driver's option {@code autosave}, that is a subtransaction, and no other system
-         * view maps a subtransaction to its session.
+         * Takes an advisory lock, through which {@link #endLockHolder} can find this session in {@code pg_locks}. The
+         * lock's key is the id of the (sub)transaction that changed the row. With the driver's option {@code autosave},
+         * that id is a subtransaction's, which no system view otherwise maps to its session.
          */
         @Override
         void onRowLocked(final Connection connection, final Row row) throws SQLException

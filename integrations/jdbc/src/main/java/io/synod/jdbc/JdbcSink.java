@@ -150,8 +150,8 @@ public final class JdbcSink implements AutoCloseable
      * {@linkplain SinkBuilder#from start} count as skipped.
      * <p>
      * A restored or recreated log reuses sequences, so this method also asks the cluster whether the sink's offset
-     * still belongs to the log. It allows a second for that, even if the timeout is shorter. The sequence refers to the
-     * log's contents at the time of that check: do not pass the sequence of a command that a restore has lost.
+     * still belongs to the log. It allows a second for that, even if the timeout is shorter. Do not pass the sequence
+     * of a command that a restore has lost: this method would wait for the command that takes its place.
      *
      * @return false if the timeout expired first.
      * @throws InterruptedException if this thread is interrupted.

@@ -24,8 +24,8 @@ import io.synod.jdbc.Dialect.Row;
 
 /**
  * Manages a sink's database connection, and reads and updates the sink's rows in the table of offsets. A transaction
- * updates its offset first, so it holds that row lock whenever it holds any other lock. An instance that takes over
- * from a stalled one can therefore find the stalled session through that row.
+ * updates its offset first, so a stalled transaction that holds any lock also holds the lock on the offset's row.
+ * Through that row, another instance of the sink can find the stalled session and terminate it.
  */
 final class OffsetTable
 {
@@ -70,9 +70,9 @@ final class OffsetTable
     }
 
     /**
-     * Creates the table and the rows that are missing. Other instances may be doing the same. A new sink inserts its
-     * highest partition first, so any partition above the highest row must have been added to the topic later. Such a
-     * partition is left to {@link #add}.
+     * Creates the table and the rows that are missing. Other instances may be doing the same. A new sink inserts the
+     * row of its highest partition first. So even if that was interrupted, a partition above the highest existing row
+     * must have been added to the topic since. {@link #add} creates the row of such a partition.
      *
      * @return the number of partitions, from 0 on, that have a row.
      */

@@ -106,8 +106,8 @@ final class PartitionWriter<R>
     }
 
     /**
-     * Called when the next record was truncated. The sink has missed records only if the offset in the database is
-     * still before the log's start, so the offset is read again.
+     * Called when retention has deleted the next record. Another instance may have written it already, so the offset is
+     * read again. The sink has missed records only if that offset is still before the log's start.
      */
     void onTruncated(final long newFirstSequence)
     {

@@ -143,8 +143,8 @@ public final class SinkBuilder<R>
 
     /**
      * Lets the sink open its topic or named log again after the cluster was restored from a backup, which invalidates
-     * the old handles. The sink then continues if its offsets are still valid. Without this option, a restore stops
-     * such a sink. A sink that reads the cluster's main log does not need the option.
+     * the old handles. The sink then continues if its offsets are still valid. Without this option, a restore stops the
+     * sink, unless it reads the cluster's main log.
      *
      * @param namedLogs the result of {@code logs()} of the client that opened the topic or log.
      */

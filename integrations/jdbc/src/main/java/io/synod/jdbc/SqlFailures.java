@@ -39,8 +39,8 @@ final class SqlFailures
     /** PostgreSQL reports this state for malformed SQL, but also for a malformed value of some types. */
     private static final String SYNTAX_ERROR = "42601";
     /**
-     * The PostgreSQL source files that report {@link #SYNTAX_ERROR} for a malformed value. An error names its source
-     * file, and unlike the error message, that name does not depend on the locale.
+     * The files in PostgreSQL's own source code that report {@link #SYNTAX_ERROR} for a malformed value. Each error
+     * names the file that raised it. Unlike the error message, that name does not depend on the locale.
      */
     private static final List<String> VALUE_PARSERS =
         List.of("tsquery", "tsvector", "jsonpath_", "hstore_io", "ltree_io", "ltxtquery_io");

@@ -62,8 +62,8 @@ final class RegistryMeters
      * Updates the meters from the node's current samples. Removes the meters of series that have disappeared, such as
      * those of a member that has left.
      * <p>
-     * Meters that are missing from the registry are registered again. The application may have removed them, or a
-     * previous node with the same meters may have done so when it closed.
+     * Meters that are missing from the registry are registered again. They may have been removed by the application, or
+     * by the closing of a previous node that had the same meters.
      */
     synchronized void show(final List<Sample> samples)
     {

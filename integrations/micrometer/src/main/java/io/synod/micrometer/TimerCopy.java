@@ -74,8 +74,8 @@ final class TimerCopy
     }
 
     /**
-     * Returns a bucket's upper bound, or its lower bound if it is the last bucket, which is unbounded. {@link #follow}
-     * adds any unassigned part of the sum to the samples in that last bucket.
+     * Returns a bucket's upper bound. For the last bucket, which has none, returns the lower bound: {@link #follow}
+     * lengthens that bucket's samples only if the other buckets cannot make up the histogram's sum.
      */
     private long maxNs(final int bucket)
     {

@@ -10,7 +10,7 @@ import org.springframework.beans.factory.FactoryBean;
 
 /**
  * Reports the {@link HealthCheck} to Spring Boot 3. It uses reflection, because this module is compiled against Boot 4.
- * Boot 3's health types would need a second version of the same artifact.
+ * It cannot also depend on Boot 3's health types, as Maven allows only one version of an artifact.
  */
 final class Boot3HealthIndicator implements FactoryBean<Object>, InvocationHandler
 {

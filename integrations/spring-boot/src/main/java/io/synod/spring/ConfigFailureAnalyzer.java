@@ -6,7 +6,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 
 import io.synod.protocol.ConfigException;
 
-/** Prints a configuration error as Boot's short report. The action is null, as the message says what to do. */
+/** Prints a configuration error as Boot's short report. It has no "Action" section: the message says what to do. */
 final class ConfigFailureAnalyzer extends AbstractFailureAnalyzer<ConfigException>
 {
     @Override

@@ -127,7 +127,7 @@ public final class SynodAutoConfiguration
         return Topics.on(cluster.logs());
     }
 
-    /** Conditional on the name instead of the type, because the application may use this name for another bean. */
+    /** Omitted if the application has a bean named {@code synodTemplate}, of any type, as the names would clash. */
     @Bean
     @ConditionalOnMissingBean(name = "synodTemplate")
     SynodTemplate synodTemplate(final Cluster cluster, final Codecs codecs)

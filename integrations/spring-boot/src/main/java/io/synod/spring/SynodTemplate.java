@@ -23,9 +23,9 @@ import io.synod.topics.Topic;
  * synod.send("orders", order.customer(), order).get(10, TimeUnit.SECONDS);
  * }</pre>
  * {@link #topic}, {@link #log} and the first {@code send} to a topic wait for the cluster for up to 30 seconds, and
- * throw {@link SynodException} if that fails. While Spring is still creating beans, these methods throw {@link
- * io.synod.protocol.ConfigException} instead. At that stage they also create the topic or log first, if a {@link
- * NewTopic} or {@link NewLog} bean declares it. Any thread may call the methods.
+ * throw {@link SynodException} if that fails. While Spring is still creating beans, they first create a topic or log
+ * that a {@link NewTopic} or {@link NewLog} bean declares, and report a failure as {@link
+ * io.synod.protocol.ConfigException}. Any thread may call this class.
  */
 public final class SynodTemplate
 {

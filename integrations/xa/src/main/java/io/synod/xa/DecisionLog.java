@@ -207,7 +207,10 @@ final class DecisionLog
         }
     }
 
-    /** Reads the store's {@link History}. Look for the decision first, and call this only afterwards. */
+    /**
+     * Reads the store's {@link History}. Call this only after looking for a decision, so that the result reveals any
+     * restore that may have lost the decision.
+     */
     CompletableFuture<History> history()
     {
         return store.get(keys.id()).thenCombine(store.capacity(), (id, capacity) ->

@@ -28,8 +28,9 @@ final class DecisionStore implements ObjectStoreAPI
     }
 
     /**
-     * Logs the decision to commit. Narayana rolls back if this method throws. So if it is unknown whether the decision
-     * was logged, this method returns normally, and each branch's commit throws instead.
+     * Logs the decision to commit. Narayana rolls back if this method throws. That would be wrong if the decision may
+     * have been logged, so after an unknown outcome this method returns normally, and each branch's commit throws
+     * instead.
      */
     @Override
     public boolean write_committed(final Uid uid, final String type, final OutputObjectState state)

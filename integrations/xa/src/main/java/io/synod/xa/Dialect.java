@@ -27,9 +27,9 @@ enum Dialect
     }
 
     /**
-     * Returns a text that identifies the database across restarts and changes of its address. For MariaDB this is only
-     * the {@code server_id}: the server stores no unique id, and the schema is irrelevant because the server lists the
-     * branches of all schemas together.
+     * Returns a text that identifies the database across restarts and changes of its address. MariaDB stores no unique
+     * id, so its {@code server_id} is used. The schema's name is left out, because MariaDB lists the branches of all
+     * schemas together.
      *
      * @return an empty string if the database cannot be identified.
      */

@@ -2,10 +2,10 @@
 package io.synod.xa;
 
 /**
- * Determines whether the store has all commit decisions of an owner (a registered process). It may lack some if it was
- * restored from a backup, or if the owner registered in another store. An owner's name contains the store revision at
- * which it registered. A restore jumps to a revision that the original store never reaches. So the name reveals whether
- * the owner registered before or after the restore.
+ * Determines whether the store has all commit decisions of an owner (a registered process). The store may lack some if
+ * it was restored from a backup, or if the owner registered in another store. A restore raises the store's revision
+ * above any that the original store can reach. An owner's name contains the revision at which the owner registered,
+ * which therefore shows whether that was before the restore.
  *
  * @param applicationId the application's random id in the store; empty if the store has none.
  * @param restoredAt    the revision that the last restore jumped to, or 0.

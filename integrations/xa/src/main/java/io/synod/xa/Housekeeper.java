@@ -97,10 +97,10 @@ final class Housekeeper implements Worker.Task
     }
 
     /**
-     * Deletes old finished records. Also raises the revision in {@link BranchKeys#purged}, so that a stalled process
-     * that later looks for a deleted record concludes "unknown" and never a wrong outcome. For each deleted decision to
-     * commit, it leaves a {@link BranchKeys#committed} key, in case a database scan was wrong and the branch is still
-     * prepared.
+     * Deletes old finished records. Also stores the highest create revision of any deleted record in {@link
+     * BranchKeys#purged}. A stalled process that later cannot find its record then reports an unknown outcome instead
+     * of a rollback. For each deleted decision to commit, this method leaves a {@link BranchKeys#committed} key, in
+     * case a database scan was wrong and the branch is still prepared.
      */
     private boolean purge(final BranchTable now) throws InterruptedException, ExecutionException
     {

@@ -12,7 +12,7 @@ public final class MemoryBudget
     private final long capacity = Math.min(MAX_CAPACITY, Runtime.getRuntime().maxMemory() / HEAP_SHARES);
     private final AtomicLong used = new AtomicLong();
 
-    /** Takes the bytes, unless the budget is already used up. Each thread can overshoot it by at most one call. */
+    /** Takes the bytes, unless the budget is already used up. Each thread's last call can exceed the budget. */
     public boolean tryTake(final long bytes)
     {
         final boolean isAvailable = used.get() < capacity;

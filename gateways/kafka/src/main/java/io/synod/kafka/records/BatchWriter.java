@@ -25,9 +25,9 @@ import io.synod.kafka.protocol.KafkaErrors;
 
 /**
  * Appends batches to one partition through one {@link LogProducer}, in the order of the calls. A writer serves either
- * one epoch of an idempotent Kafka producer, or all non-idempotent producers together. For the latter, every gateway
- * uses the same log producer name. A gateway that takes over a partition thus fences the previous gateway, whose late
- * appends could otherwise land after newer records.
+ * one epoch of an idempotent Kafka producer, or all non-idempotent producers together. In the second case, every
+ * gateway opens its log producer under the same name, which fences the name's previous user. So when a partition moves
+ * to another gateway, the old gateway's late appends cannot land after newer records.
  * <p>
  * After any failure of the log producer, the writer ends, and the caller needs a new one. Thread-safe.
  */
@@ -157,8 +157,8 @@ final class BatchWriter
                 numberOf(write.batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) : nextNumber;
             if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
-                // Reject a batch that is out of sequence. Even an unknown producer must start at sequence 0, or its
-                // earlier batches would look like duplicates if they arrived later.
+                // Reject a batch that is out of sequence. A producer that is new to the log must start at sequence 0.
+                // If it could start higher, its delayed lower batches would be discarded as duplicates.
                 unfinished.remove(write.offset);
                 write.offset.completeExceptionally(
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
@@ -230,8 +230,9 @@ final class BatchWriter
     }
 
     /**
-     * Maps a failure to Kafka's error. Fencing and expiry become retriable errors. The retry opens a new log producer,
-     * which is the only way to find out whether the Kafka producer's epoch or numbers are stale.
+     * Maps a failure to Kafka's error. If the log producer was fenced or has expired, the error is retriable. The
+     * client's retry opens a new log producer, which is the only way to find out whether the client's own epoch or
+     * sequence numbers are stale.
      */
     private static Throwable retriable(final Throwable failure)
     {

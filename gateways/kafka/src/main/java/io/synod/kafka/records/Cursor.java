@@ -91,7 +91,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     }
 
     /**
-     * Passes the records that have arrived to the sink {@code to}, until it declines one by returning false.
+     * Passes the records that have arrived to the sink {@code to}, until the sink declines one by returning false.
      *
      * @return false if the sink has declined a record.
      */

@@ -176,8 +176,8 @@ final class PartitionFetch
     }
 
     /**
-     * Whether the request for the partition's end has completed. The response must wait for that. Otherwise its high
-     * watermark could be too low, and consumers that stop there would miss records.
+     * Whether the request for the partition's end has completed. A fetch response sent before then could have too low a
+     * high watermark, and consumers that read only up to that mark would miss records.
      */
     boolean knowsEnd()
     {

@@ -48,8 +48,8 @@ public final class ProduceApi implements AutoCloseable
     private static final int MAX_INIT_VERSION = 5;
 
     /**
-     * The Produce state of one connection. Its requests run concurrently, so to preserve their order, each waits until
-     * the previous one has been handed to the {@link BatchWriters}.
+     * The Produce state of one connection. Several of its requests can be in flight. To preserve their order, each is
+     * handed to the {@link BatchWriters} only after the previous one.
      */
     private static final class Pipeline
     {
@@ -245,8 +245,8 @@ public final class ProduceApi implements AutoCloseable
             {
                 return response.setBaseOffset(offset);
             }
-            // Report an out-of-order sequence if an earlier batch awaits a retry. In that state, librdkafka treats
-            // UNKNOWN_PRODUCER_ID as fatal.
+            // While an earlier batch awaits a retry, librdkafka treats UNKNOWN_PRODUCER_ID as fatal. Report an
+            // out-of-order sequence instead.
             final boolean isGap = error == Errors.UNKNOWN_PRODUCER_ID && pipeline.interrupted.contains(partition);
             return response.setErrorCode((isGap ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error).code())
                 .setErrorMessage(KafkaErrors.messageOf(ex));

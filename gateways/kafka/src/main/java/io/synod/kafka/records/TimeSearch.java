@@ -98,7 +98,8 @@ final class TimeSearch implements AutoCloseable
 
     private Subscription subscribe(final OrderedLog log, final Scan scan)
     {
-        // Start no later than an hour ago, because a subscription from a future time would wait for new commands.
+        // Treat a time in the future as the present, because a subscription from a future time would wait for new
+        // commands.
         final long fromMs = Math.min(scan.timestampMs, System.currentTimeMillis()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
         final Subscription byTime = log.subscribe(Start.time(Instant.ofEpochMilli(Math.max(0, fromMs))), scan);
         final Bound bound = bounds.get(log);

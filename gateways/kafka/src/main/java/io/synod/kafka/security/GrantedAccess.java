@@ -46,8 +46,9 @@ record GrantedAccess(Grants grants) implements Access
     }
 
     /**
-     * Whether the client may use the group. A Kafka group belongs to no single topic, so a prefix grant must cover the
-     * group's name. Otherwise any prefix grant would give access to every other application's groups.
+     * Whether the client may use the group. That needs a grant that names the group, or rights over a name prefix that
+     * the group's name starts with. A Kafka group belongs to no single topic, so accepting any prefix that covers some
+     * topic would give access to every other application's groups.
      */
     @Override
     public boolean mayUseGroup(final String group)

@@ -83,9 +83,9 @@ final class SourceTree
     }
 
     /**
-     * Inserts a node without children, replacing any node at that path. Such a node exists only if the fuzzy snapshot
-     * already includes this or a later transaction. The root has the empty path. Returns the parent, or null without
-     * inserting if the parent is missing.
+     * Inserts a node without children, replacing any node at that path. There is one to replace only if the fuzzy
+     * snapshot already includes the creation that is being replayed, or a later one. The root has the empty path.
+     * Returns the parent, or null without inserting if the parent is missing.
      */
     Node put(final String path, final Node node)
     {
