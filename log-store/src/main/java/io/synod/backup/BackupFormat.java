@@ -23,8 +23,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 final class BackupFormat
 {
     /**
-     * The format version. The next version must be 3, because 2 identifies a backup stream of several logs, which
-     * starts with the same magic number.
+     * The format version. A future format must skip the number 2. That number marks a stream with the backups of
+     * several logs, which starts with the same magic number.
      */
     static final int FORMAT = 1;
 

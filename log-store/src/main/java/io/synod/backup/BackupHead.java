@@ -12,8 +12,8 @@ import io.synod.snapshot.SnapshotInfo;
  * @param writtenMs when the backup was taken, in epoch milliseconds, by the clock of the member that served it.
  * @param firstSlot the slot of the backup's first entry.
  * @param lastSlot  the last slot that the backup covers; {@code firstSlot - 1} if it has no entries.
- * @param snapshot  the included snapshot, whose slot is between {@code firstSlot - 1} and {@code lastSlot}. Null if the
- *     member had no snapshot, in which case the log was never truncated.
+ * @param snapshot the included snapshot, whose slot is between {@code firstSlot - 1} and {@code lastSlot}. Null if the
+ *     member had no snapshot, in which case it has deleted no old entries, and {@code firstSlot} is 1.
  */
 public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
 {

@@ -20,7 +20,10 @@ public record BackupSummary(
         return nextSequence - 1;
     }
 
-    /** The lowest sequence at which a restored log can end: that of the snapshot's last command, but at least 1. */
+    /**
+     * The lowest sequence at which a restore can cut off the log. It is the sequence of the snapshot's last command,
+     * because a snapshot cannot be cut, and it is at least 1.
+     */
     public long lowestThrough()
     {
         return head.snapshot() == null ? 1 : Math.max(1, head.snapshot().head().nextSequence() - 1);

@@ -19,7 +19,7 @@ final class BlockChecksum
     private final CRC32C crc = new CRC32C();
     private final UnsafeBuffer place = new UnsafeBuffer(new byte[PLACE_LENGTH]);
 
-    /** {@code headChecksum} is the checksum of the file header, or 0 when computing that checksum itself. */
+    /** {@code headChecksum} is the checksum of the file header. Pass 0 to compute the header's own checksum. */
     BlockChecksum(final int headChecksum)
     {
         place.putInt(0, headChecksum, LITTLE_ENDIAN);

@@ -23,7 +23,8 @@ final class LogCut
     /** Returns whether this entry belongs in the restored log. Cuts its batch after {@code throughSequence}. */
     boolean take(final BackupHead head, final Entry entry)
     {
-        // Keep every entry that the snapshot covers, even an entry without commands that comes after the last command.
+        // Keep every entry that the snapshot covers, even one that has no commands and follows the command with
+        // throughSequence.
         isPassed |= !head.hasSnapshotOf(entry.slot()) && entry.firstSequence() > throughSequence;
         if (!isPassed && entry.nextSequence() - 1 > throughSequence)
         {

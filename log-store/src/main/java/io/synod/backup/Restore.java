@@ -37,8 +37,8 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
 
     /**
      * The version of the restore procedure. It is mixed into {@link RestoreMark#origin}, so that members restored by
-     * different versions cannot form a cluster. Version 1 is that of Synod's first release. Its members would reject
-     * the first entry that version 2 members decide.
+     * different versions cannot form a cluster. Synod's first release uses version 1, and would reject the first entry
+     * that is decided after a version 2 restore.
      */
     private static final int RESTORE_VERSION = 2;
 
@@ -102,8 +102,8 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
         final BackupSummary backup = BackupReader.verify(file);
         checkThrough(backup, throughSequence);
         checkSegments(backup, config);
-        // Treat the last sequence like ALL, so that members restored with either value get the same entries. Entries
-        // without commands may follow the last command.
+        // Treat the last sequence like ALL, so that members restored with either value get the same entries. A cut at
+        // the last sequence would drop any entries without commands that follow the last command.
         final long through = throughSequence == backup.lastSequence() ? ALL : throughSequence;
         DiskStorage.makeDirectory(directory);
         RestoreMark.begin(directory);

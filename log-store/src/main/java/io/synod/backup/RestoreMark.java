@@ -26,7 +26,7 @@ import io.synod.protocol.Slot;
  * @param epoch the new cluster's first epoch (membership number). The log may contain memberships of the old cluster up
  *     to this epoch, which the new members ignore.
  * @param nextSlot the first slot after the backup. The entry in that slot notifies state machines of the restore. The
- *     value is {@link Slot#NONE} if the first release restored this log, because that release has no such entry.
+ *     value is {@link Slot#NONE} if this log was restored by Synod's first release, which writes no such entry.
  */
 public record RestoreMark(long origin, int epoch, long nextSlot)
 {

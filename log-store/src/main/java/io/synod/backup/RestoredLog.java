@@ -13,17 +13,19 @@ import io.synod.role.Acceptor;
 
 /**
  * Writes the entries of a backup into a restored member's journal. It uses the {@link Acceptor}, which also replays the
- * journal at startup. The journal looks as if a peer had supplied everything: a snapshot for the truncated prefix, and
- * then each entry as a decided one.
+ * journal at startup. The journal looks as if a peer had supplied everything: a snapshot for the slots before the
+ * backup's first entry, and then each entry as a decided one.
  * <p>
  * <b>Why restored members never decide another value in an old slot.</b> Every record marks its slot as decided, so all
  * members begin with {@code decidedThrough = acceptedThrough = N}, the backup's last slot. No member has a chain (a run
  * of consecutive slots accepted at one ballot): {@code chainBallot} is none, and {@code chainFrom} is {@code N + 1}. So
  * the first candidate for leader has no old slot to propose again: its recovery ends at {@code N}, and it proposes from
- * {@code N + 1} on. {@code promisedBallot} is the greatest ballot in the entries. Candidates choose a higher ballot, so
- * each new entry has a higher ballot than all old entries, as the protocol requires. What the old cluster promised or
- * accepted after the backup is irrelevant: each directory gets a new incarnation (random identity), so the old members
- * are not part of the new cluster.
+ * {@code N + 1} on.
+ * <p>
+ * {@code promisedBallot} is the greatest ballot in the entries. Candidates choose a higher ballot, so each new entry
+ * has a higher ballot than all old entries, as the protocol requires. What the old cluster promised or accepted after
+ * the backup is irrelevant: each directory gets a new incarnation (random identity), so the old members are not part of
+ * the new cluster.
  * <p>
  * This argument needs the same {@code N} on all members. Otherwise members with a shorter log could form a quorum and
  * fill slots that the others know to be decided. So at their first startup, the members compare hashes of their backups

@@ -29,8 +29,8 @@ final class SequenceCheck
         }
         else
         {
-            // If the log is truncated and its entries overlap the snapshot, the first sequence is unknown until the
-            // first entry arrives.
+            // If the entries begin after slot 1, but at a slot that the snapshot covers, their first sequence is
+            // unknown until the first entry arrives.
             next = head.firstSlot() == 1 ? 1 : UNKNOWN;
         }
         first = next;

@@ -17,7 +17,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A memory-mapped file on disk. An fsync covers only the given range, so that preallocated zeros are not written out
+ * A memory-mapped file on disk. {@link #force} syncs only a given range, so that preallocated zeros are not written out
  * before records replace them. {@code ForceBenchmark} compares the ways to sync.
  */
 final class DiskMapping implements Storage.MappedFile
@@ -34,7 +34,10 @@ final class DiskMapping implements Storage.MappedFile
     /** The channel that {@link #writeThrough} uses; null until it is needed. */
     private FileChannel writeChannel;
 
-    /** The limit on open files that small journals share, or null. It may close {@link #writeChannel} at any time. */
+    /**
+     * The limit on open files that the many small journals of a process share; null for other journals. It may close
+     * {@link #writeChannel} at any time.
+     */
     private final SharedDescriptors descriptors;
 
     private DiskMapping(final Path path, final MappedByteBuffer bytes, final SharedDescriptors descriptors)

@@ -6,9 +6,10 @@ import java.nio.file.Path;
 import io.synod.annotation.Internal;
 
 /**
- * Reserves the disk space that a node needs to truncate named logs when the disk is full. There are two reserves. One
- * lets the catalog (the log that lists the named logs) store changed retention settings. The other is for the small
- * files that each truncation writes. Thread-safe.
+ * Reserves the disk space that a node needs to truncate named logs (delete their old records) when the disk is full.
+ * There are two reserves. One lets the catalog (the log that lists the named logs) store changed retention settings.
+ * The other is for the small files that must be written before records can be deleted, such as a snapshot and a new
+ * segment. Thread-safe.
  */
 @Internal
 public final class DiskReserves
@@ -36,7 +37,10 @@ public final class DiskReserves
         return truncation.refill() || catalog.refill() ? 1 : 0;
     }
 
-    /** Returns whether a file that a truncation needs will fit, after releasing reserved space if necessary. */
+    /**
+     * Returns whether a file of this length will fit, after shrinking the truncation reserve if necessary. Call it
+     * before writing a file without which a log cannot be truncated, such as a snapshot.
+     */
     public boolean freeSpaceToTruncate(final long length)
     {
         return truncation.ensureFree(length);

@@ -225,8 +225,8 @@ public final class DiskStorage implements Storage
         int filled = offset;
         try (FileChannel channel = SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE)))
         {
-            // A write of at most one record header is always allowed. It may be for the padding record that closes a
-            // segment, and the journal cannot be truncated without that record.
+            // Always allow growth by at most one record header. That space may be needed for the padding record that
+            // closes a segment, and a segment must be closed before it can be deleted.
             if (reserves != null && length > RecordDescriptor.HEADER_LENGTH && !mayGrow(limit - channel.size()))
             {
                 return false;

@@ -9,7 +9,8 @@ public enum Durability
 
     /**
      * Written to the page cache. The record survives a process crash, but not a machine crash. The member's Paxos
-     * promises can be lost too. So after a machine crash it refuses to start from its directory, and must be replaced.
+     * promises can be lost too. So after a machine crash the member refuses to start from its directory, and must be
+     * replaced.
      */
     WRITTEN
 }

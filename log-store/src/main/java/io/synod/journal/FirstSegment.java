@@ -10,8 +10,8 @@ package io.synod.journal;
  *   [ header | records | zeros with disk blocks | zeros that may lack blocks ]
  *                      ^ tail                   ^ filledLimit                ^ segment length
  * </pre>
- * The second segment is created only after the first is filled. So after a crash, only a journal's sole segment can
- * lack disk blocks. The next startup fills it again from the tail.
+ * The second segment is created only after the first is filled. So after a crash, disk blocks can be missing only if
+ * the journal has just one segment. The next startup fills that segment again from the tail.
  * <p>
  * In a {@linkplain Storage#isSmall small} journal (one of many in a process), the file ends at the filled limit
  * instead, and the writer extends it ({@link GrowingSegment}). A small journal that closes a segment early continues in
@@ -93,9 +93,9 @@ final class FirstSegment
     }
 
     /**
-     * Prepares the last file for filling, once startup has found the tail. If an unused successor follows the tail, the
-     * writer's move to that successor was not durable. This method then deletes all files after the tail's segment,
-     * because only the last file can grow.
+     * Prepares the last file for filling, once startup has found the tail. There may be a successor after the tail's
+     * segment, if the member stopped before the writer's move to it was durable. In that case, this method deletes all
+     * files after the tail's segment, because the writer continues in that segment, and only the last file can grow.
      */
     void onRecovered(final SegmentView scanned, final long tailPosition)
     {

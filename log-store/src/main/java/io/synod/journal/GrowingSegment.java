@@ -9,9 +9,9 @@ import org.agrona.BitUtil;
  * writer thread doubles the file when a record needs the space. This needs no fsync, because the new length does not
  * have to be durable before the records are.
  * <p>
- * The syncer thread takes over in two cases. It fills the second half of the segment, which would block the writer too
- * long. It also retries an extension that failed on a full disk. Only one of the two threads extends the file at a
- * time.
+ * The syncer thread (which runs the fsyncs) takes over in two cases. It does the last doubling, to the full length,
+ * because writing that many zeros would block the writer too long. It also retries an extension that failed on a full
+ * disk. Only one of the two threads extends the file at a time.
  */
 final class GrowingSegment
 {

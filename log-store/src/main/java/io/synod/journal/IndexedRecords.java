@@ -18,10 +18,13 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     final SegmentView segments;
     final SlotIndex slots;
 
-    /** The staged records by slot. Each value is a position, plus {@link SlotIndex#FAULTY} if the body is damaged. */
+    /**
+     * The staged records by slot. Each value is a position, with the bit {@link SlotIndex#FAULTY} set if the body is
+     * damaged.
+     */
     final Long2LongHashMap staged = new Long2LongHashMap(SlotIndex.NONE);
 
-    /** The position of the last appended or replayed record, plus {@link SlotIndex#FAULTY} if its body is damaged. */
+    /** The position of the last appended or replayed record, encoded like the values of {@link #staged}. */
     private long lastRecord;
     private long droppedPosition;
 
@@ -47,7 +50,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
         // Only a writable journal counts padding, to compute its size without it.
     }
 
-    /** Notes that the record at a position belongs to a truncated slot. */
+    /** Notes that the record at a position belongs to a truncated slot: one that was dropped from the log's start. */
     void onDropped(final long position)
     {
         droppedPosition = Math.max(droppedPosition, position);

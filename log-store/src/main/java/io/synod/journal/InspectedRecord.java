@@ -72,7 +72,10 @@ public final class InspectedRecord
         return RecordDescriptor.recoveryEnd(segment.buffer, offset());
     }
 
-    /** The position of the record that has the body. For a {@link RecordDescriptor#RE_ACCEPT}, an earlier record. */
+    /**
+     * The position of the record that contains the body: this record, or an earlier one if this is a {@link
+     * RecordDescriptor#RE_ACCEPT}, which accepts the same body again at a new ballot.
+     */
     public long bodyPosition()
     {
         return RecordDescriptor.bodyPosition(segment.buffer, offset());

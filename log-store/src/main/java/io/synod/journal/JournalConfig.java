@@ -66,8 +66,8 @@ public record JournalConfig(
 
     /**
      * Checks that the largest batch fits in a segment, together with the headers and the space reserved for Paxos
-     * promises. Call this before opening the journal. Only the configured segment length is checked, although an
-     * existing directory keeps the length that it was created with.
+     * promises. Call this before opening the journal. It checks the configured segment length. An existing directory
+     * keeps the length that it was created with, which may differ and is not checked here.
      *
      * @param maxBatchLength the member's maximum batch length in bytes.
      * @return this.

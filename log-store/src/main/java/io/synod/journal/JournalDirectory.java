@@ -103,9 +103,9 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Deletes truncated segments that the previous run left behind. First syncs the mark file, which holds the new
-     * first position, because that run may not have synced it. Otherwise a power failure could persist the deletions
-     * but not the new first position.
+     * Deletes the segments before the first position, which the previous run gave up but did not delete. That run may
+     * not have synced the mark file with the new first position, so this method syncs it first. Otherwise a power
+     * failure could persist the deletions but not the new first position.
      */
     private void removeTruncated(final long firstPosition)
     {
@@ -250,8 +250,8 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     }
 
     /**
-     * Rewrites and syncs all records after the last position known to be durable. They may exist only in the page
-     * cache. A sync alone is not enough, because after a failed fsync the operating system considers their pages clean.
+     * Rewrites and syncs the records that are not known to be durable, and so may exist only in the page cache. A sync
+     * alone is not enough, because after a failed fsync the operating system considers their pages clean.
      */
     private long forceAgain(final SegmentView segments, final long tailPosition)
     {

@@ -85,8 +85,8 @@ public final class JournalInspection implements AutoCloseable
     }
 
     /**
-     * Returns the bytes that the next startup will copy into a named log's journal from the write-ahead file, which all
-     * named logs share. Returns an empty list while a process has the journal open.
+     * Returns this journal's bytes in the write-ahead file that all named logs share. The next startup will copy them
+     * into the journal. The list is empty for the main log, and while a process has the journal open.
      */
     private static List<Piece> writtenAhead(final Path directory, final int group)
     {

@@ -12,8 +12,8 @@ final class JournalTail
     static final int RESERVE_LENGTH = 4096;
 
     /**
-     * Promises leave {@code 1 / SNAPSHOT_PART} of the reserve free for snapshot records. Truncating a full log needs
-     * such a record.
+     * Promise records may not use the last {@code 1 / SNAPSHOT_PART} of the reserve. That part is for snapshot records,
+     * because a member with a full disk needs one to truncate its log.
      */
     private static final int SNAPSHOT_PART = 4;
 
@@ -170,8 +170,8 @@ final class JournalTail
         recordBuffer.end(segment, position, encoder.durable(durable.getAcquire()).complete(position, kind, length),
             written);
         position += RecordDescriptor.alignedLength(length);
-        // Do not publish the tail after padding. The padding may extend beyond the end of a short file, so the syncer
-        // must never copy its range to the write-ahead file.
+        // Do not publish the tail after padding, because the syncer may copy the bytes up to the published tail to the
+        // write-ahead file. It must not copy padding, which may extend beyond the end of a short file.
         if (kind != RecordDescriptor.PADDING)
         {
             tail.setRelease(position);

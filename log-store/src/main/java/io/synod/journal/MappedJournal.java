@@ -38,7 +38,11 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private static final int MIN_BATCH_LENGTH = 4 << 10;
     private static final int BATCH_GROWTH = 4;
 
-    /** The segments to map per read position: the record's own, and perhaps an older one that contains its body. */
+    /**
+     * The number of segments that a reader maps to read one slot. One contains the slot's record. If the value was
+     * accepted again at a higher ballot, that record has no body, and points to an older record that may be in a second
+     * segment.
+     */
     private static final int SEGMENTS_PER_READ_POSITION = 2;
 
     private final JournalDirectory directory;
@@ -337,9 +341,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
     }
 
     /**
-     * Closes the active segment early if it contains records of truncated slots. The writer moves on once the next file
-     * is ready. {@link #isStateDue} then requests a record of the acceptor's state, so that the journal can be
-     * truncated up to the new file. In a {@linkplain Storage#isSmall small} journal, the new file is short.
+     * Closes the active segment early if it contains records of truncated slots, so that the segment can be deleted.
+     * The writer moves on once the next file is ready; in a {@linkplain Storage#isSmall small} journal, that file is
+     * short. At that point {@link #isStateDue} asks for a record of the acceptor's state, because a truncated journal
+     * must begin with one.
      */
     public void closeFileWithDroppedRecords()
     {
@@ -358,7 +363,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         files.erase(firstPositionKept());
     }
 
-    /** Tries to free disk space for a file that a truncation needs. May block. Any thread may call this. */
+    /**
+     * Tries to free disk space for a snapshot of this length, which must be written before the log can be truncated.
+     * May block. Any thread may call this.
+     */
     public void freeSpaceToTruncate(final long length)
     {
         directory.storage().freeSpaceToTruncate(length);
@@ -397,7 +405,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return files.segmentLength();
     }
 
-    /** Returns a position before all entries with this or a later timestamp, or 0 if none is known. */
+    /** Returns a position before all entries whose timestamp is {@code timeNs} or later; 0 if none is known. */
     public long positionFrom(final long timeNs)
     {
         return truncationPoints.positionFrom(timeNs);

@@ -21,10 +21,12 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
  * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
- * the journal. Format 2 means that segments were removed or a peer's snapshot was installed. This format adds the
- * position of the first segment before {@code crc}. Formats 3 and 4 have the same fields as format 2. Format 3 means
- * that the journal contains the entry that announces a restore from a backup. Format 4 means that it contains an entry
- * that opens a producer (a named series of sessions).
+ * the journal. Formats 2 to 4 have one more field before {@code crc}: the position of the first segment.
+ * <ul>
+ * <li>Format 2: segments were removed, or a peer's snapshot was installed.
+ * <li>Format 3: the journal contains the entry that announces a restore from a backup.
+ * <li>Format 4: the journal contains an entry that opens a producer (a named series of sessions).
+ * </ul>
  * <p>
  * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
  * a crash the position may therefore be too low, but never too high.
@@ -167,8 +169,9 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Records that the area after the tail is about to be zeroed. This state makes the next startup write the zeros
-     * again, because a failed fsync leaves their pages marked as clean. The state lasts until {@link #begin}.
+     * Records that the area after the tail is about to be zeroed. If this startup fails, the state makes the next one
+     * write the zeros again. Syncing them again would not be enough, because a failed fsync leaves their pages marked
+     * as clean. The state lasts until {@link #begin}.
      */
     void cut()
     {
@@ -177,8 +180,9 @@ final class Mark implements AutoCloseable
     }
 
     /**
-     * Records that startup or shutdown is about to sync everything not known to be durable. This state is not synced
-     * itself, because it matters only if the machine does not reboot before the next startup.
+     * Records that startup or shutdown is about to sync everything not known to be durable. The state warns the next
+     * startup that the page cache may have unsynced pages that look clean. A reboot empties that cache, so the state
+     * itself need not be synced.
      */
     synchronized void forcing()
     {

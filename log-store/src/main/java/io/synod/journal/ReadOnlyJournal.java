@@ -6,7 +6,7 @@ import io.synod.port.RecordHandler;
 /**
  * A read-only journal that can be replayed into an acceptor, as at startup, and whose entries can be read. If
  * acknowledged records are lost, this journal ends before the first lost record. The member could not start in that
- * case, but the rest is still readable, because it may be the only copy left.
+ * case, but this class still reads the records before the loss, because they may be the only copy left.
  */
 final class ReadOnlyJournal extends IndexedRecords
 {

@@ -37,9 +37,9 @@ public interface ReadableStorage
     }
 
     /**
-     * Opens a file for paging out rarely used memory. The contents that an earlier process wrote are never read, but
-     * their disk space is reused. So a member that restarts on a full disk can page out as much as before. The file
-     * grows only when more is written. The page length is a power of two.
+     * Opens a file for paging out rarely used memory. If an earlier process left the file behind, its contents are
+     * ignored but its disk space is reused. So a member that restarts on a full disk can page out as much as before.
+     * The file grows only when more is written. The page length is a power of two.
      */
     Storage.ScratchFile scratch(int pageLength);
 }

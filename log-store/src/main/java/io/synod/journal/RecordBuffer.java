@@ -27,8 +27,9 @@ final class RecordBuffer implements AutoCloseable
 
     /**
      * Creates a buffer. If {@code isPooled}, it borrows memory from the {@link RecordBufferPool} for each record. If
-     * {@code isHeaderLast}, it writes each body before its header. That order is needed if records are not synced: a
-     * killed process may leave a partial record, and recovery treats every record with a valid header as acknowledged.
+     * {@code isHeaderLast}, it writes each body before its header. That order is needed if records are not synced,
+     * because recovery then treats every record with a valid header as acknowledged. So a killed process must not leave
+     * a header without its body.
      */
     RecordBuffer(final boolean isHeaderLast, final boolean isPooled)
     {

@@ -15,8 +15,8 @@ final class RecordReader
     }
 
     /**
-     * Reads a slot's entry from the record at a position. The body may be in an earlier record. Returns false if either
-     * record has been removed by truncation.
+     * Reads a slot's entry from the record at a position. If the value was accepted again at a higher ballot, its body
+     * is in an earlier record. Returns false if either record has been removed by truncation.
      */
     static boolean fill(final SegmentView segments, final long slot, final long position, final Entry into)
     {

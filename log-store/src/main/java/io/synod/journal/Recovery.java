@@ -166,8 +166,8 @@ final class Recovery
 
     /**
      * Zeroes and syncs everything after the tail, so that a later startup finds no stale records there. If {@code
-     * isRewriteNeeded}, bytes that are zero already are rewritten too. That is necessary if they may be only in the
-     * page cache, for example after an earlier attempt has failed.
+     * isRewriteNeeded}, bytes that are zero already are rewritten too. That is necessary if those zeros may not have
+     * reached the disk, for example because an earlier call of this method failed.
      */
     void cutTail(final boolean isRewriteNeeded)
     {
@@ -272,8 +272,8 @@ final class Recovery
     }
 
     /**
-     * Returns whether an invalid range looks like a write that never reached the disk. That includes the case in which
-     * a growing file was extended, but its new length was lost.
+     * Returns whether an invalid range looks like a write that never reached the disk. That includes a range beyond the
+     * end of a growing file, whose last extension may have been lost in a crash.
      */
     private boolean isGapUnwritten(final long from, final long limit)
     {

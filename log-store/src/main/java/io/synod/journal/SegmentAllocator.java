@@ -19,8 +19,8 @@ final class SegmentAllocator implements AutoCloseable
 {
     /**
      * The size of each write of zeros. Linux caches a file in units of the size in which it was first written, and a
-     * reader takes one page fault per unit. A huge page of 2 MiB would be too large: one such write can block a CPU for
-     * 14 ms.
+     * reader takes one page fault per unit. So large writes are better, but one of 2 MiB (a huge page) can block a CPU
+     * for 14 ms.
      */
     static final int PIECE_LENGTH = 64 << 10;
 
@@ -34,7 +34,7 @@ final class SegmentAllocator implements AutoCloseable
     /** A file is filled with zeros at most this many times as fast as the writer appends. */
     private static final int MAX_SPEED_RATIO = 2;
 
-    /** The next segment is late if it is not ready when the writer reaches the last quarter of the last segment. */
+    /** A new segment is late if the writer has less than {@code 1 / LATE_PART} of a segment left without it. */
     private static final int LATE_PART = 4;
 
     private static final long RETRY_NS = 100_000_000L;
@@ -106,9 +106,9 @@ final class SegmentAllocator implements AutoCloseable
     }
 
     /**
-     * Deletes files that still contain truncated records, if the writer has requested it. A recycled file contains such
-     * records until it is filled with zeros. So the unfinished segment is deleted too if it is being recycled, or if an
-     * earlier process left it behind.
+     * Deletes files that still contain truncated records, if the writer has requested it. That includes the file that
+     * is being preallocated, if it is a recycled old segment or an earlier process left it behind. Such a file may
+     * contain old records until it is filled with zeros.
      */
     private int erase()
     {
@@ -145,8 +145,8 @@ final class SegmentAllocator implements AutoCloseable
 
     /**
      * Creates a successor if the writer has requested one. A successor is a short file in which the writer continues
-     * after closing its segment early. If the last file has its full length but is still sparse, the successor is
-     * postponed until that file is filled, because startup fills only the last file.
+     * after closing its segment early. While the last file has its full length but lacks disk blocks, the successor is
+     * postponed, because a restart adds missing blocks only to the last file.
      */
     private boolean makeSuccessor(final long nowNs)
     {
@@ -212,8 +212,8 @@ final class SegmentAllocator implements AutoCloseable
         final long lead = filled - MAX_SPEED_RATIO * ((long)ahead * segmentLength - bytesLeft);
         isPaused = lead > (isPaused ? 0 : STEP_LENGTH);
         final boolean isUnfinished = unfinished != null && filled < segmentLength;
-        // Do not pause if the writer needs the segment. A long entry may need it even while the last segment is nearly
-        // empty.
+        // Do not pause if the writer needs the new segment. That can happen while the current segment is still nearly
+        // empty, if a long entry does not fit into it.
         final boolean isNeeded = bytesLeft < segmentLength / LATE_PART || segments.isNextMissed();
         return isUnfinished && isPaused && !isNeeded && !storage.isSmall();
     }

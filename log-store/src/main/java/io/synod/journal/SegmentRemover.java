@@ -14,7 +14,7 @@ final class SegmentRemover
     /**
      * The maximum number of spare files, which are kept for recycling. Several are useful, because a snapshot can free
      * many segments at once, and the journal reuses them one by one. The number is also limited to half the journal's
-     * segment count. One spare is always allowed, because on a full disk other files might take the freed space.
+     * segment count. One spare is always allowed: on a full disk, deleting it could lose its space to other files.
      */
     private static final int MAX_SPARE = 8;
 

@@ -81,8 +81,8 @@ final class SegmentView implements AutoCloseable
 
     /**
      * Called when the writer moves to another segment. The view keeps using the shared mappings of the last {@code
-     * capacity} segments. An older mapping is not released until the next call, because the entry that is being
-     * appended may lie in that mapping.
+     * capacity} segments. A mapping that drops out of that range is released only at the next call, because the entry
+     * that is being appended may be copied from it.
      */
     void onRollOver(final long basePosition)
     {

@@ -215,7 +215,7 @@ final class Segments implements AutoCloseable
     /** Asks the syncer to delete the files of the truncated segments before a position, instead of recycling them. */
     void erase(final long position)
     {
-        // Release the writer's shared mappings of these files, or the last would stay mapped until the next rollover.
+        // Release the writer's shared mappings of these files, or the newest one would stay mapped until a rollover.
         keepFrom(Math.max(keptFrom.getPlain(), position));
         erasedBefore = position;
         wakeSyncer();

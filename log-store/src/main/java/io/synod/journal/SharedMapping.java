@@ -10,9 +10,9 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Shares one mapping of each growing segment file among all threads. Such a file is shorter than its mapping. Java
- * extends a file to the length of the mapping, so the file must then be cut back to its previous length. Cutting is
- * safe only while no other thread has the file open, so each file is mapped only once. Thread-safe.
+ * Shares one mapping of each growing segment file among all threads. Such a file is shorter than its mapping. When Java
+ * maps a file, it extends the file to the mapping's length, so the file must be cut back afterwards. Cutting is safe
+ * only while no other thread has the file open, so each file is mapped only once. Thread-safe.
  */
 final class SharedMapping
 {

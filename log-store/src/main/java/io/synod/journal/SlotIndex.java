@@ -5,8 +5,8 @@ import io.synod.protocol.Slot;
 
 /**
  * Maps each slot to the position of its current record. Only the writer thread changes it, but any thread may read it.
- * If a reader knows that a slot is decided, the record that it finds has the decided value. The slot might also have a
- * newer record.
+ * If a reader knows that a slot is decided, the record that it finds has the decided value, even if it is not the
+ * slot's newest record.
  *
  * <pre>
  *    pages.at(slot / pageSlots) --&gt; | position | position | ...      0: none; lowest bit set: damaged body

@@ -27,7 +27,7 @@ final class SlotMemory implements AutoCloseable
 {
     static final String FILE_NAME = "index";
 
-    /** The number of pages kept in memory. Entries in flight, even late or resent ones, rarely span more. */
+    /** The number of pages kept in memory. The slots being written, even for late entries, rarely span more pages. */
     static final int MAX_PAGES = 4;
     private static final int SHORT_LENGTH = 512;
 

@@ -7,7 +7,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The record positions (cells) of a range of consecutive slots in a {@link SlotIndex}, stored in memory or in a file
  * ({@link SlotMemory}). The writer thread changes the cells and publishes their location; any thread may read them.
  * <p>
- * Each cell stores the complement of its value, so a valid cell is never zero. A zero means that the disk lost a write.
+ * A cell stores its value with all bits inverted, so it is never zero. A zero means that the disk lost a write.
  */
 final class SlotPage
 {

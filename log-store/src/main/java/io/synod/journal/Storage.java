@@ -55,7 +55,10 @@ public interface Storage extends ReadableStorage, AutoCloseable
     /** Returns whether the disk has space for a file. This does not reserve the space. */
     boolean hasSpaceFor(long length);
 
-    /** Like {@link #hasSpaceFor}, for a file that a truncation needs. May release space reserved for that purpose. */
+    /**
+     * Like {@link #hasSpaceFor}, for a file that must be written before old records can be deleted, such as a snapshot
+     * or a new segment. May release disk space that is reserved for such files.
+     */
     default boolean freeSpaceToTruncate(final long length)
     {
         return hasSpaceFor(length);

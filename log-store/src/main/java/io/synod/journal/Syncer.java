@@ -124,7 +124,9 @@ public final class Syncer
         return sharedFrom != NOT_SHARED;
     }
 
-    /** Syncs the records that are durable only in the write-ahead file. Another thread may be closing the journal. */
+    /**
+     * Syncs the records that are durable only in the write-ahead file. Takes the lock to exclude a concurrent close.
+     */
     synchronized void checkpoint()
     {
         if (needsCheckpoint())
@@ -214,7 +216,7 @@ public final class Syncer
         refuseAfterFailure();
         unmapPassed();
         final int erasures = allocator.erasures();
-        // Leave isFailed set if the call throws. A file whose fsync failed must never be synced again and then used.
+        // Leave isFailed set if the call throws, because retrying a failed fsync could report success for lost data.
         isFailed = true;
         final int workCount = allocator.work(tail.getAcquire(), nowNs);
         isFailed = false;

@@ -18,8 +18,8 @@ final class TruncationPoints
     private final int shift;
 
     /**
-     * Three values per point: its record's end position, the journal's last slot, and the replicated time. The last two
-     * are as of when the record was written.
+     * Three values per point: the end position of its record, and the journal's last slot and the replicated time at
+     * the moment when the record was written.
      */
     private final LongArrayList fields = new LongArrayList();
 

@@ -16,8 +16,9 @@ import io.synod.annotation.Internal;
  * Makes the new records of many journals durable with one fsync ({@code docs/internals/small-journals.md}). Each
  * journal's syncer copies its new bytes (a <em>piece</em>) into a shared buffer (a <em>frame</em>), and {@link #work}
  * appends the frame to a file that is used as a ring buffer. A <em>checkpoint</em> syncs the journals' own files and
- * then releases the older part of the ring. It handles a few journals after each frame. A <em>wipe</em> zeroes released
- * frames, to erase copies of expired records. All syncers and this class run on one thread.
+ * then releases the older part of the ring. A checkpoint is spread out: a few journals are synced after each frame. A
+ * <em>wipe</em> zeroes released frames, to erase copies of expired records. All syncers and this class run on one
+ * thread.
  */
 @Internal
 public final class WriteAhead implements AutoCloseable
@@ -211,8 +212,8 @@ public final class WriteAhead implements AutoCloseable
     }
 
     /**
-     * Begins or continues a checkpoint. The pace of the syncs keeps the used part of the ring below 3/4 of its length
-     * plus two frames. The ring cannot overflow, because a frame takes at most 1/8 of it.
+     * Begins or continues a checkpoint. Journals are synced fast enough that at most 3/4 of the ring plus two frames is
+     * ever in use. So the ring cannot overflow, because a frame takes at most 1/8 of it.
      */
     private int checkpoint(final boolean isIdle)
     {

@@ -45,9 +45,9 @@ final class PartCheck
     }
 
     /**
-     * Returns how many bytes of the next part are needed, judging by its first {@code available} bytes. If a piece's
-     * header is incomplete, the result is only the header's length. The result exceeds {@code available} until the part
-     * is complete.
+     * Returns the next part's length, as far as its first {@code available} bytes reveal it. Until a piece's header is
+     * complete, the result is only the header's length. So the caller must add bytes and ask again, until the result no
+     * longer exceeds {@code available}.
      */
     int partLength(final ByteBuffer part, final int available) throws SnapshotDamage
     {

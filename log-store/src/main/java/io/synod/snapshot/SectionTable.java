@@ -13,7 +13,7 @@ final class SectionTable
 {
     private static final int ENTRY_LENGTH = 20;
 
-    /** The number of entries that fit into one piece, rounded down. */
+    /** The most sections that a file may have. It is chosen so that this table fits into one piece. */
     static final int MAX_SECTIONS = 3_000;
 
     /** The offset of a section's first piece, and the total length of its pieces' bodies. */

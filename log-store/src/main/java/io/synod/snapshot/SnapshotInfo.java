@@ -7,7 +7,7 @@ package io.synod.snapshot;
  * @param length    the file's length in bytes.
  * @param writtenMs when it was written, in epoch milliseconds, by the clock of the member that wrote it.
  * @param digest a hash of the header and all contents, but not of the time of writing. Two files with the same digest
- *     differ only in their trailers, even if different members wrote them.
+ *     can differ only in their trailers, even if different members wrote them.
  */
 public record SnapshotInfo(SnapshotHead head, long length, long writtenMs, long digest)
 {

@@ -222,7 +222,7 @@ public final class SnapshotStore implements AutoCloseable
 
     /**
      * Deletes the snapshots that end before slot {@code firstSlot - 1}, because a log that starts at {@code firstSlot}
-     * cannot be replayed on top of them. The newest snapshot is always kept. So are files that are in use.
+     * cannot be replayed on top of them. The newest snapshot and any files that are in use are always kept.
      */
     public synchronized void keepContinued(final long firstSlot)
     {

@@ -46,8 +46,8 @@ interface Calls extends AutoCloseable
                 sender.send().get();
                 return;
             }
-            // Reserve all permits beyond the window, so that at most a window of requests is in flight. Only the first
-            // call has any to reserve, and await() releases them.
+            // Hold back all permits except a window's worth, so that at most that many requests are in flight. The
+            // first call takes the surplus permits, and they stay taken until await() releases them.
             final int beyond = CAPACITY - window - reserved;
             permits.acquire(beyond + 1);
             reserved += beyond;

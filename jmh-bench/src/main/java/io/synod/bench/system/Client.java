@@ -31,9 +31,9 @@ public interface Client extends AutoCloseable
     int poll(Acks acks);
 
     /**
-     * May wait for an acknowledgement. Called when there is nothing to offer for {@code atMostNs}. A client that
-     * receives acknowledgements on other threads may sleep here, to leave the CPU to those threads. Returns whether
-     * there is something to poll. A client that never waits returns false.
+     * May wait up to {@code atMostNs} for an acknowledgement. The caller has no command to offer during that time. A
+     * client that receives acknowledgements on other threads may sleep here, to leave the CPU to those threads. Returns
+     * whether there is something to poll. A client that never waits returns false.
      */
     default boolean awaitAck(final long atMostNs)
     {

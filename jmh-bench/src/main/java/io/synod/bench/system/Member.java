@@ -11,7 +11,7 @@ import org.agrona.CloseHelper;
 /** A cluster member of a benchmarked system, which this process runs. */
 public interface Member extends AutoCloseable
 {
-    /** Whether this member believes that it leads. Not called on the member's own threads. */
+    /** Whether this member believes that it leads. The caller is not one of the member's own threads. */
     boolean isLeader();
 
     /** Stops the member cleanly. */

@@ -212,8 +212,8 @@ final class Blocks implements Storage.NewFile
     }
 
     /**
-     * Returns where to split a write in two: normally in the middle. If the file already contains the second half of
-     * the bytes, returns 0, because a crash in the middle would then leave a complete write.
+     * Returns where to split a write in two: normally in the middle. Returns 0 if the file already contains the second
+     * half of the bytes, because a crash in the middle would then fail to tear the write.
      */
     private int firstPart(final int offset, final ByteBuffer bytes)
     {
