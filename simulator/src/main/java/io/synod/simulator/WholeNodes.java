@@ -52,7 +52,10 @@ public final class WholeNodes
     private final SimOptions options;
     private final Function<LogInfo, MachineSource> sources;
     private final Consumer<String> lines;
-    /** The current cluster of each log, by id. A log gets a new cluster when it is bootstrapped again or recovered. */
+    /**
+     * The current {@link SimCluster} of each log, by id. A log gets a new one when it is bootstrapped again or
+     * recovered.
+     */
     private final Map<Integer, SimCluster> logs = new TreeMap<>();
     private int incarnations;
 

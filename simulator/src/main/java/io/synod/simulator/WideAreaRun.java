@@ -16,7 +16,7 @@ import io.synod.simulator.check.Violation;
 /**
  * A run with the default timing on slow, distant links ({@link SimPipes}), and with more load than they can carry. The
  * links never fail. One member is restarted, and at the end an operator transfers leadership. In addition to the usual
- * safety checks, it checks these rules:
+ * safety checks, the run checks these rules:
  * <ul>
  * <li>V7: a leader on working links stays leader under any load, unless it hands over to a preferred member.
  * <li>V8: leadership returns to the member with the best priority, unless an operator has transferred it.
@@ -149,7 +149,7 @@ public final class WideAreaRun
             cluster.members.stream().mapToLong(each -> each.replica().decidedThrough()).distinct().count() == 1);
     }
 
-    /** Waits until all members follow one leader. On long links, several candidates may campaign at once. */
+    /** Waits until all members follow one leader. On distant links, several candidates may campaign at once. */
     private void awaitLeader()
     {
         final long limitNs = cluster.events.nowNs() + 20 * SECOND;
@@ -216,8 +216,8 @@ public final class WideAreaRun
                 "B4", "bytes sent to a member twice, and bytes of commands", repeated, offered);
             requestBytes += member.clientSide.requestBytes;
         }
-        // Allow for clients resending their unacknowledged commands. They resend to each new leader, and also until
-        // they have measured the delay.
+        // Allow for resent commands. Clients resend their unacknowledged commands to each new leader. They may also
+        // resend too early, until they have measured the round-trip time.
         final long windows = (long)options.clients().appenders() * options.clients().window() *
             options.limits().maxCommandLength() * (1 + cluster.trace.elections());
         final boolean areLong = options.limits().maxCommandLength() >= 30_000;

@@ -58,8 +58,8 @@ public record BranchKeys(String application)
     }
 
     /**
-     * The key that stores a consumer's {@link #offset} as a {@code LogPosition}. Its value is valid only while both
-     * keys have the same revision.
+     * The key that stores a consumer's {@link #offset} as a {@code LogPosition}. Its value is valid only while this key
+     * and the offset's key have the same revision.
      */
     public String position(final String consumer)
     {
@@ -102,8 +102,8 @@ public record BranchKeys(String application)
     }
 
     /**
-     * The key for a branch that another application or cluster began. It has a different prefix from {@link #branch},
-     * where release 0.1.0 would mistake the branch for a finished one.
+     * The key for a branch that another application or cluster began. Under the prefix of {@link #branch}, release
+     * 0.1.0 would mistake such a branch for a finished one.
      */
     public String foreign(final String id)
     {

@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The stored record of one branch of an XA transaction, that is, of one database's part in it. A commit decision
- * consists of one record for each branch, all written at one revision. Any other record exists only to report a branch
- * that recovery cannot finish.
+ * consists of one record for each branch, all written at one revision. A record that is not part of such a decision
+ * only reports a branch that recovery cannot finish.
  *
  * @param id        {@code <process>.<transaction>.<branch>}, where the process is the one that began the branch.
  * @param resource  the name of its database.
@@ -56,8 +56,8 @@ public record BranchRecord(
         /** An operator has given up on the database. The verdict is kept in case the database returns. */
         DISMISSED,
         /**
-         * The branch has ended. The record is kept for a while, because the process that began the branch may have
-         * stalled, and may still ask whether its decision was logged.
+         * The branch has ended. The record is kept for at least an hour, because the process that began the branch may
+         * have stalled, and may still ask whether its decision was logged.
          */
         FINISHED
     }
@@ -89,7 +89,10 @@ public record BranchRecord(
         return !resource.isEmpty();
     }
 
-    /** Encodes the record. {@code database} goes into the Xid field, which release 0.1.0 preserves unchanged. */
+    /**
+     * Encodes the record. {@code database} is appended to the Xid field. Release 0.1.0 does not know {@code database},
+     * but keeps that field unchanged when it rewrites the record.
+     */
     public byte[] toBytes()
     {
         return String.join("\n", FORMAT, verdict.name(), state.name(), resource,

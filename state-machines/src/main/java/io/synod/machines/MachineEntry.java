@@ -21,7 +21,7 @@ final class MachineEntry
     final MachineName name;
     final ReplicatedStateMachine machine;
     private MachineTimers timers;
-    /** Whether this machine has had a command or timer, or may be partly restored. */
+    /** Whether this machine has had a command or timer. Also true while it loads a snapshot, which may fail halfway. */
     private volatile boolean isUsed;
     /** Whether the log's last command was for this machine, or one of its timers fired just before that command. */
     private boolean isChangedLast;
@@ -63,8 +63,8 @@ final class MachineEntry
     }
 
     /**
-     * Called after a restore from a backup. An unused machine is notified only just before its first command, because
-     * until then some members may not run that machine.
+     * Called after a restore from a backup. For an unused machine, the notification is delayed until its first command,
+     * because some members may not run that machine before then.
      */
     void onRestored(final long timeNs)
     {
@@ -113,7 +113,10 @@ final class MachineEntry
         return true;
     }
 
-    /** Returns this machine's part of the digest; 0 if it has not changed since the log's second-to-last command. */
+    /**
+     * Returns this machine's part of the digest; 0 if it has not changed since the log's second-to-last command. An
+     * idle machine thus contributes nothing, so members with and without it agree.
+     */
     long digest()
     {
         return isChangedLast || isChangedSince ? (machine.digest() ^ name.key) * HASH : 0;

@@ -23,7 +23,7 @@ final class MachinesLimit implements StateLimit
     private final StateLimit main;
     private final MachineEntry[] machines;
     private final StateLimit[] all;
-    /** Whether each machine may use the heap that the others leave. Otherwise each gets an equal part. */
+    /** Whether each machine may use all heap that the others do not use. Otherwise each gets an equal part. */
     private boolean isHeapShared;
 
     /** The heap used by state machines outside this group, if the group is nested in a larger one. */

@@ -33,8 +33,8 @@ import io.synod.ReplicatedStateMachine;
  *     </exclusions>
  * </dependency>
  * }</pre>
- * The exclusion removes Chronicle's telemetry. Chronicle Map compiles classes when the first map is created, which
- * takes a few seconds. Members must therefore run on a JDK, with these flags in addition to Synod's:
+ * The exclusion removes Chronicle's telemetry. Creating the first map takes a few seconds, because Chronicle Map
+ * compiles classes. Members need a JDK for that, and these flags in addition to Synod's:
  * <pre>
  * --add-opens java.base/java.lang=ALL-UNNAMED
  * --add-opens java.base/java.lang.reflect=ALL-UNNAMED

@@ -16,10 +16,10 @@ import net.openhft.chronicle.map.MapSegmentContext;
  * Stores the entries of a {@link MapMachine} in a Chronicle Map. Keys are hashed to segments. A segment starts with one
  * block of memory, called a tier. When that is full, the segment gets another tier and becomes slightly slower.
  * <p>
- * A snapshot is written segment by segment while the state machine keeps running. A change to a segment that is not yet
- * written stores the old value next to the new one ({@link Versions}). Old values are thus off the heap too, and a
- * command waits for at most one segment to be copied, about 2 ms. Blocking commands for the whole snapshot would be
- * simpler, but takes a second per million entries.
+ * A snapshot is written segment by segment while the state machine keeps running. If a key changes before the snapshot
+ * has reached its segment, the old value is stored next to the new one ({@link Versions}). Old values are thus off the
+ * heap too, and a command waits for at most one segment to be copied, about 2 ms. Blocking commands for the whole
+ * snapshot would be simpler, but takes a second per million entries.
  */
 final class Table implements AutoCloseable
 {
@@ -27,7 +27,10 @@ final class Table implements AutoCloseable
     private static final int SEGMENT_SHARE = 2 << 20;
     private static final int MIN_SEGMENTS = 4;
     private static final int MAX_SEGMENTS = 1 << 16;
-    /** A tier's length in bytes: enough for the longest key and two longest values. Unused pages cost no memory. */
+    /**
+     * A tier's length in bytes: enough for the largest entry, which is a key with an old and a new value, all of
+     * maximum length. Unused pages cost no memory.
+     */
     private static final int TIER_LENGTH = 9 << 18;
     private static final int TIER_ENTRIES = 2 << 10;
     private static final int CHUNK_LENGTH = 32;

@@ -87,8 +87,8 @@ public class Acquirable extends StoreUser
      *
      * @return empty if the lock is not free.
      * @throws InterruptedException    if this thread is interrupted. It then does not have the lock.
-     * @throws UnknownOutcomeException if the cluster does not reply within 3 seconds. If the lock arrives later, it is
-     *                                 released immediately.
+     * @throws UnknownOutcomeException if the cluster does not reply within 3 seconds. If the lock is granted later, it
+     *     is released immediately.
      */
     public Optional<HeldLock> tryAcquire() throws InterruptedException
     {

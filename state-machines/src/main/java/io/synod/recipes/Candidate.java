@@ -81,9 +81,9 @@ public final class Candidate implements AutoCloseable
     }
 
     /**
-     * Whether the store's log is permanently gone. A few {@code CLUSTER_REPLACED} failures in a row are tolerated.
-     * After a restore from a backup, the main log reports that failure only for requests in flight. A named log reports
-     * it for all later requests too.
+     * Whether the store's log is permanently gone. One {@code CLUSTER_REPLACED} failure does not prove that: after a
+     * restore from a backup, the main log fails only the requests that were in flight. A named log fails all later
+     * requests too, so this method gives up after several such failures in a row.
      */
     private synchronized boolean isLogGone(final Throwable thrown)
     {

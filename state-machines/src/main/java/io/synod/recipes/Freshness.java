@@ -25,8 +25,8 @@ final class Freshness implements AutoCloseable
     private boolean isAsking;
 
     /**
-     * Starts polling. {@code age} is the age of the data that the caller uses until the keys have been read. {@code
-     * onAnswer} is called after each poll, and may block.
+     * Starts polling. Until the keys have been read, the caller may use older data, such as a file; {@code age} is the
+     * age of that data. {@code onAnswer} is called after each poll, and may block.
      */
     Freshness(final Store store, final LiveKeys keys, final Duration age, final Runnable onAnswer)
     {
@@ -63,7 +63,7 @@ final class Freshness implements AutoCloseable
         }
         catch (final OutOfMemoryError ex)
         {
-            // Swallow the error, because it would cancel the periodic check.
+            // Swallow the error, or the executor would stop the periodic checks.
             synchronized (this)
             {
                 isAsking = false;

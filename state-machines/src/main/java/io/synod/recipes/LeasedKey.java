@@ -53,7 +53,10 @@ final class LeasedKey
         Outcomes.then(over, (nothing, thrown) -> live.close());
     }
 
-    /** Puts the key again if it was deleted, or if there are no changes: a full read may then have found no key. */
+    /**
+     * Puts the key again if it may be missing. That is the case after a deletion, and also if the list is empty, which
+     * can mean that {@link LiveKeys} has read the key's range anew and found nothing.
+     */
     private synchronized void onChanges(final List<Change> changes)
     {
         final boolean isSeen = !changes.isEmpty() && !changes.get(changes.size() - 1).isDeleted();
@@ -71,9 +74,9 @@ final class LeasedKey
     }
 
     /**
-     * Releases the key: if it still exists, runs the steps, which must delete it. Only the first call has an effect.
-     * The future never fails. It yields true if the steps ran, and false if the key was lost or the outcome can no
-     * longer be known.
+     * Releases the key by running {@code steps} in a transaction, provided that the key still has this process's value.
+     * The steps must include the key's deletion. Only the first call has an effect. The future never fails. It yields
+     * true if the steps ran, and false if the key was lost or the outcome can no longer be known.
      */
     CompletableFuture<Boolean> release(final Op... steps)
     {

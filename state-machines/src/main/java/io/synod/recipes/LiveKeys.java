@@ -73,10 +73,10 @@ public final class LiveKeys implements AutoCloseable
      *
      * @param listener called first with all existing keys, possibly none, then with each change. If this process has
      *     missed changes that the store no longer has, the keys are read again and the listener gets the differences.
-     *     Calls are made one at a time, and may block. If the listener throws, the exception is printed and the
-     *     listener still gets the next change. But if it overrides {@link WatchListener#onEnd}, the copy is closed
-     *     instead and {@code onEnd} is called. {@code onEnd} is also called if the store is closed, or if its named log
-     *     was dropped or replaced by a restore.
+     *     Calls are made one at a time, and may block. If the listener throws, the exception is printed. If the
+     *     listener overrides {@link WatchListener#onEnd}, the copy is then closed and {@code onEnd} is called;
+     *     otherwise the listener still gets the next change. {@code onEnd} is also called if the store is closed, or if
+     *     its named log was dropped or replaced by a restore.
      * @return the copy; close it to stop following the store.
      */
     public static LiveKeys of(final Store store, final KeyRange range, final WatchListener listener)
@@ -286,8 +286,8 @@ public final class LiveKeys implements AutoCloseable
     }
 
     /**
-     * Completes when the keys have first been loaded. Fails if this copy is closed before that, or if the first request
-     * was rejected, in which case the copy keeps trying.
+     * Completes when the keys have first been loaded. Fails if this copy is closed before that. Also fails if the first
+     * read fails, although the copy keeps trying unless its log is gone.
      */
     public CompletableFuture<Void> started()
     {

@@ -33,8 +33,8 @@ import io.synod.support.Causes;
 final class QueueElements extends StoreUser
 {
     /**
-     * How many unclaimed elements one transaction tries to get, in case other consumers are faster. Each try nests
-     * another transaction, so this equals the store's nesting limit.
+     * How many unclaimed elements one transaction tries in turn to get one, since other consumers may be faster. Each
+     * try nests another transaction, so this equals the store's nesting limit.
      */
     private static final int MAX_TRIED = 8;
 

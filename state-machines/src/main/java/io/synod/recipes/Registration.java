@@ -9,8 +9,8 @@ import io.synod.store.Store;
 import io.synod.store.Txn;
 
 /**
- * An address that a {@link ServiceRegistry} lists until this object is closed or this process dies. If this process is
- * cut off from the cluster for a while, it registers again automatically.
+ * An address that a {@link ServiceRegistry} lists until this object is closed or this process dies. If the address
+ * expires because this process is cut off from the cluster, it is registered again automatically.
  */
 public final class Registration implements AutoCloseable
 {

@@ -11,8 +11,8 @@ import io.synod.support.Daemon;
 import io.synod.support.Uncaught;
 
 /**
- * Runs a job on one process of a pool at a time. Another process takes over if that one dies or is cut off from the
- * cluster:
+ * Runs a job on one process of a pool at a time. Another process takes over if the running process dies or is cut off
+ * from the cluster:
  * <pre>{@code
  * SingletonJob job = SingletonJob.start(store, "cleaner", leadership ->
  * {

@@ -292,8 +292,8 @@ final class Waiter extends LockWaiter implements WatchListener
     }
 
     /**
-     * Deletes this waiter's key. No other waiter uses the key, so deleting it twice is harmless. It is enough to wait
-     * until the command is in the log, because every later request for the lock is ordered after it.
+     * Deletes this waiter's key. No other waiter uses the key, so deleting it twice is harmless. Waits only until the
+     * delete is in the log, not for its result, because every later request for the lock is ordered after the delete.
      */
     private void delete()
     {

@@ -46,8 +46,8 @@ final class ClientRules
     }
 
     /**
-     * Notes whether the store records lease owners. If it does, every member must support them, including members that
-     * are down.
+     * Notes whether the store records lease owners. If it does, that proves that every member supports owners,
+     * including members that are down.
      */
     void onState(final Leases leases)
     {
@@ -121,8 +121,8 @@ final class ClientRules
     }
 
     /**
-     * Whether the bytes are plain data for the log's subscribers. No release can mistake such data for a store command,
-     * or for another state machine's command, which starts with a zero-padded name. Plain data must pass unchanged,
+     * Whether the bytes are plain data for the log's subscribers. That is the case if they start neither like a store
+     * command of any release, nor with the zero-padded name of another state machine. Plain data must pass unchanged,
      * because an append cannot report a rejection.
      */
     private static boolean isForSubscribers(final DirectBuffer request, final int offset, final int length)

@@ -21,7 +21,10 @@ final class CommandCost
             kind == Op.TXN && count(Txn.read(in, 1)) <= MAX_STEPS;
     }
 
-    /** Counts the conditions and both branches' steps. Each possibly slow one counts as {@code MAX_STEPS + 1}. */
+    /**
+     * Counts the conditions and both branches' steps. One that may be slow counts so much that it alone exceeds {@code
+     * MAX_STEPS}.
+     */
     private static int count(final Txn txn)
     {
         int count = 0;

@@ -28,9 +28,9 @@ public record KeyFolders(List<String> folders, BiFunction<Caller, String, String
 
     /**
      * Returns the {@link Tenant} for a client. A tenant has only one prefix, and may claim any ownerless lease whose
-     * keys begin with it. While ownerless leases exist, the tenant gets the client's first prefix. Ownerless leases
-     * under the client's other prefixes therefore end only by expiring. Once every lease has an owner, a client with
-     * several prefixes gets the whole first folder as its tenant's prefix.
+     * keys begin with it. So while ownerless leases exist, a client with several prefixes gets only its first one, and
+     * cannot end the ownerless leases under the others. Once every lease has an owner, there is nothing left to claim,
+     * and such a client gets the whole first folder as its prefix.
      */
     Tenant tenantOf(final Caller caller, final boolean areAllOwnersKnown)
     {

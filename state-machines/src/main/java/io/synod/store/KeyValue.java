@@ -13,13 +13,13 @@ import io.synod.support.FieldWriter;
 public final class KeyValue
 {
     /**
-     * Length marker for a value that exceeds one response and is fetched separately. Releases without long values
-     * reject this marker.
+     * Sent in place of the length of a long value, which exceeds one response and is fetched separately. Releases
+     * without long values reject it.
      */
     private static final int FETCH_SEPARATELY = -2;
 
     private final byte[] key;
-    /** A long value is appended in parts, but is complete before the application sees this object. */
+    /** A long value is fetched in several parts, but is complete before the application sees this object. */
     private byte[] value;
     private final long revision;
     private final long created;

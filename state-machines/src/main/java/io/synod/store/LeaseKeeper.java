@@ -77,8 +77,8 @@ final class LeaseKeeper
     }
 
     /**
-     * Returns the shared lease. Each caller gets a separate future, and the futures complete in arrival order. A single
-     * future would run the callers' callbacks in reverse order.
+     * Returns the shared lease. Each caller gets a separate future, and the futures complete in arrival order. One
+     * future for all callers would not do, because a {@code CompletableFuture} runs its callbacks in reverse order.
      */
     CompletableFuture<HeldLease> shared()
     {

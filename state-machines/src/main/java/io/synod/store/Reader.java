@@ -19,8 +19,9 @@ final class Reader
     /** The page length for a lagging watcher. With short pages, it might never catch up with the writers. */
     private static final int LONG_PAGE_LENGTH = 512 << 10;
     /**
-     * While a watch's query waits for a change, each attempt rescans the changes to unwatched keys. Once there are more
-     * than this many, the watcher gets an empty page, which moves its position past them.
+     * A watch's query that waits for a change is run repeatedly, and each time scans all changes since the watcher's
+     * position. Once it has to skip more than this many changes to unwatched keys, it returns an empty page, which
+     * moves the position past them.
      */
     private static final int MAX_RESCANNED = 1 << 8;
     /** Space that a query's response reserves for the key from which to continue. */

@@ -42,7 +42,10 @@ public enum Refusal
         return ordinal() + 1;
     }
 
-    /** The code for clients that predate this refusal. If {@link #code} differs, it follows the error message. */
+    /**
+     * The code for clients that predate this refusal. If it differs from {@link #code}, the response carries both: this
+     * one first, and the real code after the error message.
+     */
     int oldCode()
     {
         return this == NO_SPACE ? LIMIT.code() : code();

@@ -69,8 +69,8 @@ final class Request
     }
 
     /**
-     * Asks for a lease and its keys after {@code after}; for all keys if that is null. Members of older releases ignore
-     * {@code after}, and send the first keys again.
+     * Asks for a lease, and for those of its keys that follow the key {@code after}; null starts at the first key.
+     * Members of older releases ignore {@code after}, and send the first keys again.
      */
     static byte[] lease(final long id, final byte[] after)
     {

@@ -105,8 +105,8 @@ final class StoreLimit extends ShareLimit
 
     /**
      * Returns a command that shrinks the history or reports this member's heap limit, if either is due. The results of
-     * commands depend on the history, so all members must shrink it alike. That is why it shrinks only through
-     * replicated commands that all releases know.
+     * commands depend on the history, so all members must shrink it at the same point in the log. A member that wants
+     * less history therefore asks for that with a command that all releases know.
      */
     @Override
     public byte[] ownCommand()

@@ -68,8 +68,8 @@ public final class StoreMachine implements ReplicatedStateMachine
      * Creates a store with a limit on its memory. By default the store takes as much of the heap as the member can
      * spare.
      *
-     * @param mostBytes approximate heap that the store may take on this member, with its history. Above the lowest
-     *                  limit of all members, puts are refused with {@link Refusal#NO_SPACE}.
+     * @param mostBytes approximate heap that the store may take on this member, with its history. Once the store
+     *     exceeds the lowest of the members' limits, puts are refused with {@link Refusal#NO_SPACE}.
      */
     public static StoreMachine withLimit(final long mostBytes)
     {

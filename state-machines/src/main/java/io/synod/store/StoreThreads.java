@@ -83,8 +83,8 @@ record StoreThreads(
     }
 
     /**
-     * Shuts the threads down when {@code last} completes, or after a second. Blocks until then, even if the caller was
-     * interrupted earlier. On a Synod thread that must not block, returns without waiting.
+     * Shuts the threads down when {@code last} completes, or after a second. Blocks until then, even if the caller's
+     * interrupt status is already set. On a Synod thread that must not block, returns without waiting.
      */
     void closeAfter(final CompletableFuture<?> last)
     {

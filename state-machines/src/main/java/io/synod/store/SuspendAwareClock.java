@@ -6,8 +6,8 @@ import org.agrona.concurrent.NanoClock;
 /**
  * A monotonic clock that also counts time during which the machine is suspended. {@code System.nanoTime} stops during a
  * suspension, so a process could wake up believing that it holds a lock that another has since taken. This clock
- * therefore counts every forward jump of the wall clock that exceeds one second. If someone merely adjusted the wall
- * clock, leases end early, which is safe.
+ * therefore adds every forward jump of the wall clock of more than one second to its time. If someone merely adjusted
+ * the wall clock, leases end early, which is safe.
  */
 final class SuspendAwareClock implements NanoClock
 {

@@ -10,8 +10,9 @@ import io.synod.support.FieldWriter;
  * A lease that was created before the store recorded owners has no owner. The client may claim such a lease if the
  * lease has at least one key, and all its keys begin with the prefix.
  *
- * @param claimsEmpty whether the client may also claim an ownerless lease that has no keys. True if the member has seen
- *     a rolling upgrade, because clients must not lose their leases during an upgrade.
+ * @param claimsEmpty whether the client may also claim an ownerless lease that has no keys. True if the member that
+ *     received the request has run together with a release that records no owners. Clients would otherwise lose such
+ *     leases in a rolling upgrade.
  */
 record Tenant(String name, String prefix, boolean claimsEmpty)
 {

@@ -18,7 +18,7 @@ final class TxnRunner
      */
     private static final int MAX_RANGES = 128;
 
-    /** The chosen branch of a transaction, with those chosen for its nested transactions. */
+    /** The chosen branch of a transaction, and the chosen branches of its nested transactions. */
     private record Branch(boolean isMet, List<Op> steps, List<Branch> inside)
     {
     }

@@ -12,8 +12,8 @@ import io.synod.protocol.Ballot;
 /**
  * A simple, independent model of one member's durable state, derived from its durable records. The state is the
  * member's promise and its chain: the range of consecutive slots that it has accepted at one ballot. Entries of a new
- * ballot are first staged (kept aside). They replace the chain once they reach the recovery end, the last slot that the
- * new leader must propose again. The model survives the member's crashes.
+ * ballot are first staged (kept aside). They replace the chain once they extend to the recovery end, which is the last
+ * slot that the new leader must propose again. The model survives the member's crashes.
  */
 final class DurableMirror
 {

@@ -95,8 +95,8 @@ public final class MemberChecker
 
     /**
      * Checks the member's state after a restart. All records on its disk must have been passed to {@link #onDurable}.
-     * {@code installed} is null unless the member completed an interrupted snapshot installation at startup; then it is
-     * that snapshot's record.
+     * If the member completed an interrupted snapshot installation at startup, {@code installed} is that snapshot's
+     * record. Otherwise it is null.
      */
     public void onStart(final Replica replica, final MemoryRecord installed)
     {

@@ -163,7 +163,10 @@ public final class OrderChecker
         return positions;
     }
 
-    /** Checks that all members have the same session digest at a slot. Returns true for the first to report one. */
+    /**
+     * Checks that all members have the same session digest at a slot. Returns true if this member is the first to
+     * report a digest for the slot.
+     */
     public boolean onDigest(final int memberId, final long slot, final long digest)
     {
         final Long before = digests.putIfAbsent(slot, digest);

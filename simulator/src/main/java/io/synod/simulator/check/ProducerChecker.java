@@ -185,7 +185,10 @@ public final class ProducerChecker
         Violation.check(names.get(name).hasEverExpired, "I22", "a name is forgotten before it expires");
     }
 
-    /** The number after which a new producer should start, in case the name has expired. */
+    /**
+     * The last command number under this producer name. A new producer starts after it if the log has forgotten the
+     * name.
+     */
     public long lastNumber(final String name)
     {
         return names.getOrDefault(name, new Name()).lastNumber;

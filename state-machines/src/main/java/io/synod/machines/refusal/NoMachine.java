@@ -27,7 +27,8 @@ public final class NoMachine
 
     /**
      * Returns advice for the user of a {@code client} class if the answer is this refusal; otherwise null. The advice
-     * assumes that the client was given the plain log, although the members run several state machines.
+     * assumes that the client was given the log itself instead of a {@code MachineLog}, although the members run
+     * several state machines.
      */
     public static String adviceFor(final byte[] answer, final Class<?> client)
     {
