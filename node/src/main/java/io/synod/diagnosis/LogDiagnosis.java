@@ -12,7 +12,10 @@ import io.synod.transport.client.MemberStatus;
 /** Finds out whether the logs of a member will fill its disk. */
 final class LogDiagnosis
 {
-    /** A disk is reported if it will be full within this time, which lets the fix wait until the next day. */
+    /**
+     * A disk is reported if it will be full within this time. The warning comes early enough for the fix to wait until
+     * the next day.
+     */
     static final long SOON_SECONDS = TimeUnit.HOURS.toSeconds(12);
 
     /**

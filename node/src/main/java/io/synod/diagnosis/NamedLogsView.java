@@ -176,7 +176,10 @@ public final class NamedLogsView
 
     private record Wording(String brief, String means, String remedy)
     {
-        /** Replaces the NO_MAJORITY wording if the catalog has no majority either: one log cannot be recovered then. */
+        /**
+         * Replaces the NO_MAJORITY wording if the catalog has no majority either, because {@code synod log recover}
+         * needs a working catalog.
+         */
         static final Wording NO_CATALOG = new Wording("no majority",
             "the log accepts no commands, and the cluster has no majority either",
             "start the unreachable members with their existing data directories. If a majority of them is lost " +

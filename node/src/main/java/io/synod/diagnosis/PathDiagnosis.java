@@ -9,7 +9,9 @@ import io.synod.transport.client.MemberStatus;
 /** Finds links that work, but badly: they lose much of their traffic, or drop long datagrams. */
 record PathDiagnosis(List<MemberAnswer> before, List<MemberAnswer> now, List<Symptom> symptoms)
 {
-    /** Congestion control causes less loss than this on a saturated link. */
+    /**
+     * The loss at which a link is reported. It is above the loss that congestion control causes on a saturated link.
+     */
     private static final int HEAVY_LOSS_PERCENT = 10;
     private static final long MIN_SAMPLE_BYTES = 64 << 10;
 

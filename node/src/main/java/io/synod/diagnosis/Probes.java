@@ -105,7 +105,10 @@ public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set
         return results.getOrDefault(member.memberId(), Probe.Result.SILENT).reach() == Probe.Reach.SILENT;
     }
 
-    /** The finding that the members have another cluster name; null if none replied, or one has this name. */
+    /**
+     * The finding that the members belong to another cluster. Returns null if none replied, or if any of them has the
+     * expected cluster name.
+     */
     public Symptom otherCluster()
     {
         final List<Probe.Reply> replies = results.values().stream().map(Probe.Result::reply)

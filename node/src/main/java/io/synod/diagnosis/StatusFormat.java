@@ -104,8 +104,8 @@ public final class StatusFormat
     }
 
     /**
-     * Whether the disk-full alarm is raised. Unlike the journal's state, the alarm also works for followers, which
-     * reject no commands.
+     * Whether the disk-full alarm is raised. The status flag {@code isJournalFull} would miss a follower's full disk,
+     * because a follower rejects no commands.
      */
     public static boolean isDiskFull(final MemberStatus status)
     {

@@ -16,7 +16,10 @@ public final class FeedTable
     /** Parts that one subscription may send before the next one is served. */
     private static final int PARTS_PER_TURN = 16;
 
-    /** The maximum subscriptions per client. One is too few: a client that resubscribes closes the old one later. */
+    /**
+     * The maximum subscriptions per client. One is too few: a client that resubscribes closes its old subscription only
+     * after it has opened the new one.
+     */
     static final int FEEDS_PER_CLIENT = 16;
 
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -76,8 +79,8 @@ public final class FeedTable
         }
         if (hasCredit)
         {
-            // Drop the client's earlier subscriptions. One that has run out of credit sends nothing, so the client
-            // would never be reminded to close it.
+            // Drop the client's earlier subscriptions. A client closes an old subscription only when it receives a
+            // message from it, and one that has run out of credit sends none.
             feedCount -= client.feeds.size();
             client.feeds.clear();
         }

@@ -49,9 +49,10 @@ public final class TimeSearch
 
     /**
      * Returns the sequence that follows the last entry before the time, or 0 until the search has run. All commands
-     * below the result are earlier than the time. The result is 1 if this log has no earlier entry, even if the log is
-     * truncated. That is because the truncated commands might be at or after the time, and another member might still
-     * have them.
+     * below the result are earlier than the time.
+     * <p>
+     * If no remaining entry is before the time, the result is 1, and not the first remaining sequence. Truncated
+     * commands might also be at or after the time, and another member might still have them.
      */
     public long result()
     {

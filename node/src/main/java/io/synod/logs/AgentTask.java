@@ -13,8 +13,8 @@ import org.agrona.concurrent.Agent;
 class AgentTask extends Task
 {
     /**
-     * How long the task still runs periodically after it last had work. This is longer than the intervals of the
-     * agents' state digests and subscriber heartbeats.
+     * How long the task still runs periodically after it last had work. This is long enough for an idle applier to send
+     * its last state digests, and for a feeder to send its next heartbeat to subscribers.
      */
     private static final long LINGER_NS = 500_000_000L;
 

@@ -64,7 +64,8 @@ public final class LogThreads
         syncers = addThread("syncer", () -> writeAhead == null ? 0 : writeAhead.work(System.nanoTime()));
         disk = new ThreadPoolExecutor(DISK_THREADS, DISK_THREADS, DISK_THREAD_IDLE_S, TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(), task -> newDiskThread(task, context),
-            // When the node closes, it closes all logs itself.
+            // Tasks that are submitted after the shutdown can be discarded, because a closing node closes all its logs
+            // itself.
             new ThreadPoolExecutor.DiscardPolicy());
         disk.allowCoreThreadTimeOut(true);
     }
@@ -119,7 +120,7 @@ public final class LogThreads
         }
     }
 
-    /** The schedulers of the shared threads. The syncer's comes first, because commands wait for the fsync. */
+    /** The shared threads' schedulers, in wake-up order. The syncer is first, because commands wait for its fsync. */
     Scheduler[] schedulers()
     {
         return new Scheduler[]{syncers, appliers.scheduler, feeders};

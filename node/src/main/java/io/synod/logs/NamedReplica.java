@@ -158,8 +158,9 @@ public final class NamedReplica
     }
 
     /**
-     * Lets the replica thread apply the state machine's short commands. No watchdog can replace that thread, so this is
-     * only for Synod's own state machines. Call it from the factory that creates the state machine.
+     * Lets the replica thread apply those commands of the state machine that take only microseconds. No watchdog can
+     * replace that thread if a command gets stuck, so this is only for Synod's own state machines. Call it from the
+     * factory that creates the state machine.
      */
     public void trustMachine()
     {
@@ -362,7 +363,7 @@ public final class NamedReplica
 
     /**
      * Whether the replica is opening its files or replaying its journal. False for a new replica that waits for other
-     * members. True for a restored one that waits, so that it is not mistaken for an empty one.
+     * members. True if the waiting replica was restored from a backup, so that it is not mistaken for an empty replica.
      */
     public boolean isRecovering()
     {

@@ -18,9 +18,9 @@ import io.synod.transport.aeron.Sleeper;
 final class Scheduler
 {
     /**
-     * The tick interval grows with the number of tasks that need ticks: this many tasks add one {@code tickNs}. After a
-     * restart, fewer ticks leave more time for elections, after which the tasks can sleep. Even the longest interval is
-     * too short for a replica to conclude that the process was paused.
+     * The tick interval grows by one {@code tickNs} for each group of this many tasks that need ticks. After a restart,
+     * many replicas need ticks until their logs have elected leaders, and fewer ticks leave more time for those
+     * elections. Even the longest interval is too short for a replica to conclude that the process was paused.
      */
     private static final int TASKS_PER_STRETCH = 100;
     private static final int MAX_STRETCH = 8;

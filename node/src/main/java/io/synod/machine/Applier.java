@@ -248,7 +248,10 @@ public final class Applier
         }
     }
 
-    /** Advice for an {@link OutOfMemoryError}: skipping does not help if the whole state has outgrown the heap. */
+    /**
+     * Advice for an {@link OutOfMemoryError}: skipping the command does not help if the whole state has outgrown the
+     * heap.
+     */
     private static String memoryAdvice(final Throwable thrown)
     {
         return thrown instanceof OutOfMemoryError ?

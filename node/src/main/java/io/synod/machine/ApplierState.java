@@ -14,9 +14,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The {@link Applier}'s own state at a slot. A snapshot begins with this state, followed by the state machine's data.
  * <p>
  * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
- * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Version 2
- * is written unless an answer is too long for the releases that know only that version. Version 3 then makes those
- * releases reject the snapshot.
+ * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Versions 2
+ * and 3 have the same layout. Version 3 is written only if an answer is too long for releases that read up to version
+ * 2, so that they reject the snapshot.
  *
  * @param appliedThrough the last applied slot.
  * @param timeNs         the replicated time of that slot.

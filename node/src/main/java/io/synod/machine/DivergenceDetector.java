@@ -116,8 +116,8 @@ public final class DivergenceDetector
         {
             return diverged;
         }
-        // No majority was found for the suspect command, so try a later one: diverged states differ there too. Members
-        // send each digest only once, and this member may have missed some, for example during startup.
+        // No majority was found for the suspect command. This member may have missed some digests, for example during
+        // startup, and members send each digest only once. So try a later command: diverged states differ there too.
         final long later = lastReportedByMajority();
         return later > suspectSequence && own.has(later) ? findDiverged(later) : NONE;
     }

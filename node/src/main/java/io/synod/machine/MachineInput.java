@@ -95,8 +95,9 @@ final class MachineInput extends InputStream
 
     /**
      * Skips the rest of the stream, and returns whether the machine left too much unread. If the machine reads through
-     * a buffer, less than one buffer of unread data is tolerated. For example, {@link java.util.zip.GZIPInputStream}
-     * reads its trailing checksum only when its caller reads past the end of the data.
+     * a buffer, less than one buffer of unread data is tolerated. A correct machine may leave that much: {@link
+     * java.util.zip.GZIPInputStream}, for example, reads its trailing checksum only when its caller reads past the end
+     * of the data.
      */
     boolean skipUnread() throws IOException
     {

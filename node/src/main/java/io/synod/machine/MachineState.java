@@ -59,8 +59,8 @@ public final class MachineState implements Closeable
     }
 
     /**
-     * Throws if the machine does not implement {@code restore}. Otherwise the log would be truncated up to a snapshot
-     * that cannot be restored.
+     * Throws if the machine does not implement {@code restore}. Without this check, the log would be truncated up to a
+     * snapshot that cannot be restored.
      */
     private static void checkRestores(final Class<?> machine) throws NoSuchMethodException
     {

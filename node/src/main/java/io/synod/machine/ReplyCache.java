@@ -21,9 +21,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>
  * Long answers would use too much memory, so each session also has a byte limit. The oldest answers are dropped while
  * the total exceeds that limit. Which answers these are depends only on the log, so all members drop the same answers,
- * even if the client has confirmed them to only some members. Answers up to {@link #SHORT_LENGTH} never reach the
- * limit. Clients keep fewer requests in flight when answers are long ({@code ReplyLengths}), but cannot predict an
- * answer's length. A client that asks for a dropped answer is told that the answer is lost.
+ * even if the client has confirmed them to only some members. A client that asks for a dropped answer is told that the
+ * answer is lost.
+ * <p>
+ * A session cannot exceed the limit if none of its answers is longer than {@link #SHORT_LENGTH}. With longer answers,
+ * clients try to stay below it by keeping fewer requests in flight ({@code ReplyLengths}). That can fail, because they
+ * cannot predict an answer's length.
  */
 public final class ReplyCache
 {
@@ -114,7 +117,8 @@ public final class ReplyCache
         scratch.putLong(SEQUENCE_OFFSET, sequence);
         scratch.putBytes(HEADER_LENGTH, buffer, offset, length);
         session.answers.append(scratch, 0, HEADER_LENGTH + length);
-        // Leave out the answers that the client already has, which a member produces again when it replays its log.
+        // Do not force the sending of an answer that the client already has. A member produces such answers again when
+        // it replays its log.
         return session.isAsked && requestId >= session.resendFrom;
     }
 

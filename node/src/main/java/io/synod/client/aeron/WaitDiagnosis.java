@@ -23,7 +23,7 @@ final class WaitDiagnosis
      * lost probe would suppress a later, more accurate warning.
      */
     private final Map<WaitCause, Long> warnedNs = new HashMap<>();
-    /** Null for the connections of a node, whose own log reports the state of its peers. */
+    /** Null for the connections of a node, because a node already logs messages about the state of its peers. */
     private volatile SilenceProbe probe;
     private boolean isProbing;
     /** Null until the first probe has finished. */

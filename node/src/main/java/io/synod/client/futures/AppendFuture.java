@@ -22,7 +22,10 @@ import io.synod.support.Uncaught;
  */
 final class AppendFuture<T> extends ExplainedFuture<T>
 {
-    /** The future that threads wait on. It has no callbacks. The first outcome wins, even the application's own. */
+    /**
+     * The future that threads wait on. It has no callbacks. The first outcome wins, even if the application sets it by
+     * completing or cancelling this future.
+     */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
     private final Semaphore permits;
 

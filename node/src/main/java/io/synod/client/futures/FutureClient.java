@@ -30,7 +30,7 @@ public final class FutureClient implements Agent, AutoCloseable
 
     private final Supplier<RemoteClient> clients;
     private final Callbacks callbacks;
-    /** Commands and queries have separate queues. A query that waits for a later command must not block it. */
+    /** Separate queues, so that a query that waits for a later command does not block that command. */
     private final RequestQueue commands;
     private final RequestQueue queries;
     private final AdminQueue adminCalls = new AdminQueue();

@@ -30,7 +30,7 @@ public final class FutureProducer implements LogProducer
     private final ProducerCore core;
     private final LogFutures futures;
     private volatile boolean isClosed;
-    /** The {@link Appender} code of a limit that fails {@link #open}, or 0. Used only by the polling thread. */
+    /** The {@link Appender} code of a limit that makes {@link #open} fail, or 0. Used only by the polling thread. */
     private long limitReached;
 
     /** The last two parameters are as for {@link LogFutures#newChild}. */

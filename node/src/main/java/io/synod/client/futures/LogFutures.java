@@ -92,8 +92,8 @@ public final class LogFutures implements AutoCloseable
     }
 
     /**
-     * Fails the unsent commands because the node has stopped. If the polling thread is connecting to the media driver,
-     * it might take seconds to notice the stop.
+     * Fails the unsent commands because the node has stopped. This is not left to the polling thread, which might take
+     * seconds to notice the stop if it is connecting to the media driver.
      */
     public void onFault(final Throwable fault)
     {
@@ -110,7 +110,10 @@ public final class LogFutures implements AutoCloseable
         return callbacks.isInside();
     }
 
-    /** Closes the connection without waiting for callbacks. First make {@code refuseIfClosed} throw. */
+    /**
+     * Closes the connection without waiting for callbacks. By now {@code refuseIfClosed} must throw, so that no new
+     * client starts.
+     */
     @Override
     public void close()
     {

@@ -29,7 +29,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
     /**
      * The number of extra polls after one that did work. The next response often arrives sooner than a wake-up would
-     * take. More polls would take CPU time from the threads that write.
+     * take. More polls would take CPU time from other threads.
      */
     private static final int EXTRA_STEPS = 4;
     private static final int MAX_CALLBACKS = 256;
@@ -223,7 +223,7 @@ public final class LoopPolling implements Callbacks, AutoCloseable
         return run;
     }
 
-    /** Stops waiting for capacity, and cancels the timer. The caller then closes the polled agents. */
+    /** Ends any wait in {@link #freeCapacity}, and cancels the timer. The caller then closes the polled agents. */
     @Override
     public void close()
     {

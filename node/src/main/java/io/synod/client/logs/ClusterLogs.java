@@ -135,7 +135,8 @@ public final class ClusterLogs implements NamedLogs
 
     private OrderedLog open(final CatalogEntry entry)
     {
-        // Replace a cached log whose route has failed. It is from a replaced cluster, as dropped logs are evicted.
+        // Replace a cached log whose route has failed, which means that its cluster was replaced. (A dropped log's
+        // route fails too, but such a log is no longer in the cache.)
         return cache.compute(entry.name(), (name, old) ->
             old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(entry) : old).log;
     }

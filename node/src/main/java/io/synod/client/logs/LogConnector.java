@@ -44,8 +44,8 @@ public final class LogConnector
     private static final long SEARCH_NS = TimeUnit.MILLISECONDS.toNanos(200);
     /**
      * The time that {@link Dependent}s get for finishing their work before the connections close. It is shorter than
-     * the timeout of {@code AtExit}. A limit is needed because a handler may be waiting for a request that ends only
-     * when the connections close.
+     * the timeout of the shutdown hook ({@code AtExit}). A limit is needed because a handler may be waiting for a
+     * request that ends only when the connections close.
      */
     private static final long HANDOVER_NS = TimeUnit.SECONDS.toNanos(4);
     private static final long HANDLERS_NS = TimeUnit.SECONDS.toNanos(10);
@@ -64,7 +64,7 @@ public final class LogConnector
 
     final Owner owner;
     final SharedChannels channels;
-    /** The futures of the main log. */
+    /** Serves the future-based API of the main log. */
     final LogFutures futures;
     private final LogAccess main = new LogAccess(this);
     private final AtomicBoolean isSearching = new AtomicBoolean();
@@ -215,7 +215,10 @@ public final class LogConnector
         return isClosed;
     }
 
-    /** Closes the futures, all handles and then {@code rest}, which may be null. Later calls only wait. */
+    /**
+     * Closes {@link #futures}, all handles and then {@code rest}, which may be null. Later calls only wait until that
+     * is done.
+     */
     public void close(final AutoCloseable rest)
     {
         final boolean isHandling = handles.isHandling() || futures.isInCallback();

@@ -18,7 +18,7 @@ import io.synod.transport.client.StartFound;
 
 /**
  * Opens subscriptions whose start has to be looked up, on behalf of a node or client. The lookup is complete before
- * {@code subscribe} returns, or {@link Start#now} could miss a command that is appended right after the call.
+ * {@code subscribe} returns. Otherwise {@link Start#now} could miss a command that is appended right after the call.
  *
  * @param clients  opens a connection that is closed with the log.
  * @param memberId the member whose log unnamed subscriptions read, or {@link AdminRequests#ALL}.

@@ -124,8 +124,8 @@ final class LocalReplicas implements Replicas, Salvage
             return imports.failed(id);
         }
         final Throwable fault = log.fault();
-        // A recovering replica counts as busy, unless its log was dropped. In a dropped log, a restored founder would
-        // stay busy forever, waiting for the other founders.
+        // A replica that is still starting counts as busy, unless its log was dropped. A replica that was restored from
+        // a backup waits for the log's other founders, so in a dropped log it would stay busy forever.
         if (fault == null && log.isRecovering() && !imports.isDropped(id))
         {
             return Local.BUSY;

@@ -128,7 +128,10 @@ public final class NodeCatalog implements AutoCloseable
         }
     }
 
-    /** Stops the thread after its current step. Does not wait for that, as a closing manager rejects requests. */
+    /**
+     * Stops the thread after its current step. There is no need to wait for that step, because the closing {@link
+     * ReplicaManager} rejects its requests.
+     */
     @Override
     public void close()
     {

@@ -131,8 +131,8 @@ final class ReplicaImports implements AutoCloseable
         {
             return;
         }
-        // Reject a log with an outbox. Members deliver its messages with full rights, so the client could reach logs
-        // that its own credentials do not permit.
+        // Reject a log with an outbox, which sends messages to other logs. Members deliver those messages with full
+        // rights, so the client that uploaded the backup could reach logs that its credentials do not permit.
         if (plan.options().machine().isPresent() && plan.options().property("outbox").isPresent())
         {
             throw new IOException("a log that sends messages cannot be restored into a running cluster");
