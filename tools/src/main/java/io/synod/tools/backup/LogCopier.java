@@ -20,7 +20,10 @@ import io.synod.protocol.MemberSet;
  */
 record LogCopier(Integer preferred, Consumer<String> messages, BooleanSupplier isStopped)
 {
-    /** How many times each member is asked. The first time, it may be busy or may just be truncating its log. */
+    /**
+     * How many times each member is asked. A first request may fail because the member is busy or is truncating its
+     * log.
+     */
     private static final int ROUNDS = 2;
 
     /**

@@ -21,8 +21,8 @@ import io.synod.tools.cli.TimeOption;
 
 /**
  * Writes a backup to a pipe, whose reader may be slow. The writes run on a separate thread, because the member that
- * supplies the backup would drop a client that blocks for too long. The last piece is held back until everything before
- * it has been written, so that a partial backup is never mistaken for a complete one.
+ * supplies the backup would drop a client that blocks for too long. The backup's last bytes are held back until
+ * everything before them has been written, so that a partial backup is never mistaken for a complete one.
  */
 final class PipedBackup implements BackupOutput
 {
@@ -50,7 +50,7 @@ final class PipedBackup implements BackupOutput
 
     /**
      * Creates an output that fails if the pipe's reader reads nothing for {@code timeoutNs}. The limit is needed
-     * because the member cannot truncate its log during a backup.
+     * because the member that supplies the backup cannot truncate its log meanwhile.
      */
     PipedBackup(final OutputStream stream, final Sync sync, final long timeoutNs)
     {

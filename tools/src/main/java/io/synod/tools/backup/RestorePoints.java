@@ -49,8 +49,8 @@ public record RestorePoints(StoredBackup backup)
     }
 
     /**
-     * Whether the log must end at the consistent cut. If the backup has no such cut, an earlier end breaks no
-     * guarantee.
+     * Whether {@code --through} is forbidden for the log, because the log must end at the backup's consistent cut. A
+     * backup without such a cut has no consistency to preserve.
      */
     private boolean isFixed(final BackupSet.Log log)
     {

@@ -38,7 +38,10 @@ final class SetStream
     /** The body is the {@linkplain BackupSet#text manifest}. */
     static final int MANIFEST = 3;
 
-    /** The stream's header. It starts like a single-log backup file, so that older releases report a newer format. */
+    /**
+     * The stream's header. It starts like a single-log backup file, but has a higher format number, so that an older
+     * release rejects it as too new rather than as damaged.
+     */
     private static final byte[] HEAD = { 'S', 'Y', 'N', 'O', 'D', 'B', 'A', 'K', 2, 0, 0, 0 };
     private static final int FRAME_HEAD_LENGTH = 12;
     private static final int MAX_BODY_LENGTH = 64 << 20;

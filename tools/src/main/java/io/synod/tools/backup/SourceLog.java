@@ -36,9 +36,10 @@ record SourceLog(
     private static final long RETRY_NS = 100_000_000L;
 
     /**
-     * The order in which a backup fixes the ends of logs: the main log, then logs that may store positions (such as
-     * consumer offsets), then logs of records. This order ensures that no stored position is beyond the end of the log
-     * that it points into, and that the main log never refers to a transaction that commits later.
+     * The order in which a backup determines where each log ends: first the main log, then logs that may store
+     * positions (such as consumer offsets), then logs of records. A log that is referred to is thus read after the log
+     * that refers to it. So no stored position is beyond the end of its log, and the main log never refers to a
+     * transaction whose commit the backup lacks.
      */
     enum Rank
     {
@@ -55,7 +56,7 @@ record SourceLog(
         }
     }
 
-    /** Whether a log sends or receives messages, so that it may end only at a consistent cut. */
+    /** Whether a log exchanges messages with other logs. A restore must end such a log at a consistent cut. */
     static boolean exchangesMessages(final LogOptions options)
     {
         return Messaging.hasOutbox(options) || AtomicAppender.isTarget(options);

@@ -41,8 +41,8 @@ record SourceState(Map<Integer, MemberStatus> statuses, boolean hasLeader, long 
     }
 
     /**
-     * The slot that a copy must reach. It covers all slots that the leader has accepted. A new leader may not know yet
-     * that a slot is decided, even if its predecessor has acknowledged that slot to a client.
+     * The slot that a copy must reach. It covers all slots that the leader has accepted, not only the decided ones,
+     * because a new leader may not know yet that its predecessor decided a slot and acknowledged it to a client.
      */
     long leastSlot()
     {

@@ -78,7 +78,10 @@ final class SourceSurvey
         return states.get(log.id());
     }
 
-    /** Asks one log now. If that shows a new fault, also asks the {@code later} logs, which are yet to be copied. */
+    /**
+     * Queries one log's replicas again. If its leader or a replica has stopped responding, also queries the {@code
+     * later} logs, which are yet to be copied, so that they all share one timeout.
+     */
     SourceState refresh(final SourceLog log, final List<SourceLog> later) throws IOException, InterruptedException
     {
         final SourceState before = stateOf(log);

@@ -7,7 +7,7 @@
  *   StoredBackup, RestorePoints --&gt; BackupSet, SetStream
  * </pre>
  *
- * May import: tools.cli, and the modules below tools.
+ * May import: tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.backup;

@@ -33,8 +33,8 @@ final class BankSimulation
     private final int ballastLength;
 
     /**
-     * Creates the workload. If the simulation includes consensus, the ballast keys get short values. Long commands
-     * would make the simulator use large journals, which a run would not get to truncate.
+     * Creates the workload. If the simulation includes consensus, the ballast keys get small values. Large commands
+     * would need large journals, and a run would end before it had to truncate one.
      */
     BankSimulation(final long seed, final boolean hasRestores, final boolean hasConsensus)
     {
@@ -72,8 +72,8 @@ final class BankSimulation
     }
 
     /**
-     * Adds up the accounts in a transaction that throws if the total is wrong. The store must not pass that exception
-     * on if the transaction's reads were inconsistent.
+     * Adds up the accounts in a transaction that throws if the total is wrong. If inconsistent reads caused the wrong
+     * total, the store must retry the transaction rather than report the exception.
      */
     private CompletableFuture<TransactionOutcome> audit(final LogsHost host, final PartitionedStore store)
     {
@@ -117,7 +117,9 @@ final class BankSimulation
                     count + (outcome == TransactionOutcome.COMMITTED ? 1 : 0));
         }
 
-        /** Writes without reading, so that validation cannot reject this write if it arrives late. */
+        /**
+         * Writes the count without reading it. The store then finds no read conflict, even if the commit arrives late.
+         */
         private CompletableFuture<TransactionOutcome> countBlindly(final AsyncTransaction tx)
         {
             tx.put(key, Long.toString(count + 1));
@@ -144,7 +146,7 @@ final class BankSimulation
 
     /**
      * Takes a consistent cut, and later restores it. Abandons the cut if a partition was created meanwhile, because
-     * that partition was not paused.
+     * taking a cut pauses only the partitions that existed when it began.
      */
     private static CompletableFuture<?> backUpAndRestore(final LogsHost host)
     {

@@ -109,7 +109,7 @@ final class SimulatedStore
 
     /**
      * Writes every key again. Such a transaction commits only if no other transaction has left a lock, or a claim (a
-     * short reservation of a contended key).
+     * temporary reservation of a contended key).
      */
     private static CompletableFuture<List<KeyValue>> rewriteAll(final AsyncTransaction tx)
     {

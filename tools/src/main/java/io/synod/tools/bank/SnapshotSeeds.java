@@ -99,7 +99,10 @@ public final class SnapshotSeeds
         return host.shared(AtomicLong.class, AtomicLong::new);
     }
 
-    /** Checks a snapshot. Tolerates timeouts, and the truncated history that can follow a clock jump or restart. */
+    /**
+     * Checks a snapshot read. Tolerates timeouts, and a snapshot that the store no longer has, as can happen after a
+     * clock jump or a restart.
+     */
     private static CompletableFuture<?> audit(final LogsHost host, final PartitionedStore store)
     {
         final long least = acknowledged(host).get();

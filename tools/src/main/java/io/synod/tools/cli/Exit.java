@@ -22,7 +22,7 @@ public final class Exit
     public static final int INCOMPLETE = 5;
 
     /**
-     * The member cannot start, but a later attempt may succeed. Its address or directory is in use, or a host name does
+     * The member cannot start, but a later attempt may succeed: its address or directory is in use, or a host name does
      * not resolve yet. Used only with {@code --service}. systemd and sendmail call this code {@code TEMPFAIL}.
      */
     public static final int LATER = 75;

@@ -119,8 +119,8 @@ public final class Mistakes implements IExecutionExceptionHandler, IParameterExc
     }
 
     /**
-     * Calls {@code stop} to stop a member whose process is exiting, and returns its exit code. If {@code stop} throws,
-     * this prints a one-line error. That happens if the journal cannot be synced, because the directory was deleted or
+     * Stops a member whose process is exiting, and returns the exit code that {@code stop} supplies. If {@code stop}
+     * throws, prints a one-line error. It throws if the journal cannot be synced, as when the directory was deleted or
      * the disk has failed.
      */
     public static int stop(final IntSupplier stop, final CommandLine commandLine)

@@ -60,7 +60,8 @@ public class OptionSettings
     Properties ofClient(final Map<String, String> commandLine)
     {
         final Properties properties = file == null ? new Properties() : Options.read(file);
-        // Either option identifies a member's file. Check both, because a file that all members share has no memberId.
+        // Only a member's file has these options. Check dataDirectory too, because a file that all members share has no
+        // memberId.
         if (properties.containsKey("memberId") || properties.containsKey("dataDirectory"))
         {
             properties.keySet().retainAll(SHARED);

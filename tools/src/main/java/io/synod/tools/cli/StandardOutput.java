@@ -31,10 +31,10 @@ public final class StandardOutput extends FilterOutputStream
     }
 
     /**
-     * Runs a command that prints to this process's standard output and error. The output is UTF-8 in every locale,
-     * because most clients append UTF-8 text. The command line is passed as a supplier, because picocli captures {@code
-     * System.out} on creation, and this method must replace that stream first. Returns the command's exit code, or
-     * {@link Exit#FINDING} if it succeeded but its output could not be written.
+     * Runs a command that prints to this process's standard output and error. Returns the command's exit code, or
+     * {@link Exit#FINDING} if it succeeded but its output could not be written. The output is UTF-8 in every locale,
+     * because the log records that commands print are mostly UTF-8 text. {@code commandLine} is a supplier because this
+     * method must replace {@code System.out} before picocli captures that stream.
      */
     public static int execute(final Supplier<CommandLine> commandLine, final String... args)
     {
@@ -77,7 +77,7 @@ public final class StandardOutput extends FilterOutputStream
 
     /**
      * Whether the output is a pipe. A failed write is then no error, because the reader may stop early, as head does.
-     * The exception's message cannot be used to detect a closed pipe, because it depends on the locale.
+     * This checks the file type because the message of the failed write, "Broken pipe", depends on the locale.
      */
     private static boolean isPipe()
     {

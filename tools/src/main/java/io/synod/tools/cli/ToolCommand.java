@@ -44,9 +44,9 @@ public abstract class ToolCommand implements Callable<Integer>
     }
 
     /**
-     * Prints a warning that an option is ignored, for each of these options that was given. Use it for combinations of
-     * options that an earlier release accepted, because they must not start to fail. For a new option that cannot take
-     * effect, throw a {@link #mistake} instead.
+     * Warns that each of these options is ignored, if it was given. Use it where an earlier release accepted the
+     * option, so that existing scripts keep working. For a new option that cannot take effect, throw a {@link #mistake}
+     * instead.
      */
     protected final void warnIgnored(final String reason, final String... options)
     {

@@ -2,7 +2,7 @@
 /**
  * What all commands share: common options, exit codes, error messages, input and output.
  * <p>
- * May import: the modules below tools.
+ * May import: the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.cli;

@@ -26,10 +26,10 @@ import io.synod.tools.cli.ToolCommand;
 
 /**
  * The base of {@code synod etcd} and {@code synod zookeeper}, with the flags that they share. Each runs its gateway in
- * a {@link Server}, in one of three modes. The gateway runs next to a member in the same process, or as a client of
- * remote members. If no cluster is specified, it runs on a single-member <em>trial</em> cluster.
+ * a {@link Server}, in one of three modes: next to a member in the same process, as a client of remote members, or, if
+ * no cluster is specified, on a single-member <em>trial</em> cluster.
  * <p>
- * The standard output has only the command's own few lines, which scripts read. The log goes to the standard error.
+ * The standard output has only the command's own few lines, which scripts read. Log messages go to the standard error.
  */
 public abstract class GatewayCommand extends ToolCommand implements ServiceCommand
 {

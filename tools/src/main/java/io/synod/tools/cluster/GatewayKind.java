@@ -12,8 +12,9 @@ import io.synod.protocol.ConfigException;
 import io.synod.tools.cli.GatewayOptions;
 
 /**
- * The protocols that a server can offer through a gateway. The order of the constants matters: each one's state machine
- * includes those of the constants before it. A member therefore runs only that of the last enabled gateway.
+ * The protocols that a server can offer through a gateway. The order of the constants matters: each gateway's state
+ * machine includes the state machines of the gateways before it. A member therefore runs only the state machine of the
+ * last enabled gateway.
  */
 public enum GatewayKind
 {

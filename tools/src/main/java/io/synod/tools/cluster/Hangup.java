@@ -11,9 +11,9 @@ import io.synod.support.Daemon;
  * Handles SIGHUP, which a server receives when it is to reload its options or when its terminal is closed. By default
  * the JVM would exit.
  * <p>
- * SIGHUP still kills a JVM that has not installed the handler yet. The systemd unit {@code synod.service} therefore
- * delays reloads until the thread {@value #THREAD} exists. The launcher script cannot close this gap by ignoring the
- * signal, because the JVM refuses to handle a signal that was ignored when it started.
+ * Until the handler is installed, SIGHUP kills the JVM. The systemd unit {@code synod.service} therefore delays reloads
+ * until the thread {@value #THREAD} exists, which shows that the handler is in place. The launcher script cannot close
+ * this gap by ignoring the signal, because the JVM refuses to handle a signal that was ignored when it started.
  */
 public final class Hangup
 {

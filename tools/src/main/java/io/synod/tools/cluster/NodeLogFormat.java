@@ -28,8 +28,8 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private static final Logger NODE_LOGGER = Logger.getLogger("io.synod");
 
     /**
-     * Redirects the node's log to {@link #out}. This uses a filter rather than a handler, because the JDK closes
-     * handlers while the JVM is still shutting down.
+     * Redirects the node's log messages to {@link #out}. This uses a filter rather than a handler, because the JDK
+     * closes handlers at the start of a shutdown, which would lose the last messages.
      */
     void captureLog()
     {

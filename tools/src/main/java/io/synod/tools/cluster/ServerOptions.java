@@ -54,8 +54,8 @@ public record ServerOptions(
         {
             enableNamedLogs(member, gateways);
         }
-        // Only the etcd and ZooKeeper gateways need higher length limits. Members with and without the Kafka gateway
-        // can therefore have the same limits.
+        // Raise the length limits only for the etcd and ZooKeeper gateways. The Kafka gateway keeps the defaults, so
+        // that members with and without it have the same limits.
         if (kinds.stream().allMatch(GatewayKind.KAFKA::equals))
         {
             return new ServerOptions(NodeSetup.load(member), null, gateways, kinds, null);
@@ -104,7 +104,7 @@ public record ServerOptions(
         return OptionValues.parse(GatewayOptions.takeFrom(properties), GatewayOptions.all());
     }
 
-    /** Rejects unknown options. The member would too, but it would not suggest the gateways' options. */
+    /** Rejects unknown options. The member's own check would not suggest a gateway option for a misspelled name. */
     private static void rejectUnknown(final Properties given)
     {
         final List<String> known = new ArrayList<>(NodeSetup.optionNames());

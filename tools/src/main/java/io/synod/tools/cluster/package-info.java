@@ -6,7 +6,7 @@
  *   NodeCommand, GatewayCommand --&gt; Server --&gt; SynodNode, MemberGateway (provided by the gateways' jars)
  * </pre>
  *
- * May import: tools.cli, and the modules below tools.
+ * May import: tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.cluster;

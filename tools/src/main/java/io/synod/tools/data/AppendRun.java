@@ -29,7 +29,7 @@ final class AppendRun implements AckHandler
     private static final long MAX_PARK_NS = 100_000;
     private static final long MAX_ITERATION_NS = 200_000_000L;
 
-    /** A line whose outcome is not printed yet. Refused lines wait too, to keep the output in input order. */
+    /** A line whose outcome is not printed yet. Even a refused line is queued, to keep the output in input order. */
     private record Waiting(long lineNumber, long dueNs, boolean isRefused)
     {
     }

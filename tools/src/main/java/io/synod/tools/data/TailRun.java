@@ -44,8 +44,8 @@ final class TailRun
     private final long timeoutNs;
     private final boolean isFollowing;
     /**
-     * The number of commands printed. The count that {@code poll} returns can be higher. On an atomic appender's target
-     * log, it includes the skipped duplicates.
+     * The number of commands printed. The result of {@code poll} cannot be used for this, because it also counts the
+     * duplicates that are skipped on a log that an {@code AtomicAppender} writes to.
      */
     private long printed;
 
@@ -67,8 +67,8 @@ final class TailRun
     }
 
     /**
-     * Prints at most {@code limit} commands, starting at {@code fromSequence}, which may be {@link #FIRST_KEPT}. Unless
-     * it follows the log, it stops at {@code endSequence}, the last decided command.
+     * Prints at most {@code limit} commands, starting at {@code fromSequence}, which may be {@link #FIRST_KEPT}.
+     * Without {@code --follow}, it stops at {@code endSequence}, the last decided command.
      */
     int run(final long fromSequence, final long limit, final long endSequence) throws InterruptedException
     {
@@ -101,8 +101,8 @@ final class TailRun
     /**
      * Like {@link #run}, but resumes a named subscription and saves its position.
      *
-     * @param start where the subscription starts if its name is new. If null, {@code fromSequence} is used, which can
-     *     also move an existing subscription forward.
+     * @param start where the subscription starts if its name is new. If null, it starts at {@code fromSequence}; an
+     *     existing subscription that is behind that sequence skips to it.
      */
     int runNamed(
         final String name, final Start start, final long fromSequence, final long limit, final long endSequence)
@@ -175,8 +175,8 @@ final class TailRun
     }
 
     /**
-     * Subscribes on another thread, because the lookup of a start ignores both the timeout and Ctrl-C. Returns null
-     * after a timeout or Ctrl-C. The lookup then ends when the log is closed.
+     * Subscribes on another thread, because subscribing blocks until the cluster has found the start position, and
+     * ignores both the timeout and Ctrl-C. Returns null after either; the other thread ends once the log is closed.
      */
     private Subscription open(final Callable<Subscription> subscribe) throws InterruptedException
     {

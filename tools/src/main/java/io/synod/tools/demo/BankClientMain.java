@@ -22,8 +22,8 @@ import io.synod.transactions.TransactionOutcome;
 
 /**
  * A client of the bank demo, in a process that the demo can kill. Each input line has the form {@code ID PLAN}, where
- * the plan is a series of reads of lists and appends to lists. The client runs the plan and a random transfer in one
- * transaction, and prints {@code ID OUTCOME RESULTS}.
+ * each step of the plan reads or appends to a list that is stored under a key. The client runs the plan and a random
+ * transfer in one transaction, and prints {@code ID OUTCOME RESULTS}.
  */
 final class BankClientMain
 {

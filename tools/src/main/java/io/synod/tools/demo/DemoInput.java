@@ -15,7 +15,10 @@ final class DemoInput
     private boolean isGenerating;
     private int generated;
 
-    /** If {@code isGenerating} is true, commands are generated until a line arrives, and {@code lines} may be null. */
+    /**
+     * With {@code isGenerating}, commands are generated until a line arrives. {@code lines} may be null only in that
+     * mode.
+     */
     DemoInput(final LineFeed lines, final boolean isGenerating)
     {
         this.lines = lines;

@@ -145,7 +145,7 @@ final class FailOver
             screen.event("member " + member.memberId + " has caught up, " + Latencies.text(caughtUpNs) +
                 " after its restart");
         }
-        // At the next check the member must have everything that is acknowledged now.
+        // To count as caught up at the next check, the member must have everything that is acknowledged by now.
         catchUpSequence = load.ledger.lastSequence();
     }
 }

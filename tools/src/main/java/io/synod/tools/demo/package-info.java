@@ -6,7 +6,7 @@
  *   DemoCommand --&gt; Demo --&gt; DemoCluster (processes), Load (commands), FailOver, OrderCheck
  * </pre>
  *
- * May import: tools.cli, tools.data, tools.bank, and everything below tools.
+ * May import: tools.cli, tools.data, tools.bank, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.demo;

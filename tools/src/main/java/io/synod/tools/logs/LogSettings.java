@@ -44,8 +44,8 @@ public final class LogSettings
     private String snapshotInterval;
 
     /**
-     * Lists how an existing log differs from the wanted options. Options that have their default value are not
-     * compared, except {@code --replicas} if it was given explicitly.
+     * Lists how an existing log differs from the wanted options. A wanted option that has its default value is not
+     * compared, except an explicit {@code --replicas}.
      */
     public List<String> unmetBy(final LogOptions wanted, final LogOptions actual)
     {

@@ -2,7 +2,7 @@
 /**
  * Manages named logs: {@code synod log} and {@code synod partition}.
  * <p>
- * May import: tools.restore, tools.status, tools.cli, and the modules below tools.
+ * May import: tools.restore, tools.status, tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.logs;

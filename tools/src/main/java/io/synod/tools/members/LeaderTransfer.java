@@ -25,7 +25,10 @@ record LeaderTransfer(ClientConfig config, int memberId, long timeoutNs, PrintWr
     private static final long POLL_MS = 200;
     private static final long MIN_REQUEST_TIMEOUT_NS = 5_000_000_000L;
 
-    /** Transfers the leadership. Returns an error message on failure. A log wins over a topic of the same name. */
+    /**
+     * Transfers the leadership, and returns an error message on failure. If the name is both a log's and a topic's, it
+     * means the log.
+     */
     Optional<String> run(final String name) throws InterruptedException
     {
         final long startNs = System.nanoTime();

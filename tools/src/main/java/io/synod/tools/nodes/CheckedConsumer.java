@@ -73,7 +73,10 @@ final class CheckedConsumer implements AssignmentListener
     /** The handler throws until this time. */
     private long failsUntilNs;
 
-    /** A deliberate failure. It has no stack trace, which would enter dead letters and so affect the run of a seed. */
+    /**
+     * A deliberate failure. It has no stack trace, because a dead letter would include it, and the outcome of a seed
+     * would then depend on the call stack.
+     */
     private static final class HandlerFailure extends RuntimeException
     {
         private static final long serialVersionUID = 1L;
@@ -84,7 +87,10 @@ final class CheckedConsumer implements AssignmentListener
         }
     }
 
-    /** If {@code areFaultsOver}, handovers must be orderly: the next owner of a partition must repeat no record. */
+    /**
+     * If {@code areFaultsOver} is true, the consumer also checks that partitions change owners in an orderly way: the
+     * next owner must repeat no record.
+     */
     CheckedConsumer(
         final LogsHost host,
         final Topic topic,

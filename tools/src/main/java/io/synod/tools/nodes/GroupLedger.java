@@ -72,7 +72,7 @@ final class GroupLedger
     void onOrderlyEnd(final Assignment assignment)
     {
         final Ownership ownership = partitions.get(assignment.partition()).newest;
-        // An assignment that started with repeated records may end before it has caught up.
+        // The end is orderly only if the assignment has caught up. One that began by repeating records may not have.
         ownership.hasEndedInOrder |= ownership.token == assignment.fencingToken() &&
             ownership.next == partitions.get(assignment.partition()).processed.size() + 1;
     }

@@ -40,8 +40,8 @@ import io.synod.topics.lag.GroupsKind;
  * are over, consumers hand the partitions over to each other a few more times, and then read the rest. Unless the
  * appends are atomic, two operators add partitions meanwhile.
  *
- * @param isAtomic whether the producers use atomic appends. They then compete for append number n, which advances a
- *     shared offset from n - 1 to n, and adds record n to each partition.
+ * @param isAtomic whether the producers use atomic appends. The n-th such append moves a shared offset from n - 1 to n,
+ *     and adds record n to each partition. The producers compete for it, and only one can succeed.
  */
 record TopicWorkload(String name, int partitions, boolean isAtomic)
 {
@@ -104,7 +104,7 @@ record TopicWorkload(String name, int partitions, boolean isAtomic)
         return Loops.untilDone(() -> AtomicAppender.open(host.logs(), APPENDER));
     }
 
-    /** Creates the topic and the group. Sometimes it first adds a partition, for which the group has no offset. */
+    /** Creates the topic and the group's offsets. Sometimes adds a partition in between, which gets no offset. */
     private CompletableFuture<?> create(final LogsHost host)
     {
         final CompletableFuture<LogOptions> options = isAtomic ?

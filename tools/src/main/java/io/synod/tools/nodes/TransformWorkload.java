@@ -83,7 +83,10 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
         return transform(() -> hasTime.getAsBoolean() && host.isFaultPeriod(), new long[PARTITIONS]);
     }
 
-    /** Transforms while a condition is true. It commits manually, because a simulated handler cannot block. */
+    /**
+     * Transforms while a condition is true. Offsets are committed manually, because a simulated handler cannot block
+     * until its outputs are written.
+     */
     private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
     {
         final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->

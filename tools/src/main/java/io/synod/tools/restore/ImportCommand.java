@@ -121,7 +121,9 @@ abstract class ImportCommand extends LogsTool
         }
     }
 
-    /** Estimates the space that a member needs for its share of the replicas, plus the largest temporary upload. */
+    /**
+     * Estimates the space that a member needs for its share of the replicas, plus a temporary copy of the largest log.
+     */
     private static long neededBytes(final List<LogCopy> copies, final int members)
     {
         final long largest = copies.stream().mapToLong(copy -> copy.summary().length()).max().orElse(0);

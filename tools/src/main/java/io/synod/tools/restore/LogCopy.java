@@ -77,7 +77,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
         return options.retentionAge().isPresent() && !containsGroups(options);
     }
 
-    /** Removes the retention limits, unless the log stores consumer groups: their old offsets are of no use. */
+    /** Removes the retention limits. A log that stores consumer groups keeps them, as old offsets are of no use. */
     static LogOptions retainingAll(final LogOptions options)
     {
         final LogOptions unlimited = options.withoutRetentionAge().withoutRetentionMaxBytes().withoutRetentionBytes();

@@ -106,8 +106,8 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
     }
 
     /**
-     * Uploads a log that is to be restored without commands. A backup file cannot be restored to a point before its
-     * first command. So if the file has any commands, this method sends an empty backup instead.
+     * Uploads a log that is to be restored without commands. If its backup file has any, this sends an empty backup
+     * instead, because a file cannot be restored to a point before its first command.
      */
     private long sendEmpty(final LogCopy copy, final OrderedLog upload) throws IOException, InterruptedException
     {

@@ -88,8 +88,8 @@ public final class LogRestoreCommand extends ImportCommand
     }
 
     /**
-     * Marks the groups' offsets in this partition as lost if they have no log id. Otherwise they would seem valid once
-     * the restored partition has grown past them.
+     * Marks as lost each group offset in this partition that records no log id. Otherwise such an offset would seem
+     * valid once the restored partition has grown past it.
      */
     private void markLostOffsets(final TopicLogs names, final String partition) throws InterruptedException
     {

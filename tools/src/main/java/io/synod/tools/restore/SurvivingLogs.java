@@ -118,8 +118,9 @@ final class SurvivingLogs
     }
 
     /**
-     * Returns a log's name and options, or null if the log is unknown. The catalog is asked first, because a node
-     * writes a replica's {@link LogPlan} file only after its catalog has the entry.
+     * Returns a log's name and options, or null if the log is unknown. The catalog is asked first, and a replica's
+     * {@link LogPlan} file second: a node writes that file from its catalog, so an undamaged catalog is at least as
+     * recent.
      */
     private LogPlan planOf(final int id)
     {

@@ -23,8 +23,8 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Restores a topic into a running cluster. Partition 0 is restored last, because without it no client can open the
- * topic or finish creating it. But the upload of partition 0 (see {@link LogImport}) is created first. It serves as a
+ * Restores a topic into a running cluster. Partition 0 is restored last, so that until then no client can open the
+ * topic or finish creating it. Its <i>upload</i>, the temporary log that receives its backup, is created first, as a
  * <i>marker</i> that keeps clients from creating the topic meanwhile. The marker's log id becomes the topic's id, so
  * that a repeated restore can recognize the logs left by an interrupted one.
  */
@@ -153,7 +153,7 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
         }
     }
 
-    /** Deletes the original topic's consumers from the restored groups, and adapts the offsets to the new logs. */
+    /** Removes the original topic's group members from the restored groups, and adapts the offsets to the new logs. */
     private void rewriteGroups() throws InterruptedException
     {
         final LogsTool tool = steps.tool();
@@ -185,9 +185,9 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
     }
 
     /**
-     * Converts an offset for use with the restored partition. The result has no log id, because partition 0 has no id
-     * until it is restored. Consumers still check the offset's timestamp. An offset that belonged to a log other than
-     * the original partition is marked as lost, so that it stays invalid.
+     * Converts an offset for use with the restored partition. The result has no log id, because offsets are converted
+     * before partition 0 exists. Consumers can still validate the offset by its timestamp. An offset that belonged to a
+     * log other than the original partition is marked as lost, so that it stays invalid.
      */
     static GroupOffset moved(final GroupOffset offset, final int originalLogId)
     {

@@ -8,7 +8,7 @@
  *   RecoverCommand --&gt; SurvivingLogs                            after the loss of a majority
  * </pre>
  *
- * May import: tools.backup, tools.cluster, tools.cli, and the modules below tools.
+ * May import: tools.backup, tools.cluster, tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.restore;

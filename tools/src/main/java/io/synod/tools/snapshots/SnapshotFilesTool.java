@@ -56,7 +56,7 @@ abstract class SnapshotFilesTool extends ToolCommand
         }
     }
 
-    /** Finds the log's directory, from the highest id down: a dropped log with the same name may still exist. */
+    /** Finds the log's directory. The highest id wins, as a dropped log of the same name may have left one too. */
     private Path replicaDirectory()
     {
         final LogDirectories logs = new LogDirectories(directory);

@@ -119,7 +119,7 @@ final class SnapshotTakeCommand extends ClientCommand
             status.alarms.stream().filter(alarm -> alarm.kind() == AlarmKind.LOW_ROOM).findFirst().orElse(null);
     }
 
-    /** Returns the selected members, the leader last: a state machine pauses while a snapshot copies its state. */
+    /** Returns the selected members. The leader comes last, because a snapshot pauses a member's state machine. */
     private List<Answer> wanted(final List<Answer> answers)
     {
         final List<Answer> wanted = new ArrayList<>(answers);

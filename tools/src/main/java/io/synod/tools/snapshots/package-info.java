@@ -2,7 +2,7 @@
 /**
  * {@code synod snapshot}: takes, lists and verifies snapshots.
  * <p>
- * May import: tools.status, tools.cli, and the modules below tools.
+ * May import: tools.status, tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.snapshots;

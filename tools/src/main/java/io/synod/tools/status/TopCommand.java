@@ -46,7 +46,7 @@ public final class TopCommand extends ClientCommand
 {
     /** Moves the cursor to the upper left corner, and clears the screen. */
     private static final String CLEAR = "\u001b[H\u001b[J";
-    /** How long to wait for members. It is fixed, so that a short interval does not make them look unreachable. */
+    /** How long to wait for members. Independent of {@code --interval}, which may be too short for a response. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /** The longest sleep between requests, because the media driver drops a client that stays idle for too long. */

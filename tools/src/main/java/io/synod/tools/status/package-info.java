@@ -2,7 +2,7 @@
 /**
  * Shows the state of a cluster: {@code synod status}, {@code top} and {@code doctor}.
  * <p>
- * May import: tools.cli, and the modules below tools.
+ * May import: tools.cli, and the modules that tools depends on.
  */
 @Internal
 package io.synod.tools.status;

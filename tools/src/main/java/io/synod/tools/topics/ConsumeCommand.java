@@ -124,7 +124,7 @@ final class ConsumeCommand extends TopicCommand.OneTopic
             PartitionEnd.of(topic.partitionLog(each.partition()), partitionTimeout())));
         if (group != null)
         {
-            // Test the groups' log by reading one of our group's keys, which may be all that our credentials allow.
+            // Test the groups' log by reading a key of our own group, as our credentials may allow no other read.
             final Store store = Store.on(topic.groupsLog());
             ends.put(names.groups(), store.get(new GroupKeys(group).offset(0))
                 .orTimeout(partitionTimeout().toNanos(), TimeUnit.NANOSECONDS)
