@@ -67,7 +67,10 @@ final class IdleDeadline extends ReplicaPart
         return heartbeats.isCampaignLimitReached() ? config.timing().leaderTimeoutNs() / 2 : 0;
     }
 
-    /** Whether a peer still leads at a ballot below this member's promise. Its pulses are nacked until it stops. */
+    /**
+     * Whether a peer still leads at a ballot below this member's promise. This member then stays awake, and answers
+     * that peer's pulses with nacks until the peer steps down.
+     */
     private boolean hearsOutdatedLeader()
     {
         final long peers = MemberSet.without(links.heard(step.nowNs()), memberId);

@@ -187,8 +187,8 @@ final class Leader extends ReplicaPart
     }
 
     /**
-     * Opens a producer's session. It first closes the producer's previous session, which fences that session and fixes
-     * the number of the producer's last command.
+     * Opens a producer's session. It first closes the producer's previous session, which fences that session, so that
+     * the number of the producer's last command can no longer change.
      */
     long openProducer(final ProducerClaim claim, final Claimant claimant, final long owner)
     {

@@ -107,7 +107,7 @@ final class LocalLog
         return true;
     }
 
-    /** Handles a repeated prepare. After a restart, the {@link DurabilityGate} may not know of the stored promise. */
+    /** Handles a repeated prepare by sending the promise again, even if the promise predates the last restart. */
     void repeatPromise(final long ballot, final long fromSlot)
     {
         gate.repeatPromise(ballot, fromSlot, journal.tailPosition());

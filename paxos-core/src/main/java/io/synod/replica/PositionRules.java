@@ -83,8 +83,8 @@ final class PositionRules
         final long slot = entries.propose(nextSequence, positions.name(i), 0, positions.name(i).capacity());
         if (slot > 0)
         {
-            // Repeat the owner if there is capacity, for members that started from an earlier release's snapshot, which
-            // has no owners.
+            // Propose the owner again, for members that started from an earlier release's snapshot, which has no
+            // owners. It does no harm if this proposal is refused.
             proposeOwner(i, positions.owner(i));
         }
         return slot;

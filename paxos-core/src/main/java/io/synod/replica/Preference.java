@@ -31,8 +31,8 @@ final class Preference extends ReplicaPart
     private int favorite = MemberSet.NOBODY;
     private int goodReviews;
     /**
-     * The number of recent transfer attempts. It is kept when this member loses leadership. The preferred member may
-     * fail whenever it leads, and each transfer to it then costs an election.
+     * The number of recent transfer attempts. It is kept when this member loses leadership, because the preferred
+     * member might crash each time that it leads. Each transfer to that member would then cost an election.
      */
     private int attempts;
     private long attemptedNs;
@@ -121,8 +121,8 @@ final class Preference extends ReplicaPart
     }
 
     /**
-     * Returns the preferred successor, if any. A peer may be ignored because an operator chose this leader. All peers
-     * with the same or a worse priority than that peer are then ignored too.
+     * Returns the preferred successor, if any. If a peer is ignored because an operator chose this leader, all peers
+     * with the same or a worse priority than that peer are skipped too.
      */
     private int best()
     {

@@ -118,8 +118,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Sets whether the application could serve clients if this member led; initially true. While it is false, this
-     * member's better priority does not make a leader hand over to it. Elections and other transfers are not affected.
+     * Sets whether the application could serve clients if this member led; initially true. While it is false, a leader
+     * does not hand over to this member merely because this member has a better priority. Elections and other transfers
+     * are not affected.
      */
     public void applicationReady(final boolean isReady)
     {
@@ -197,9 +198,9 @@ public final class Replica extends ReplicaPart
     }
 
     /**
-     * Opens a session and returns its id, or a {@link Proposal} code. The session is open once
-     * {@link #decidedThrough()} reaches the id while this member still leads at the same ballot. The owner is as in
-     * {@link SessionTable#ownerOf}. Members of the first releases support only 0, which means no owner.
+     * Opens a session and returns its id, or a {@link Proposal} code. The session is open once {@link
+     * #decidedThrough()} reaches the id while this member still leads at the same ballot. The owner is as in {@link
+     * SessionTable#ownerOf}. Releases before 0.0.3 support only 0, which means no owner.
      */
     public long openSession(final long owner)
     {

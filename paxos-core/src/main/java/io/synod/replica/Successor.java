@@ -11,8 +11,8 @@ import io.synod.protocol.MemberSet;
 final class Successor extends ReplicaPart
 {
     /**
-     * The maximum number of times that the retry delay doubles. The delay starts short, because the first attempt may
-     * only have been slow.
+     * The maximum number of times that the retry delay doubles. The delay starts short, because the first transfer may
+     * have timed out although nothing was wrong with the peer.
      */
     private static final int MAX_BACKOFF = 6;
     private static final int LAST_CHOICE = 1 << 20;

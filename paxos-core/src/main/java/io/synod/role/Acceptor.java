@@ -180,9 +180,9 @@ public final class Acceptor implements RecordHandler
 
     /**
      * Stores a decided entry from a peer, for the slot after this member's last decided one. The entry replaces any
-     * value accepted at an older ballot, and raises the promise to its ballot, so that no older leader can undo the
-     * decision. If this member already has the value at a lower ballot, it stores the entry again, so that a peer that
-     * later fetches it from here also promises the higher ballot.
+     * value accepted at an older ballot. The promise is raised to the entry's ballot, so that no older leader can undo
+     * the decision. The entry is stored even if this member already has the value at a lower ballot. A peer that later
+     * fetches the entry from this member then promises the higher ballot too.
      */
     public long takeDecided(final Entry entry)
     {
@@ -291,8 +291,8 @@ public final class Acceptor implements RecordHandler
     /**
      * Returns the last slot that this member may acknowledge at its chain's ballot, or {@link Slot#NONE}. It is always
      * before the first damaged entry. Fetched slots are included only while no higher ballot is promised, because the
-     * chain's leader then has the same values. Otherwise a fetched entry might have been decided at a higher ballot,
-     * and be unknown to that leader.
+     * chain's leader then has the same values. Once a higher ballot is promised, a fetched entry might have been
+     * decided at that ballot, and be unknown to the chain's leader.
      */
     public long acknowledgedThrough()
     {

@@ -211,9 +211,10 @@ public final class Campaign
 
     /**
      * Whether the next recovered slot is known to be decided, and must be stored as decided. A leader proposes nothing
-     * after a membership entry until that entry is decided. So if other entries follow one, all slots through it are
-     * decided. The new membership decides the later entries, so this campaign's promises are not conclusive for them.
-     * The campaign therefore ends once the membership entry is stored, and the next one runs in the new membership.
+     * after a membership entry until that entry is decided. So if other entries follow a membership entry, all slots
+     * through that entry are decided. The new membership decides the later entries, so this campaign's promises are not
+     * conclusive for them. The campaign therefore ends once the membership entry is stored, and the next one runs in
+     * the new membership.
      */
     public boolean isNextCertain()
     {

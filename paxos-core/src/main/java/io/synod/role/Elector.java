@@ -107,8 +107,8 @@ public final class Elector
 
     /**
      * Delays this member's campaign, so that another candidate can finish. {@code candidates} is the {@link MemberSet}
-     * of members that may be that candidate. This member does not campaign for a leader timeout plus a round trip,
-     * because the candidate's next message cannot arrive sooner than that round trip.
+     * of members that may be that candidate. The delay is a leader timeout plus a round trip. The round trip is added
+     * because the candidate's next message cannot arrive sooner.
      */
     public void deferToCandidate(final long nowNs, final long candidates)
     {
@@ -165,8 +165,8 @@ public final class Elector
     /**
      * Whether this member has deferred to a candidate within the last half leader timeout. Its heartbeats then report
      * that it has not lost its leader. Otherwise, two candidates that cannot reach each other would keep deposing each
-     * other through a voter that reaches both. The period is only half of this member's own deferral, so that others
-     * soon replace a candidate that dies.
+     * other through a voter that reaches both. This report ends half a leader timeout before the deferral does, so that
+     * other members soon replace a candidate that dies.
      */
     public boolean hasJustDeferred(final long nowNs)
     {
@@ -191,8 +191,8 @@ public final class Elector
 
     /**
      * Returns the voters that count toward this member's quorum connectivity: those with good links to it. Voters with
-     * full journals do not count if too few others remain and a peer hears a phase-2 quorum of voters that have space.
-     * That peer is then better placed to lead.
+     * full journals are left out in one case: this member reaches no phase-2 quorum of voters that have space, but a
+     * peer hears such a quorum. That peer is then better placed to lead.
      */
     private long useful(final long nowNs)
     {

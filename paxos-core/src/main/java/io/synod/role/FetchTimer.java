@@ -84,7 +84,7 @@ public final class FetchTimer
         }
     }
 
-    /** Called when the next entry has arrived but was not stored, so there is no point in waiting for its delivery. */
+    /** Called when the next entry has arrived but was not stored. The timeout then allows no time for delivery. */
     public void onDropped()
     {
         isDropped = times.isMeasured(peer);

@@ -24,7 +24,10 @@ public final class FillSource
     private final int maxSlots;
     private final long[] nextSlots = new long[Ballot.MAX_MEMBER_ID + 1];
     private final long[] slotLimits = new long[Ballot.MAX_MEMBER_ID + 1];
-    /** For each peer, the length of the longest entry sent since its last fetch. Short entries count as 1. */
+    /**
+     * For each peer, the length of the longest entry sent since its last fetch. An entry of up to {@link
+     * LinkTimes#SHORT_LENGTH} bytes counts as 1 byte.
+     */
     private final int[] sentLengths = new int[Ballot.MAX_MEMBER_ID + 1];
     private final Entry scratch = new Entry();
     private long waiting;

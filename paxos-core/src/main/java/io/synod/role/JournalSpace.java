@@ -6,8 +6,8 @@ import io.synod.port.Journal;
 
 /**
  * Tracks whether this member's journal has space for commands. The journal's next segment file may merely be late, so
- * the journal counts as full only after space has been lacking for a while. Space returns a whole segment at a time, so
- * the state does not flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
+ * the journal counts as full only after space has been lacking for {@link #LATE_NS}. Space becomes available a whole
+ * segment at a time, so the state does not flap on a nearly full disk. Times are nanoseconds on one monotonic clock.
  */
 @Internal
 public final class JournalSpace

@@ -8,7 +8,8 @@ import io.synod.protocol.MemberSet;
 
 /**
  * Estimates the round trip to each peer, and derives timeouts from it ({@code docs/internals/protocol-timers.md}).
- * Heartbeats carry timestamps and echo them, as TCP segments do (RFC 7323), so no sample is ambiguous.
+ * Heartbeats carry timestamps and echo them, as TCP segments do (RFC 7323), so each echo shows which heartbeat it
+ * answers.
  * <p>
  * The estimate is the smallest sample of the last one or two leader timeouts. Unlike the average of RFC 6298, it
  * recovers from a process pause with the first good sample, so a pause does not slow a later failover. Peers that send
@@ -80,7 +81,7 @@ public final class LinkTimes
         {
             arrivedNs[peer] = nowNs;
             final long sampleNs = nowNs - echoNs[peer];
-            // A sample can be slightly negative on a short link, if the peer's clock runs faster.
+            // A sample can be slightly negative on a low-latency link, if the peer's clock runs faster.
             if (echoNs[peer] != 0 && sampleNs > -timing.leaderTimeoutNs() &&
                 sampleNs / MAX_SAMPLE_TIMEOUTS < timing.leaderTimeoutNs())
             {

@@ -15,10 +15,10 @@ import io.synod.protocol.Verify;
  * more than a window, or returns from an outage, gets the newest slots immediately so that its votes count again. The
  * skipped slots are a <em>hole</em>, which the peer fetches itself ({@link CatchUp}).
  * <p>
- * Silence may only mean that the link is slow. So unless little is in flight, the leader resends nothing until a
- * <em>probe</em> has shown a loss. A probe is a {@code reAccept} message, which has no body and arrives after
- * everything in flight. If the peer lacks that entry, it responds with a {@code gap} message, which names the slot that
- * it needs.
+ * Silence may only mean that the link is slow. So if much data is in flight, the leader resends it only after a
+ * <em>probe</em> has shown a loss. A probe is a {@code reAccept} message for an unacknowledged entry. It has no body,
+ * and arrives after everything in flight. If the peer lacks that entry, it responds with a {@code gap} message, which
+ * names the slot that it needs.
  */
 @Internal
 public final class PeerCursor
@@ -76,7 +76,8 @@ public final class PeerCursor
     private boolean wasDown;
     /**
      * Whether the peer has reported <em>staged</em> slots: recovered ones that it has stored, but cannot acknowledge
-     * until the last of them arrives. If so, its response to a probe of a staged slot indicates no loss.
+     * until the last of them arrives. If so, its response to a probe of a staged slot is a progress report, not a sign
+     * of loss.
      */
     private boolean isReporting;
     /**
@@ -84,7 +85,10 @@ public final class PeerCursor
      * so it must be sent full accepts instead of re-accepts.
      */
     private boolean needsBodies;
-    /** The length of the longest entry sent since the peer was last up to date; 0 if all were short. */
+    /**
+     * The length of the longest entry sent since the peer was last up to date; 0 if none exceeded {@link
+     * LinkTimes#SHORT_LENGTH}.
+     */
     private int sendingLength;
 
     public PeerCursor(
@@ -162,7 +166,7 @@ public final class PeerCursor
             // Rewind at most once per interval, because duplicated messages cause duplicated gaps.
             rewoundNs = nowNs;
             gapCount = 0;
-            // Send one accept until the peer has stored it. Otherwise each gap would resend a whole window.
+            // Keep only one accept in flight until it is stored. Otherwise each gap would resend a whole window.
             nextSlot = wanted;
             isProbing = true;
         }
@@ -207,7 +211,7 @@ public final class PeerCursor
 
     /**
      * Whether a heartbeat must carry {@code decidedThrough} to the peer. The next accept usually carries it, so this is
-     * true only after no accept has been sent for a while.
+     * true only after no accept has been sent for {@code LONE_DECIDED_NS}.
      */
     public boolean isDecidedUnsent(final long decidedThrough, final long nowNs)
     {

@@ -9,8 +9,8 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.PromisePart;
 
 /**
- * Produces the parts of a promise (phase 1b) from the journal, one at a time. The parts need no snapshot of the log,
- * because between two parts it can change only by storing fetched entries, which are decided.
+ * Produces the parts of a promise (phase 1b) from the journal, one at a time. The log need not be frozen meanwhile.
+ * Between two parts, it can change only by gaining fetched entries, and those are already decided.
  */
 @Internal
 public final class PromiseStream

@@ -92,7 +92,7 @@ public final class Proposer
     }
 
     /**
-     * Adds a command to the open batch, opening one if necessary. A duplicate request is only looked up. Returns the
+     * Adds a command to the open batch, opening one if necessary. A duplicate request is not added again. Returns the
      * command's sequence, or a {@link Proposal} code.
      */
     public long offer(

@@ -92,8 +92,8 @@ public final class Pulses
     }
 
     /**
-     * Passes the peer's new revocations (see {@link #revoke}) to the owner. Returns true instead if the heartbeats of
-     * all the peer's logs may be stale.
+     * Passes the peer's new revocations (see {@link #revoke}) to the owner. If the heartbeats of all the peer's logs
+     * may be stale, it passes none, and returns true.
      */
     private boolean checkRenewal(final int from, final Pulse pulse)
     {
@@ -207,7 +207,10 @@ public final class Pulses
         return renewals[peer];
     }
 
-    /** Returns a random positive id, in practice far from all that this node has used, even before a restart. */
+    /**
+     * Returns a random positive number, for a link id or a first serial number. In practice it is far from all numbers
+     * that this node has used, even before a restart.
+     */
     long newId()
     {
         return 1 + ids.below(ID_LIMIT);

@@ -7,10 +7,10 @@ import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 
 /**
- * A lease with which a leader serves reads for a while after a quorum has confirmed it, without asking again. A newly
- * elected leader waits until its predecessor's lease has expired: it proposes and replicates, but decides nothing yet
- * (section 12, in {@code docs/internals/protocol-reads.md}). So no member has to withhold its vote, and no lease state
- * has to survive a restart.
+ * A lease with which a leader serves reads for a limited time after a quorum has confirmed its leadership, without
+ * asking again. A newly elected leader waits until its predecessor's lease has expired: it proposes and replicates, but
+ * decides nothing yet (section 12, in {@code docs/internals/protocol-reads.md}). So no member has to withhold its vote,
+ * and no lease state has to survive a restart.
  */
 @Internal
 public final class ReadLease

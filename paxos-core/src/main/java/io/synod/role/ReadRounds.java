@@ -72,7 +72,8 @@ public final class ReadRounds
         final boolean isCovered = lease.covers(ballot, nowNs);
         if (isCovered)
         {
-            // The lease confirms the reads that began before the previous call, as they are older than `nowNs`.
+            // The lease is valid at `nowNs`. The reads up to round `current` began before the previous call of this
+            // method, and so before `nowNs`. The lease therefore confirms them.
             confirmed = current;
         }
         if (answered < asked)

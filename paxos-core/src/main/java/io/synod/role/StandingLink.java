@@ -35,8 +35,8 @@ final class StandingLink
     {
         if (heartbeat.serial() < peersSerial)
         {
-            // This heartbeat arrived out of order, and has overwritten a newer one. Ask for a new heartbeat, because
-            // the peer may otherwise never resend it.
+            // This heartbeat arrived out of order, and the replica has replaced a newer heartbeat's content with it.
+            // Ask the peer for another, because the peer may otherwise never resend the newer content.
             doubt();
         }
         peersSerial = heartbeat.serial();

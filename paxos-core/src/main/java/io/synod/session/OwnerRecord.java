@@ -12,9 +12,9 @@ import io.synod.protocol.SubscriptionDescriptor;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 /**
- * Records who owns a named subscription, in the log and in snapshots. For compatibility, the record is disguised as a
- * {@link SubscriptionDescriptor} that removes a subscription, and is stored in its name field. The record begins with a
- * blank, which no real name does, so members of earlier releases accept it and remove nothing.
+ * Records who owns a named subscription, in the log and in snapshots. For compatibility, the record is stored in the
+ * name field of a {@link SubscriptionDescriptor} that removes a subscription. The record begins with a blank, which no
+ * real name does, so members of earlier releases accept it and remove nothing.
  * <pre>
  *    0       1                                           17
  *   +-------+-------------------------------------------+- - - - - - - - - - - - - - - -+

@@ -3,7 +3,7 @@ package io.synod.session;
 
 /**
  * A client's request for a session under a producer's name. It always specifies an epoch, so a delayed request cannot
- * fence the producer of a later request.
+ * fence a producer that has since claimed the name at a higher epoch.
  *
  * @param instance a random number that identifies the client object that makes the claim.
  * @param startAfter the number that precedes the producer's first command, if the log does not know the name.

@@ -10,8 +10,8 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * Maps the numbers of a producer's latest commands to their sequences in the log, and keeps the last number. The
- * mapping is stored as runs: ranges of commands with consecutive numbers and consecutive sequences. So an atomic append
- * needs at most one run.
+ * mapping is stored as runs: ranges of commands with consecutive numbers and consecutive sequences. The commands of one
+ * atomic append have consecutive sequences, so they need at most one run.
  */
 public final class RecentSequences
 {

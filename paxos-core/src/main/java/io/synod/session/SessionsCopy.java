@@ -18,9 +18,10 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *    id | last request id | its time | number of sequences | sequences of the last requests, oldest first
  * </pre>
  * <p>
- * The field "number of sequences" also stores the session's 64-bit {@link SessionTable#ownerOf owner}: the field's
- * upper half holds the owner's lower half. If the owner's upper half is not 0, it is stored as an extra sequence before
- * the oldest one, with the sign bit set. Earlier releases treat a negative sequence as one that is no longer retained.
+ * The session's 64-bit {@link SessionTable#ownerOf owner} is stored in two parts. Its low 32 bits are in the high 32
+ * bits of the field "number of sequences". Its high 32 bits, unless they are 0, are stored as an extra sequence before
+ * the oldest one, with the sign bit set. Earlier releases ignore that extra sequence, because they treat a negative
+ * sequence as one that is no longer retained.
  * <p>
  * The {@linkplain ProducerTable#copy producers} follow the sessions, and are copied in one step. Releases before 0.2.0
  * reject a snapshot with producers as malformed, so they cannot silently lose the producers.

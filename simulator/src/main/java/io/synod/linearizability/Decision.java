@@ -25,7 +25,10 @@ final class Decision<S, I, O>
 
     private final SequentialModel<S, I, O> model;
     private final Timeline<I, O> timeline;
-    /** The frontier before each recent event, oldest first. Recording stops once the search drops a configuration. */
+    /**
+     * The possible configurations before each recent event, oldest first. Recording stops once the search drops a
+     * configuration.
+     */
     private final Deque<Frontier<S>> complete = new ArrayDeque<>();
     private int completeLimit;
 

@@ -242,9 +242,9 @@ final class Search<S, I, O>
 
     /**
      * Marks each hidden operation as free. An operation is hidden if it could have happened right before the slot's
-     * operation without changing that operation's resulting state or response. Any subset of the free operations must
-     * be a valid sequence, in the order in which this method finds them. So a hidden operation must lead to the same
-     * state whether or not other hidden operations precede it.
+     * operation without changing that operation's resulting state or response. A configuration stands for every subset
+     * of its free operations, applied in the order in which this method finds them. For all those subsets to be valid,
+     * a hidden operation must lead to the same state whether or not other hidden operations precede it.
      */
     private Configuration<S> freeHidden(final Configuration<S> before, final int slot, final Configuration<S> after)
     {

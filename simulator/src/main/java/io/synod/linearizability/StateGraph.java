@@ -126,8 +126,8 @@ final class StateGraph<S, I, O>
     }
 
     /**
-     * Finds the unanswered operations that change the state {@code after} and that might lead to a different state if
-     * applied to {@code before}. Their slots form a bit set. Returns its 64-bit word at index {@code word}.
+     * Returns word number {@code word} of a bit set of slots. The set has each unanswered operation that changes the
+     * state when applied to {@code after}, and that might lead to a different state when applied to {@code before}.
      */
     long dependentEffects(final StateNode<S> before, final StateNode<S> after, final int word)
     {

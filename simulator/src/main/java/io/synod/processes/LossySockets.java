@@ -38,7 +38,7 @@ import io.synod.transport.aeron.SendEndpoint;
  */
 record LossySockets(CutLinks links, int memberId, MemberAddresses members)
 {
-    /** Clients never send on this stream or on {@link #PEERS_STREAM_ID}. See docs/internals/wire.md. */
+    /** Clients never send on these two streams. See docs/internals/wire.md. */
     private static final int HEARTBEATS_STREAM_ID = 0;
     private static final int PEERS_STREAM_ID = 1;
 

@@ -166,8 +166,8 @@ public final class ProcessCluster implements AutoCloseable
     /**
      * Cuts a member off from all other members until {@link #heal}. Clients still reach it.
      * <p>
-     * If it was the leader, the others soon elect a new one and clients follow. Commands sent to the old leader still
-     * take effect exactly once, but complete a little later. The isolated member may serve {@link
+     * If it was the leader, the others soon elect a new one, and clients switch to the new leader. Commands sent to the
+     * old leader still take effect exactly once, but complete a little later. The isolated member may serve {@link
      * io.synod.Consistency#LOCAL} queries until it notices that it has no leader.
      */
     public void isolate(final int memberId)

@@ -60,8 +60,8 @@ final class CycleSearch
     }
 
     /**
-     * Reports the shortest cycle found that starts with a suspect edge of the given type. {@code closer} returns a
-     * cycle that starts with a given edge, or an empty list.
+     * Reports the shortest cycle found that starts with an edge of the given type from {@code suspects}, the edges that
+     * lie on some cycle. {@code closer} returns a cycle that starts with a given edge, or an empty list.
      */
     private void search(
         final Kind kind, final List<Edge> suspects, final int type, final Function<Edge, List<Edge>> closer)

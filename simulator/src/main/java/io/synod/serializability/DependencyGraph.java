@@ -122,7 +122,7 @@ final class DependencyGraph
                 }
                 else if (edge.isIn(mask) && order[edge.to] == 0)
                 {
-                    // The edge stays pending, so that the node takes the child's low link after the child is done.
+                    // The edge stays pending, so that low[node] is updated from low[child] once the child is done.
                     path[++depth] = edge.to;
                 }
                 else

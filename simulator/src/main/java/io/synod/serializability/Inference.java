@@ -49,7 +49,7 @@ final class Inference
 
     /**
      * Adds edges for the real-time order: a transaction precedes those that start after it ends. The edges lead through
-     * a chain of nodes that stand for the end times, so each transaction needs only three.
+     * a chain of nodes that stand for the end times, so only three edges are needed per transaction.
      */
     void addRealTime()
     {

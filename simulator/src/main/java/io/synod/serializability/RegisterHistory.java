@@ -49,7 +49,7 @@ final class RegisterHistory extends KeyHistory
         }
     }
 
-    /** Reports a transaction that reads two versions of this key. It has both seen and missed the later write. */
+    /** Reports a transaction that reads two versions of this key. One read saw the later write, and one missed it. */
     private void checkRepeated(final int reader, final Version found)
     {
         final Version first = firstReads.computeIfAbsent(reader, absent -> found);

@@ -31,7 +31,7 @@ import java.util.List;
  */
 public final class Serializability
 {
-    /** Limits the search for a serial order to less than a second. Each transaction raises the limit a little. */
+    /** The base limit on the search for a serial order, which allows less than a second. Longer histories get more. */
     private static final long SEARCH_STEPS = 250_000;
     private static final long SEARCH_STEPS_PER_TRANSACTION = 50;
     private static final int WITHOUT_REAL_TIME =

@@ -7,7 +7,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The buffer in which a state machine receives a command or query. To expose a state machine that ignores the offset,
  * the payload is preceded by a prefix of the same length. From call to call, the prefix alternates between a copy of
- * the payload and its bitwise complement. The buffer is emptied after each call.
+ * the payload and the payload's bitwise complement. A machine that reads the prefix therefore behaves inconsistently.
+ * The buffer is emptied after each call.
  */
 final class CallBuffer
 {

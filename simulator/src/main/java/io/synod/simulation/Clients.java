@@ -25,8 +25,8 @@ final class Clients
         private final Consistency consistency;
         /**
          * For a command, the highest sequence known to any client when the command was sent. For a query, the highest
-         * sequence that any member knew to be decided when the query was sent. Clients may not know that sequence yet,
-         * so this stricter bound finds bugs sooner.
+         * sequence that any member knew to be decided when the query was sent. That bound is stricter than necessary,
+         * because clients may not know the sequence yet, and so it finds bugs sooner.
          */
         private long knownBefore;
         private long sequence;

@@ -66,7 +66,7 @@ public interface LogsHost
      * Crashes the leader of a log, and leaves the log without one for some time.
      *
      * @param log      the log's name.
-     * @param duration short for a failover, long for a lost quorum.
+     * @param duration how long the log has no leader: a brief time simulates a failover, and a long time a lost quorum.
      */
     void stopLeader(String log, Duration duration);
 

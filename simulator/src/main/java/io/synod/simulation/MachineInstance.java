@@ -64,8 +64,8 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
     }
 
     /**
-     * Calls {@code isShort} and discards the result. The reference instances skip this call, so any side effect of it
-     * makes a member differ from them.
+     * Calls {@code isShort} and discards the result. The instances of the {@link Reference} skip this call. If it has a
+     * side effect, a member therefore differs from them, and the run fails.
      */
     private void askWhetherShort(final Event event)
     {
@@ -75,7 +75,7 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
         }
         catch (final RuntimeException ex)
         {
-            // An exception means that the command is not short.
+            // Ignore it: a real member treats an exception from isShort as the result false.
         }
     }
 

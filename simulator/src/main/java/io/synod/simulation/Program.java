@@ -35,7 +35,7 @@ public interface Program
      * @param host provides the {@link OrderedLog}, an executor, a clock and randomness.
      * @return a future that completes when the program has finished, which terminates its process. The run fails if the
      *         future fails, or if any task or callback throws an {@link AssertionError}.
-     * @throws Exception also fails the run.
+     * @throws Exception if the program cannot start. The run then fails.
      */
     CompletableFuture<?> start(ProgramHost host) throws Exception;
 }
