@@ -46,8 +46,9 @@ public interface AckHandler
      * <p>
      * A result is lost if the session closed first, if the leader runs no state machine, or if the members no longer
      * retain the result. Members retain the last 16 MiB of results per session. This limit matters only if more than 16
-     * MiB are in flight when the leader changes or the connection breaks. An appender keeps fewer commands in flight
-     * when results are long, so it exceeds the limit only if its results suddenly become much longer.
+     * MiB of results are in flight when the leader changes or the connection breaks. An appender avoids that by sending
+     * fewer commands at a time when results are large. So the limit is exceeded only if results suddenly become much
+     * larger.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      */
@@ -61,7 +62,7 @@ public interface AckHandler
      * <p>
      * An appender from {@link OrderedLog#newSubmitter} gets one result per command, which is empty if the state machine
      * did not reply. After a leader change, results may arrive out of order. Other appenders may miss results after a
-     * leader change, or after so long a pause in polling that the member dropped the connection.
+     * leader change, or if the member drops the connection because they are not polled for a long time.
      *
      * @param requestId the id that {@link Appender#offer} returned.
      * @param sequence  the command's sequence.

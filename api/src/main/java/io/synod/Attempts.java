@@ -150,7 +150,7 @@ public final class Attempts
         }
     }
 
-    /** Stops the reader at a record that cannot be read, because there is nothing to retry or to send. */
+    /** Stops the reader at a record that it cannot fetch. There is nothing to retry or send as a dead letter. */
     public void onUnreadable(final long sequence, final Throwable thrown)
     {
         attempts = 1;

@@ -67,9 +67,9 @@ public final class ErrorPolicy
     }
 
     /**
-     * Returns the policy that stores the record elsewhere, and then continues with the next one. The listener's
-     * position passes the record only after the target has acknowledged it, so a crash may store it twice, but never
-     * loses it. The listener waits while the target is unavailable, and stops if the target rejects the record.
+     * Returns the policy that stores the record elsewhere, and then continues with the next one. The listener moves
+     * past the record only after the target has acknowledged it. So after a crash the record may be stored twice, but
+     * it is never lost. The listener waits while the target is unavailable, and stops if the target rejects the record.
      *
      * @param target usually an open {@code Topic}.
      */
@@ -127,10 +127,10 @@ public final class ErrorPolicy
     }
 
     /**
-     * Stops only the affected partition, instead of the whole listener. This also applies if a dead letter is rejected,
-     * if retention has deleted unread records, or if a stored offset is not valid for its partition. The stopped
-     * partition stays assigned to its consumer. It continues when it is resumed or moves to another consumer. This
-     * setting has no effect on the listener of a log.
+     * Stops only the affected partition, instead of the whole listener. Besides a failed record, this covers a rejected
+     * dead letter, unread records that retention has deleted, and a stored offset that is not valid for its partition.
+     * The stopped partition stays assigned to its consumer. It continues when it is resumed or moves to another
+     * consumer. This setting has no effect on the listener of a log.
      */
     public ErrorPolicy confinedToPartition()
     {

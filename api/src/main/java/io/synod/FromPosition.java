@@ -13,10 +13,10 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * A subscription that first validates a {@link LogPosition}. If the position has a time, the subscription rereads the
- * command before the position (the <i>anchor</i>) and compares the two times. The same underlying subscription then
- * delivers the commands, so no restore can happen between the check and the delivery. Until a command arrives, this
- * class also checks that the position is not beyond the end of the log.
+ * A subscription that first validates a {@link LogPosition}. A position may hold the timestamp of the command before it
+ * (the <i>anchor</i>). In that case the subscription rereads the anchor, and checks that its timestamp is still the
+ * same. The same underlying subscription then delivers the commands, so no restore can happen between the check and the
+ * delivery. Until a command arrives, this class also checks that the position is not beyond the end of the log.
  *
  * @hidden
  */
@@ -152,8 +152,8 @@ public final class FromPosition extends DelegatingSubscription
     }
 
     /**
-     * Handles a truncation by subscribing again just after the anchor. If retention has deleted later commands too, the
-     * next poll fails. A truncation also proves that the position is not beyond the end of the log.
+     * If retention has deleted the anchor, subscribes again just after it. If retention has deleted later commands too,
+     * the next poll fails. Such a truncation also proves that the position is not beyond the end of the log.
      */
     private void skipAnchor(final LogTruncatedException truncation)
     {
@@ -170,7 +170,7 @@ public final class FromPosition extends DelegatingSubscription
     {
         if (needsAnchor && commands.nextSequence() >= position.nextSequence())
         {
-            // This filtered view of the log has skipped the anchor, so the position cannot come from its readers.
+            // The log is a filtered view that hides the anchor, so no reader of this view can have saved the position.
             failure = PositionException.afterOtherCommand(position, position.timeNs());
             throw failure;
         }

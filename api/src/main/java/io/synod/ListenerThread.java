@@ -25,7 +25,7 @@ final class ListenerThread implements Listener, ListenerLoop.Task
 {
     private static final long RECHECK_NS = 50_000_000L;
     private static final Duration WAIT = Duration.ofMillis(500);
-    /** How long to wait for a dead letter in flight. Closing waits too, so that a restart does not send it again. */
+    /** How long to wait for a dead letter in flight. A closing listener also waits, so a restart need not resend it. */
     private static final long DEAD_LETTER_MS = 1000;
 
     private final CommandHandler handler;

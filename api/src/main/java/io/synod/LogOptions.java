@@ -163,7 +163,7 @@ public final class LogOptions
     /**
      * Deletes the oldest commands when the log exceeds this size, even if another option would retain them.
      *
-     * @param bytes 16 MiB or more, because a log is deleted in files of several MiB.
+     * @param bytes 16 MiB or more, because commands are deleted in whole files of several MiB.
      */
     public LogOptions withRetentionMaxBytes(final long bytes)
     {
@@ -194,8 +194,8 @@ public final class LogOptions
     }
 
     /**
-     * Makes a member the log's leader whenever that member is running, regardless of its priority. The member gets a
-     * replica if it has none. The option has no effect unless the member is a voter in the cluster.
+     * Makes a member the log's leader whenever that member is running, regardless of the members' leader priorities.
+     * The member gets a replica if it has none. The option has no effect unless the member is a voter in the cluster.
      *
      * @param memberId from 0 to 63.
      */

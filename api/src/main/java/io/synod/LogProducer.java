@@ -53,7 +53,7 @@ public interface LogProducer extends AutoCloseable
 
     /**
      * Returns the last number that is known to be in the log; 0 if there is none. Right after the producer is opened,
-     * the value is exact: no later command of an earlier producer is in the log, or ever will be.
+     * the value is exact: no earlier producer with this name has stored a higher number, or ever will.
      */
     long lastNumber();
 
@@ -87,7 +87,7 @@ public interface LogProducer extends AutoCloseable
 
     /**
      * Releases the producer's connection, without waiting. Unacknowledged appends fail, and may or may not be in the
-     * log. The log remembers the name until it expires.
+     * log. The log keeps the name's last number until the name expires.
      */
     @Override
     void close();

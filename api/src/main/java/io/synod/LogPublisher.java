@@ -23,8 +23,8 @@ record LogPublisher<T>(OrderedLog log, Start start, Codec<T> codec) implements F
 {
     private static final int MAX_LIMIT = 256;
     /**
-     * The timeout of a poll. Cancelling must not block, so it cannot close the subscription; the subscriber's thread
-     * notices the cancellation within this time.
+     * The timeout of a poll, and so the longest time until the subscriber's thread notices a cancellation. Cancelling
+     * cannot end the poll by closing the log's subscription, because that would block.
      */
     private static final Duration WAIT = Duration.ofMillis(200);
 

@@ -22,9 +22,9 @@ public interface MachineKind
 
     /**
      * Wraps the handler of a subscription to a log of this kind. Override it if the log stores commands in a different
-     * form from the one in which they were sent. Clients and nodes find the kind through {@link
-     * java.util.ServiceLoader}, so this has no effect for a kind that is only registered with a builder. The result of
-     * {@link Subscription#poll} also counts commands that the returned handler leaves out.
+     * form from the one in which they were sent. This method is used only if the kind is a {@link
+     * java.util.ServiceLoader} provider, not if it is only registered with {@code NodeBuilder.machineKind}. The result
+     * of {@link Subscription#poll} also counts commands that the wrapper does not pass on.
      *
      * @param log     the log that is subscribed to.
      * @param handler the application's handler.

@@ -33,7 +33,8 @@ public interface NamedLogs
 
     /**
      * Returns a named log. The first call for a name waits up to 30 seconds for the cluster to look it up, and later
-     * calls return the same object. The log is closed with its client or node; its {@code close} method does nothing.
+     * calls return the same object. The log is closed with its client or node; the log's own {@code close} does
+     * nothing.
      * <p>
      * When the log is dropped, its futures, appenders and subscriptions fail with
      * {@link io.synod.failure.Reason#NO_SUCH_LOG}. Call this method again to use a new log with the same name.
@@ -112,9 +113,9 @@ public interface NamedLogs
     /**
      * Recovers a log that has lost its majority, using the data of one surviving replica. <b>Acknowledged commands that
      * this replica lacks are lost, and their sequences are used again.</b> The log keeps its id, and gets new replicas
-     * on running members. As after a restore, open handles fail with {@link io.synod.failure.Reason#CLUSTER_REPLACED},
-     * and state machines get {@link ReplicatedStateMachine#onRestored}. It is safe to repeat this call after any
-     * failure.
+     * on running members. As after a restore, open appenders, subscriptions and other handles fail with {@link
+     * io.synod.failure.Reason#CLUSTER_REPLACED}, and state machines get {@link ReplicatedStateMachine#onRestored}. It
+     * is safe to repeat this call after any failure.
      *
      * @param name     the log's name.
      * @param survivor the member whose replica continues, usually the {@linkplain LogSurvivors#best best} one.

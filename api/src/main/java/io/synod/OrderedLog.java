@@ -164,14 +164,14 @@ public interface OrderedLog extends AutoCloseable
 
     /**
      * Like {@link #subscribe(String, CommandHandler)}, but a new name starts at {@code start}. If the name has a saved
-     * position, the subscription resumes there. If the saved position is 1 and command 1 has been truncated, the
-     * outcome depends on {@code start}: {@link Start#now} and {@link Start#sequence} report the gap, and the others
-     * read from the oldest retained command.
+     * position, the subscription resumes there. The exception is a saved position of 1 (nothing read yet) if command 1
+     * has been truncated. With {@link Start#now} or {@link Start#sequence}, a poll then reports the gap. With any other
+     * start, reading begins at the oldest retained command.
      * <p>
      * Unless the start is {@link Start#beginning}, this method blocks while it looks up the name and saves its first
      * position, for at most 30 seconds. That requires a leader of release 0.1.0 or later. A position beyond the end of
-     * the log cannot be saved. For a future time, the current end of the log is saved instead. For a future sequence,
-     * nothing is saved until the log reaches that sequence.
+     * the log cannot be saved. So if the start is a future time, the current end of the log is saved instead. If it is
+     * a future sequence, nothing is saved until the log reaches that sequence.
      *
      * @param name    1 to 64 printable ASCII characters, without spaces.
      * @param start   where to start if the name is new.
@@ -409,9 +409,9 @@ public interface OrderedLog extends AutoCloseable
      *
      * @param command the command. Do not change it before the future is done.
      * @return the bytes that the state machine passed to {@link ReplicatedStateMachine.Reply#reply}; empty if it did
-     *         not reply. The future fails as for {@link #append}. It also fails with {@link UnknownOutcomeException} if
-     *         the command is in the log but its result was lost, because the session closed or because too many long
-     *         results were in flight during a leader change.
+     *     not reply. The future fails as for {@link #append}. It also fails with {@link UnknownOutcomeException} if the
+     *     command is in the log but its result was lost, because the session closed or because too many large results
+     *     were in flight during a leader change.
      * @throws InterruptedException if this thread is interrupted while it waits for capacity.
      */
     default CompletableFuture<byte[]> submit(final byte[] command) throws InterruptedException

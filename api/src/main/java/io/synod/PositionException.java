@@ -42,8 +42,8 @@ public final class PositionException extends SynodException
     }
 
     /**
-     * Returns the exception for a log that has a different command before the position. Commands that replace lost ones
-     * have later times, so an earlier time means that the log has an unrelated history.
+     * Returns the exception for a log that has a different command before the position. After a restore, that command
+     * would be newer than the position's time. If it is older, the log has an unrelated history.
      */
     static PositionException afterOtherCommand(final LogPosition position, final long actualTimeNs)
     {
@@ -78,8 +78,9 @@ public final class PositionException extends SynodException
      * with a later time than the last one that the reader consumed. If the position is from another log or has no time,
      * it is the oldest retained command.
      * <p>
-     * This assumes that the backup is from the history that the reader followed. If the reader had continued in a log
-     * that was restored from an older backup, the histories differ: start at the beginning instead.
+     * This assumes that the backup is from the history that the reader followed. With two restores, that may be false:
+     * the reader may have continued after the restore of an older backup, before a newer backup of the original history
+     * was restored. In that case, start at the beginning instead.
      */
     public Start resumeAt()
     {

@@ -19,7 +19,7 @@ import org.agrona.DirectBuffer;
  * exception stops the member with a {@link StateMachineFault}. All members apply the same command, so they all stop,
  * and stop again at every restart.
  * <p>
- * <b>Threads.</b> One thread makes all calls, except that a second one may apply {@linkplain #isShort short commands}.
+ * <b>Threads.</b> One thread makes all calls, except that a second one may apply {@linkplain #isShort quick commands}.
  * The two threads never run concurrently. Only the methods of a {@link Snapshot} run in parallel with them.
  * <p>
  * <b>Snapshots.</b> Implement {@link #snapshot} and {@link #restore}, or every restart replays the entire log.
@@ -48,10 +48,10 @@ public interface ReplicatedStateMachine
 
     /**
      * Returns whether {@link #onCommand} and {@link #digest} take only a few microseconds for this command, in any
-     * state, and produce a short result. A lightly loaded member applies such commands directly on its replica thread,
-     * which runs the consensus protocol. That saves a thread handoff. If a short command blocks or runs long, the
-     * member stops sending heartbeats, and its peers may elect a new leader. In a named log, an application's commands
-     * never run on the replica thread, because all logs share that thread.
+     * state, and produce a small result. A lightly loaded member applies such commands directly on its replica thread,
+     * which runs the consensus protocol. That saves a thread handoff. If such a command blocks or is slow after all,
+     * the member stops sending heartbeats, and its peers may elect a new leader. In a named log, an application's
+     * commands never run on the replica thread, because all logs share that thread.
      * <p>
      * This method also runs on the replica thread, possibly before earlier commands are applied, and must have no side
      * effects. If it throws, the command is not short.

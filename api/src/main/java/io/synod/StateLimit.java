@@ -50,7 +50,8 @@ public interface StateLimit
 
     /**
      * Reports the heap usage of the other state machines that are combined with this one on the same log. Their usage
-     * reduces the heap available to this one. It is called frequently, if all of them know their {@link #heapBytes}.
+     * reduces the heap available to this one. It is called frequently, but only if all the combined machines know their
+     * {@link #heapBytes}.
      *
      * @param bytes their current total.
      */

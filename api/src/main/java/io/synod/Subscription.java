@@ -25,8 +25,8 @@ public interface Subscription extends AutoCloseable
      * @throws LogTruncatedException if the next command is no longer in the log. Every later call throws it too, so
      *         nothing is skipped silently.
      * @throws IllegalStateException if the cluster was replaced by a new one, for example by a restore from a backup,
-     *         so that commands could be missed; subscribe again. Also if the subscription's name belongs to another
-     *         client.
+     *     so that commands could be missed; subscribe again. It is also thrown if the subscription's name belongs to
+     *     another client.
      */
     int poll(int limit);
 

@@ -101,7 +101,7 @@ public final class ListenerLoop
             {
                 final long startNs = System.nanoTime();
                 final int delivered = task.poll(limit);
-                // Keep polls short if the handler is slow: positions are saved and partitions move only between polls.
+                // Give a slow handler fewer records: positions are saved and partitions move only between polls.
                 if (System.nanoTime() - startNs > SLOW_POLL_NS)
                 {
                     limit = 1;

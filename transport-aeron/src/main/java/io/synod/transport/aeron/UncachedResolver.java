@@ -14,8 +14,8 @@ import java.util.concurrent.ThreadLocalRandom;
 final class UncachedResolver implements HostNames.Resolver
 {
     /**
-     * Only this many letters are randomized, which gives about a thousand spellings. This bounds the JVM's cache if the
-     * application has made its entries permanent.
+     * Only this many letters are randomized, which gives about a thousand spellings. This bounds the size of the JVM's
+     * cache if the application has configured it never to expire.
      */
     private static final int SPELLED_LETTERS = 10;
 

@@ -10,9 +10,9 @@ import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 
 /**
- * Frees the memory of a new media driver's unused counters. Aeron writes zeros to all of {@code cnc.dat}, of which the
- * counters take 20 MiB, and a member with a few clients needs a hundredth of that. Java cannot deallocate part of a
- * file, so the file is truncated and extended again; its mapping stays valid.
+ * Frees the memory of a new media driver's unused counters. Aeron fills {@code cnc.dat} with zeros, so the whole file
+ * takes memory. The counters take 20 MiB of it, but a member with a few clients uses only a hundredth of them. Java
+ * cannot deallocate part of a file, so the file is truncated and extended again; its mapping stays valid.
  */
 final class UnusedCounters
 {

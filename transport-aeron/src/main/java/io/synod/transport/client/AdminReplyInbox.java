@@ -61,8 +61,8 @@ public interface AdminReplyInbox
     }
 
     /**
-     * Called with the result of a membership change. Members of older releases respond before the change is decided,
-     * and send nothing when it is decided.
+     * Called with the result of a membership change. {@code isDecided} is false for members of older releases, which
+     * respond before the change is decided and send nothing afterwards.
      */
     default void onMemberChanged(
         final int memberId, final long nonce, final long result, final boolean isDecided)

@@ -5,7 +5,7 @@ import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
 
-/** One part of a state machine's long result for a command or a query. Mutable and reusable. */
+/** One part of a state machine's result that is too large for a single frame. Mutable and reusable. */
 @Internal
 public final class AnswerPart
 {

@@ -27,8 +27,8 @@ final class AppendReader
 
     /**
      * The greatest number of connections in {@link #retainedRequests}, which may include closed connections. If there
-     * are more, the map is cleared, and commands may be passed to the inbox twice. That is safe, because the log
-     * refuses duplicates.
+     * are more, the map is cleared, so some commands might reach the inbox twice. That is safe, because the log refuses
+     * duplicates.
      */
     private static final int MAX_RETAINED = 1024;
 

@@ -11,8 +11,8 @@ import io.synod.annotation.Internal;
 public interface BackupOutbox
 {
     /**
-     * Sends the next bytes of a backup, possibly none, with their position in the file. The refusal is 0, or one of
-     * {@link Refusals} if no more bytes will be sent.
+     * Sends the next bytes of a backup, possibly none, with their position in the file. {@code refusal} is normally 0.
+     * If no more bytes will be sent, it is the reason, from {@link Refusals}.
      */
     boolean sendBackupPart(long backupId, long position, int refusal, DirectBuffer buffer, int offset, int length);
 }

@@ -25,7 +25,7 @@ public final class MachineReplies
     /** In a result: the state machine threw an exception. */
     public static final long FAILED = -2;
 
-    /** In a result: a long result was dropped because too many were queued for this client. The client may retry. */
+    /** In a result: it was dropped because too many large results were queued for this client, which may retry. */
     public static final long AGAIN = -3;
 
     private MachineReplies()

@@ -6,7 +6,7 @@ public enum MemberChange
 {
     /** Admits the node that is asking to join with this id, as a learner. It replaces any member that has the id. */
     ADMIT,
-    /** Makes a learner that has caught up a voter. */
+    /** Promotes a learner to a voter. The learner must have caught up. */
     PROMOTE,
     /** Makes a voter a learner. */
     DEMOTE,

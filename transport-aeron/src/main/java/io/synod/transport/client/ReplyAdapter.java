@@ -37,8 +37,8 @@ import io.synod.transport.FrameLayout;
 
 /**
  * Decodes members' responses and passes them to the client. Each frame is validated completely first. A valid frame
- * causes exactly one call, and an invalid frame is counted and dropped. No frame contents can cause an exception, and
- * frames on the command path allocate nothing. Not thread-safe.
+ * causes exactly one call, and an invalid frame is counted and dropped. Whatever a frame contains, decoding it never
+ * throws. Decoding the responses to commands does not allocate. Not thread-safe.
  */
 @Internal
 public final class ReplyAdapter extends CountedFrames

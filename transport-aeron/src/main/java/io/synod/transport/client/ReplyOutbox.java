@@ -21,10 +21,10 @@ public interface ReplyOutbox
     boolean sendSessionOpened(long nonce, long result);
 
     /**
-     * Responds to a request to open a producer (a named series of sessions). On success, {@code result} is the session
-     * id and {@code state} is the state in which the session starts. Otherwise {@code result} is a {@code Proposal}
-     * code and {@code state} is null. {@code epoch} is the producer's current epoch if the request was granted or
-     * refused as stale, and otherwise 0.
+     * Responds to a request to open a producer (a named writer that outlives its sessions). On success, {@code result}
+     * is the session id and {@code state} is the state in which the session starts. Otherwise {@code result} is a
+     * {@code Proposal} code and {@code state} is null. {@code epoch} is the producer's current epoch if the request was
+     * granted or refused as stale, and otherwise 0.
      */
     boolean sendProducerOpened(long nonce, long result, long epoch, ProducerState state);
 
@@ -71,15 +71,18 @@ public interface ReplyOutbox
      */
     boolean sendMachineAnswer(long nonce, long result, DirectBuffer buffer, int offset, int length);
 
-    /** The longest result, in bytes, that is sent whole. It is also the least length of any part but the last. */
+    /**
+     * The longest result, in bytes, that is sent whole. A longer result is split into parts of at least this length,
+     * except for the last part.
+     */
     int maxWholeReply();
 
     /** Sends a part of a long result. The client needs schema version {@link MachineReplies#PARTS_SINCE_VERSION}. */
     boolean sendAnswerPart(AnswerPart part);
 
     /**
-     * Reports that the results up to a request have been discarded. Those that the client has not received are lost.
-     * The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
+     * Reports that the member has discarded the results up to a request. Any of these that the client has not yet
+     * received are lost. The client must support schema version {@link MachineReplies#PARTS_SINCE_VERSION}.
      */
     boolean sendAnswersLost(long sessionId, long throughRequest);
 

@@ -9,8 +9,8 @@ import io.synod.transport.FrameError;
 
 /**
  * Decodes clients' requests and passes them to the member. Each frame is validated completely first. A valid frame
- * causes one call, or one call for each command, and an invalid frame is counted and dropped. No frame contents can
- * cause an exception, and frames on the command path allocate nothing. Not thread-safe.
+ * causes one call, or one call for each command, and an invalid frame is counted and dropped. Whatever a frame
+ * contains, decoding it never throws. Decoding commands does not allocate. Not thread-safe.
  */
 @Internal
 public final class RequestAdapter extends CountedFrames

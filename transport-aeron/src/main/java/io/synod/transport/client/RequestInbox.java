@@ -31,7 +31,7 @@ public interface RequestInbox
      */
     long BACKUP_CONFIRMATION = 1L << 49;
 
-    /** Called when a client connects. The client supports this schema version, and must not be sent newer messages. */
+    /** Called when a client connects. It supports the schema {@code version}, and must not be sent newer messages. */
     void onConnect(
         long connectionId, int repliesStreamId, int commandsStreamId, String responseChannel, int version);
 

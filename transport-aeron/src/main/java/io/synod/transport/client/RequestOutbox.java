@@ -66,8 +66,8 @@ public interface RequestOutbox
     boolean sendAskStatus(long nonce);
 
     /**
-     * Asks the member to take a snapshot. Each request is answered immediately, so poll with the same nonce until the
-     * snapshot is written.
+     * Asks the member to take a snapshot. The member answers immediately with its progress, so repeat the request with
+     * the same nonce until the snapshot is written.
      */
     boolean sendTakeSnapshot(long nonce);
 

@@ -17,6 +17,6 @@ public record StartFound(long sequence, long savedSequence)
     /** In place of a time in the request: asks the leader for the end of the log. */
     public static final long END_OF_LOG = -1;
 
-    /** Means that the search is not finished. The member sends this at once for each request. */
+    /** Means that the search is not finished. The member first answers each request with this, without delay. */
     public static final StartFound PENDING = new StartFound(0, 0);
 }

@@ -7,7 +7,7 @@ import java.util.List;
  * Logs that would lose their majority if one zone failed, all for the same cause.
  *
  * @param cause    why their voters are not spread better.
- * @param logs     the number of such logs, including the main log and the catalog.
+ * @param logs     the number of such logs. The main log and the catalog count too, if they are at risk.
  * @param zone     a zone whose loss would cost the first of these logs its majority.
  * @param examples the names of some of these logs.
  */

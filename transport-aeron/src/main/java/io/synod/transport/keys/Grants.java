@@ -22,7 +22,7 @@ public record Grants(List<Grant> list)
     public static final int MAX_COUNT = 32;
 
     /**
-     * The maximum length of all grants, including the blanks between them. An encrypted probe datagram carries the
+     * The maximum length of all grants, including the spaces between them. An encrypted probe datagram carries the
      * grants, and must fit into an Ethernet frame.
      */
     public static final int MAX_LENGTH = 750;
@@ -145,8 +145,9 @@ public record Grants(List<Grant> list)
     }
 
     /**
-     * Returns the key prefixes that confine the client in a topic's group store, such as {@code "billing/ shipping/"}.
-     * The slash keeps the prefix for {@code billing} from also matching the group {@code billing2}.
+     * Returns the key prefixes that the client may use in the store of a topic's consumer groups, such as {@code
+     * "billing/ shipping/"}. The slash keeps the prefix for {@code billing} from also matching the group {@code
+     * billing2}.
      */
     public String groupPrefixesIn(final String log)
     {
@@ -181,7 +182,7 @@ public record Grants(List<Grant> list)
         return list.stream().anyMatch(grant -> grant.appliesTo(log) || grant.hasGroupsIn(log));
     }
 
-    /** Whether these grants allow everything that the other grants do, whichever logs exist. */
+    /** Whether these grants allow everything that the other grants do, even on logs that are created later. */
     boolean cover(final Grants others)
     {
         return others.list.stream().allMatch(other -> coverGroupOf(other) && other.rights().stream().allMatch(right ->

@@ -42,13 +42,13 @@ import io.synod.protocol.ConfigException;
  *   restricted reports read
  *   open
  * </pre>
- * All secrets are valid, and the first is preferred. {@code withdrawn} revokes a client's credentials, {@code
- * restricted} revokes only the credentials that allow more than the line does, and {@code open} also admits processes
- * without credentials.
+ * All secrets are valid, and the first is preferred. {@code withdrawn} revokes all credentials with a client's name.
+ * {@code restricted} revokes only those that allow more than the line states. {@code open} makes the cluster admit
+ * processes that have no credentials.
  * <p>
  * A {@code client} or {@code restricted} line may have the word {@value #SEE_GRANTS} in place of the rights. The grants
- * are then listed in separate lines of the form {@code grant NAME GRANT}. Older releases reject such a file, and their
- * error message quotes that word.
+ * are then listed in separate lines of the form {@code grant NAME GRANT}. Older releases reject such a file. Their
+ * error message quotes that word, which tells the user to upgrade.
  */
 public final class KeyFile
 {

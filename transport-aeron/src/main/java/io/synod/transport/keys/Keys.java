@@ -54,7 +54,7 @@ public final class Keys
         return new Keys(Party.MEMBER, Map.of(idOf(secret), secret));
     }
 
-    /** Decodes URL-safe Base64. Malformed text gives an empty array, as an exception would quote part of a secret. */
+    /** Decodes URL-safe Base64. Returns an empty array for malformed text: an exception would quote the secret. */
     static byte[] decodeBase64(final String text)
     {
         try
@@ -110,8 +110,8 @@ public final class Keys
     }
 
     /**
-     * Returns a fingerprint of the secrets, their order, the limits of clients and whether the cluster is open. It is
-     * derived from a secret by a one-way function, so it reveals neither a secret nor a client's name.
+     * Returns a fingerprint of the secrets, their order, the withdrawn and restricted clients, and whether the cluster
+     * is open. It is derived from a secret by a one-way function, so it reveals neither a secret nor a client's name.
      *
      * @return a positive number of at most 48 bits, which a Prometheus sample represents exactly.
      */

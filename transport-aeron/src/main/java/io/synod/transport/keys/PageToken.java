@@ -10,9 +10,9 @@ import java.util.Base64;
 import io.synod.protocol.ConfigException;
 
 /**
- * A bearer token that lets a browser see names that the status page otherwise hides. Any credentials that may read the
- * whole log can create one, without asking a member. It grants nothing else and reveals no key. It is valid until it
- * expires, its secret is retired, or its client is withdrawn.
+ * A bearer token that lets a browser see the names (such as those of logs and subscriptions) that the status page
+ * otherwise hides. Any credentials that may read the whole log can create one, without asking a member. It grants
+ * nothing else and reveals no key. It is valid until it expires, its secret is retired, or its client is withdrawn.
  *
  * <pre>
  *   base64url( mac: 16 bytes | secretId: 4 | expiry in seconds since 1970: 8 | party )

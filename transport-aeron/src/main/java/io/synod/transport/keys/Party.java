@@ -16,8 +16,9 @@ import io.synod.protocol.ConfigException;
  * are inputs to the derivation of the party's key, so a client cannot claim more than it was given. The methods without
  * a log name describe the default log; {@link #on} returns the party's view of a named log.
  * <p>
- * Each party has one canonical text. If release 0.1.0 can express the party, the text has that release's form, such as
- * {@code billing read,logs=billing/}. Otherwise it has one word for each grant, which older releases reject.
+ * Each party has one canonical text, in one of two forms. The <em>form of release 0.1.0</em> holds a single grant, such
+ * as {@code billing read,logs=billing/}, and is used whenever it can express the party. The <em>grant form</em> has one
+ * word for each grant, and older releases reject it.
  */
 public final class Party
 {
@@ -44,11 +45,11 @@ public final class Party
     private final String name;
     private final Set<Right> rights;
     private final String prefix;
-    /** The prefix of log names; null if the party {@linkplain #hasGrantForm needs grants}. */
+    /** The prefix of log names; null if the party has the {@linkplain #hasGrantForm grant form}. */
     private final String logs;
     private final Grants grants;
     private final String text;
-    /** The named log that {@link #on} has selected for a party with grants; otherwise null. */
+    /** The named log that {@link #on} has selected for a party in the grant form; otherwise null. */
     private final String log;
 
     private Party(final String name, final Set<Right> rights, final String prefix, final String logs)
@@ -329,7 +330,7 @@ public final class Party
         }
     }
 
-    /** Returns a hint for a timeout message: older members silently ignore credentials with grants. May be empty. */
+    /** Returns a hint for a timeout message: older members silently ignore the grant form. Empty for the other form. */
     public String noteOnOlderMembers()
     {
         return hasGrantForm() ? ". Members before release 0.2.0 ignore credentials with these grants: upgrade all " +

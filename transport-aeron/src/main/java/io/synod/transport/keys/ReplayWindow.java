@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * Tracks which datagram numbers have arrived, so that no datagram is accepted twice (RFC 6479). Networks reorder
- * datagrams, so a number less than {@link #LENGTH} below the greatest is still accepted, but a lower number never is.
+ * datagrams, so a late datagram is still accepted if its number is within {@link #LENGTH} of the greatest so far. Older
+ * datagrams are always rejected.
  */
 final class ReplayWindow
 {

@@ -12,8 +12,9 @@ import io.synod.protocol.ConfigException;
 
 /**
  * A client's credentials as a user name and a password, for protocols that authenticate with SASL. The user name
- * contains the grants, and the password is derived from the client's key. So members store no users, and a login is
- * valid exactly as long as the key file that it came from. The password does not reveal that key.
+ * contains the grants, and the password is derived from the client's key. So members store no users, and a login stays
+ * valid until the credentials that it came from are revoked or their secret is retired. The password does not reveal
+ * the client's key.
  *
  * <pre>
  *   user:     name . base64url( secretId: 4 bytes | the party's text after its name )
@@ -42,8 +43,8 @@ public final class SaslLogin
     /**
      * Returns the login of a client, for its newest secret.
      *
-     * @throws ConfigException if the keys have no grant for named logs, or if they are the cluster's keys, whose login
-     *     could not be revoked.
+     * @throws ConfigException if the keys have no grant for named logs, or if they are the cluster's keys. A login for
+     *     those would be impossible to revoke.
      */
     public static SaslLogin of(final Keys client)
     {

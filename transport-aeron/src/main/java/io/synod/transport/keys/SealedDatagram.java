@@ -7,9 +7,9 @@ import java.util.Arrays;
 import java.util.OptionalInt;
 
 /**
- * Seals (encrypts) and opens (verifies and decrypts) datagrams that need no session, such as handshakes and probes
- * ("letters" in {@code wire-encryption.md}). Such a datagram's key is derived from its {@link Party}'s key and from
- * random bytes in the datagram. A recorded datagram can be replayed, so its content must have no lasting effect.
+ * Seals (encrypts) and opens (verifies and decrypts) datagrams that need no session, such as handshakes and probes.
+ * {@code wire-encryption.md} calls them "letters". Such a datagram's key is derived from its {@link Party}'s key and
+ * from random bytes in the datagram. A recorded datagram can be replayed, so its content must have no lasting effect.
  *
  * <pre>
  *   0        4      5        8          12            13      13+n     29+n
@@ -17,8 +17,8 @@ import java.util.OptionalInt;
  *   | "SYNK" | 1    | zeros  | secretId | partyLength | party | random | sealed | tag |
  *   +--------+------+--------+----------+-------------+-------+--------+--------+-----+
  * </pre>
- * If the party is longer than 127 bytes, {@code partyLength} takes two bytes and has its highest bit set. Release 0.1.0
- * rejects such a datagram.
+ * If the encoded party is longer than 127 bytes, {@code partyLength} takes two bytes and has its highest bit set.
+ * Release 0.1.0 rejects such a datagram.
  */
 final class SealedDatagram
 {

@@ -44,7 +44,7 @@ public final class Session
     private final byte[] nonce = new byte[Aead.NONCE_LENGTH];
     private long lastNumber;
     private long lastReceivedNs;
-    /** The session that this one will replace; null if there is none, or once {@link #takeOver} has run. */
+    /** The session that this one will replace; null if there is none, or after {@link #takeOver} has run. */
     private Session previous;
     /** The session that has replaced this one, or a later successor; null if there is none. */
     private Session next;
@@ -110,7 +110,7 @@ public final class Session
         previous = session;
     }
 
-    /** Replaces the previous session for sending. Datagrams in flight on the previous session are still accepted. */
+    /** Makes this session send in place of the previous one. Datagrams that arrive on that one are still accepted. */
     void takeOver()
     {
         if (previous != null)

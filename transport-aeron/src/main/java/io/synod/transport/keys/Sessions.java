@@ -18,12 +18,12 @@ import org.agrona.collections.Long2ObjectHashMap;
 /**
  * Manages a process's encrypted sessions: it seals (encrypts) outgoing datagrams, and opens (verifies and decrypts)
  * incoming datagrams. It starts a handshake (a <em>greeting</em>) before the first datagram to an address. It starts
- * another handshake if the address falls silent, since that process may have restarted, or if a newer secret is
- * available. Each new session replaces the previous one. Thread-safe.
+ * another handshake if a newer secret is available, or if the address falls silent (the process there may have
+ * restarted). Each new session replaces the previous one. Thread-safe.
  */
 public final class Sessions
 {
-    /** An address counts as silent after this time, which is twice the longest silence of a connected Aeron stream. */
+    /** An address counts as silent after this time: twice the longest pause in a connected Aeron stream's traffic. */
     private static final long SILENT_NS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long GREET_AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /**
@@ -33,8 +33,8 @@ public final class Sessions
     private static final long RENEW_AGAIN_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long FORGET_NS = TimeUnit.SECONDS.toNanos(60);
     /**
-     * The most sessions that a greeting has opened but no datagram has used yet. The limit is needed because greetings
-     * can be replayed.
+     * The most sessions that a greeting has opened but no datagram has used yet. Without a limit, an attacker could
+     * fill the memory by replaying a greeting.
      */
     private static final int MAX_UNCONFIRMED = 1024;
     private static final int MAX_LENGTH = 1 << 16;
@@ -71,7 +71,7 @@ public final class Sessions
     private final Map<InetSocketAddress, Contact> contacts = new HashMap<>();
     /** The session in which each address last sent a datagram, and in which replies to it are sealed. */
     private final Map<InetSocketAddress, Session> sessionsBySource = new HashMap<>();
-    /** Work arrays. The JDK would copy direct buffers into arrays itself, which is slower and allocates. */
+    /** Scratch arrays. The JDK's cipher would copy direct buffers into arrays itself, which is slower and allocates. */
     private final byte[] in = new byte[MAX_LENGTH];
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
@@ -145,7 +145,7 @@ public final class Sessions
 
     /**
      * Returns the session for sending to an address, and sends a greeting if one is due. Returns null if there is no
-     * session yet; a short {@code datagram} is then kept, and sent when the handshake completes.
+     * session yet; a small {@code datagram} is then kept, and sent when the handshake completes.
      */
     public synchronized Session sessionWith(
         final ByteBuffer datagram, final InetSocketAddress to, final Socket socket, final long nowNs)
