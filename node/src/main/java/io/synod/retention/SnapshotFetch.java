@@ -18,8 +18,8 @@ import io.synod.transport.SnapshotPart;
 /**
  * Fetches a snapshot when no peer's log reaches back to the slot that this member needs. It asks one peer after
  * another. A peer that still has the slot ignores the request, and sends entries instead. A leader also uses this class
- * to copy a follower's snapshot, if taking one would block its state machine. Peers' requests for snapshots are
- * forwarded to the {@link SnapshotTransfer}.
+ * to copy a follower's snapshot, if taking its own would block the leader's state machine. Peers' requests for
+ * snapshots are forwarded to the {@link SnapshotTransfer}.
  */
 final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 {
@@ -146,8 +146,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
             movedNs = nowNs;
             isRepeated = false;
         }
-        // Count any piece as progress. Duplicates, and pieces that follow a lost one, delay the useful pieces, and
-        // asking again would only add more of them.
+        // Count any piece as progress, even a useless one (a duplicate, or one that follows a lost piece). Such pieces
+        // delay the useful ones, and asking again would only cause more duplicates.
         movedNs = hasPieceArrived ? nowNs : movedNs;
         hasPieceArrived = false;
         // A peer that lacks the requested snapshot sends a different one from its start.
@@ -260,7 +260,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
             mailbox.requests.add(new SnapshotMailbox.Request(from, neededSlot, digest, offset));
             if (isAlways)
             {
-                // Take a new snapshot if none covers the needed slot. If the leader asks, only if there is none at all.
+                // Take a new snapshot if none covers the needed slot. For a request from the leader, take a new one
+                // only if this member has no snapshot at all.
                 onWanted.accept(Ballot.memberId(replica.leaderBallot()) == from ? Slot.NONE : neededSlot);
             }
         }

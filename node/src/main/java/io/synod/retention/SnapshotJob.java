@@ -30,7 +30,8 @@ final class SnapshotJob implements SnapshotWork
     private volatile SnapshotOutcome outcome = SnapshotOutcome.UNDER_WAY;
 
     /**
-     * @param neededFrom the first slot that the log must keep. Older snapshots that leave a gap before it are deleted.
+     * @param neededFrom the first slot that the log must keep. A snapshot is deleted if slots are missing between its
+     *     end and this one.
      * @param log        the log's state at a slot.
      * @param machine    the state machine's state at the same slot; null without one. This job closes it.
      * @param reports    receives errors that do not stop the member.

@@ -123,8 +123,8 @@ public final class SnapshotSections
 
     /**
      * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. The
-     * oldest is best, because the backup can be restored to any command after its snapshot. If {@code isMachineNeeded}
-     * is set, snapshots without a state machine's state are skipped. Any damage found is reported.
+     * oldest gives the most choice, because a backup can be restored only to a command after its snapshot. If {@code
+     * isMachineNeeded} is set, snapshots without a state machine's state are skipped. Any damage found is reported.
      */
     static SnapshotReader openForBackup(
         final SnapshotStore store,

@@ -83,8 +83,8 @@ final class SnapshotTaker extends RetentionPart
     }
 
     /**
-     * Requests a follower's snapshot if this member leads and taking one would block its state machine. Returns false
-     * if this member must take its own snapshot. It also must if the previous copy has not arrived.
+     * Requests a follower's snapshot if this member leads and taking one would block its state machine. Otherwise, or
+     * if the previous copy has not arrived yet, returns false: this member must take its own snapshot.
      */
     private boolean copy()
     {

@@ -210,7 +210,7 @@ public final class SnapshotTransfer implements AutoCloseable
         }
         catch (final IOException refused)
         {
-            // A damaged piece is requested again, from the next peer if this one keeps sending it.
+            // A damaged piece is requested again. If it keeps arriving damaged, another peer is asked.
             reports.accept(refused);
             if (!(refused instanceof SnapshotDamage))
             {

@@ -121,8 +121,8 @@ public final class Survivor implements AutoCloseable
 
     /**
      * Finds the longest readable log. A damaged entry does not matter if a snapshot covers it; otherwise the log ends
-     * there. Undecided entries from earlier leaders are included as long as each continues the previous one, because no
-     * peer is left to report newer entries for those slots.
+     * there. Undecided entries are included as long as each continues the previous one. That holds even for entries
+     * from earlier leaders, because no peer is left that could have newer entries for those slots.
      */
     private void findSlots()
     {

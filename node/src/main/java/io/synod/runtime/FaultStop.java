@@ -15,9 +15,9 @@ import org.agrona.concurrent.NoOpIdleStrategy;
  * continue after a half-finished iteration. This class also stops the agent after a fault on another thread of the
  * node, because a member whose disk has failed must not keep leading.
  * <p>
- * This must work without free memory, so the fault handler is notified before anything is allocated. AgentRunner would
- * not close the agent after an {@link Error}, so this class throws only a preallocated exception. The idle strategy may
- * throw an Error too, so it is called by this class, not by the runner.
+ * This must work without free memory, so the fault handler is notified before anything is allocated. The runner gets
+ * only a preallocated exception, because it would not close the agent after an {@link Error}. For the same reason this
+ * class, not the runner, calls the idle strategy, which may also throw an Error.
  */
 public final class FaultStop implements Agent
 {

@@ -3,7 +3,7 @@
  * What clients and members both need from the JVM: checks of its flags and libraries, agents that stop at their first
  * fault, and events for JDK Flight Recorder.
  * <p>
- * May import: the modules below this one.
+ * May import: the modules that this module depends on.
  */
 @Internal
 package io.synod.runtime;

@@ -83,7 +83,7 @@ final class ClientAppends
         {
             return true;
         }
-        // Retransmitted commands have already been counted.
+        // Retransmitted commands have already been counted toward the rate limit.
         final boolean isThrottled =
             !throttle.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;
         if (isThrottled && !throttle.mayAppend(services.client(), nowNs, onThrottled))
@@ -128,8 +128,8 @@ final class ClientAppends
     }
 
     /**
-     * Offers a command. If the leader rejects it, a substitute is offered instead. The substitute records the rejection
-     * in the log, so that a later leader cannot execute the command.
+     * Offers a command. If the limit on the state's size rejects it, the leader offers a substitute command instead.
+     * The substitute records the rejection in the log, so that a later leader cannot execute the command.
      */
     private long offer(
         final long sessionId, final long requestId, final DirectBuffer buffer, final int offset, final int length)
@@ -166,8 +166,8 @@ final class ClientAppends
         }
         else if (result == Proposal.REQUEST_GAP || result == Proposal.JOURNAL_FULL)
         {
-            // Send the member's state if the journal is full. That includes REQUEST_GAP, because the missing request
-            // may not have fit into the journal.
+            // Send the member's state if the journal is full. Do so after a REQUEST_GAP as well, because a full journal
+            // may be why the earlier request is missing.
             connection.isStateDue |= replica.isJournalFull();
             connection.isExpectedDue = true;
             watch.onHeard(sessionId, nowNs);

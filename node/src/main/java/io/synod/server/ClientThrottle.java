@@ -75,7 +75,8 @@ final class ClientThrottle
     }
 
     /**
-     * Whether a client may append now. A long command may exceed the limit, and the client then waits longer.
+     * Whether a client may append now. A large command is accepted even if it exceeds the limit; the client's next
+     * command is delayed to make up for it.
      *
      * @param log gets a line about each throttled client, at most once a minute.
      */

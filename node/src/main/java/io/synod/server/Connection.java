@@ -155,8 +155,9 @@ final class Connection
     }
 
     /**
-     * Records the ballot at which a request arrives. At a new ballot, all earlier requests count as acknowledged.
-     * Another leader may have acknowledged them, so this member must not wait for them.
+     * Records the ballot at which a request arrives. At a new ballot, all requests before this one count as
+     * acknowledged. Another leader may have acknowledged them, so this member must not wait for the client to resend
+     * them.
      */
     void lead(final long ballot, final long requestId)
     {

@@ -61,8 +61,8 @@ final class ConnectionTable
     }
 
     /**
-     * Records activity on a connection, and returns it; null if it is unknown. A client whose result queue is full is
-     * treated as silent, because it stalls the state machine.
+     * Records activity on a connection, and returns it; null if it is unknown. A client whose result queue is full
+     * stalls the state machine, so its activity is not recorded, and it eventually times out.
      */
     Connection heard(final long connectionId)
     {
@@ -172,8 +172,8 @@ final class ConnectionTable
     }
 
     /**
-     * Binds a connection to a session, and routes the session's state machine replies to it. Replies are not rerouted
-     * if the session is closed. A closed session has no owner, so any client could name it and receive its outstanding
+     * Binds a connection to a session, and routes the session's state machine replies to it. The replies of a closed
+     * session are not rerouted: such a session has no owner, so any client could name it and receive its outstanding
      * replies.
      */
     void use(final Connection connection, final long sessionId, final DueReplies replies)

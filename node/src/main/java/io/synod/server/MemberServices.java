@@ -21,8 +21,8 @@ public interface MemberServices
     void fill(MemberStatus status);
 
     /**
-     * Whether any member runs a release that rejects entries with subscription positions. With two such members, one
-     * such entry would block the log permanently.
+     * Whether any member runs a release that rejects entries with subscription positions. If the other members are not
+     * a majority, one entry of that kind would block the log permanently.
      */
     default boolean hasOlderMember()
     {

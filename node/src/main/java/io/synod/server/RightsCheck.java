@@ -19,8 +19,8 @@ import io.synod.transport.keys.Party.Right;
 /**
  * Passes on the requests that a client's credentials allow, and silently drops the rest. No error is sent, because the
  * client library reports a missing right before it sends a request. A connection and a session can be used only with
- * the credentials that opened them. Ids of subscriptions, backups and queries are scoped to a connection. The owner of
- * a named subscription is not checked here but by the leader, because it depends on undecided entries.
+ * the credentials that opened them. Ids of subscriptions, backups and queries are scoped to a connection. The leader,
+ * not this class, checks who owns a named subscription, because undecided entries may have changed the owner.
  */
 public final class RightsCheck implements RequestInbox
 {
@@ -111,8 +111,8 @@ public final class RightsCheck implements RequestInbox
     private boolean begin(final long connectionId)
     {
         sender = senders.get();
-        // Drop a frame without any grants: it was still queued when its sender's handshake expired. It must not even
-        // open a connection.
+        // A sender has no grants if its handshake expired while the frame was still queued. Drop such a frame, even if
+        // it only opens a connection.
         return !sender.party().grants().list().isEmpty() &&
             (scope.admits(sender.party()) || refuse("its credentials do not reach this log")) &&
             (sender.owns(owners.ofConnection.applyAsLong(connectionId)) || refuse("the connection is not its own"));

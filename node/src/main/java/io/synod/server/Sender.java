@@ -96,8 +96,8 @@ public final class Sender
 
     /**
      * The caller, as a named log's state machine sees it. A client with grants for consumer groups is confined to those
-     * groups, unless it also has rights on the whole log. For a query, that means {@code read}. For a command, it means
-     * {@code append} and {@code read}, because a group's commands have conditions, which read stored data.
+     * groups, unless it also has the needed rights on the whole log. A query needs {@code read}. A command needs {@code
+     * append} and {@code read}, because a group's commands have conditions, which read stored data.
      */
     Caller callerOn(final String log, final boolean isCommand)
     {
@@ -116,9 +116,9 @@ public final class Sender
     }
 
     /**
-     * Whether the client may write to a log indirectly. That needs {@code read} as well as {@code append}, because the
-     * client confirms the write with a query. For credentials in the format of release 0.1.0, {@code append} is enough,
-     * since they have the same rights on all their logs.
+     * Whether the client may write to a log through another log's state machine. That needs {@code read} as well as
+     * {@code append}, because the client confirms the write with a query. For credentials in the format of release
+     * 0.1.0, {@code append} is enough, since they have the same rights on all their logs.
      */
     private boolean mayWriteTo(final String log)
     {

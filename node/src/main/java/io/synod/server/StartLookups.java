@@ -26,7 +26,7 @@ final class StartLookups
         private final String name;
         /** The search for a time; null if the client asks for the end of the log. */
         private final TimeSearch search;
-        /** The number of the linearizable read; 0 until it has begun. The next field is its ballot. */
+        /** The number of the linearizable read, which began at {@link #ballot}; 0 until it has begun. */
         private long read;
         private long ballot;
 

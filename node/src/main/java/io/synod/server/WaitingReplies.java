@@ -66,8 +66,8 @@ final class WaitingReplies
 
     /**
      * Whether acknowledgements may be sent although answers are queued. That is allowed while a long answer is queued,
-     * unless the queue is over half full. Long answers are always queued, even without back pressure, and a client that
-     * expects them keeps few requests in flight.
+     * unless the queue is over half full. A queued long answer is no sign of back pressure, because long answers are
+     * always queued. And a client that expects them keeps few requests in flight.
      */
     boolean allowsAcksAfterLongAnswer()
     {

@@ -15,8 +15,8 @@ import io.synod.support.FieldWriter;
 
 /**
  * The admission check of an {@link AtomicAppender}'s log. It rejects batches while the outbox of undelivered commands
- * is too large, and batches for a target log that the client may not write to. The leader appends a rejection in place
- * of such a batch, so replicas with another heap size or release still agree.
+ * is too large, and batches for a target log that the client may not write to. The leader decides this, and appends a
+ * rejection in place of such a batch. So all replicas agree, even if their heap sizes or releases differ.
  */
 final class AppenderLimit extends ShareLimit
 {
@@ -27,7 +27,7 @@ final class AppenderLimit extends ShareLimit
         this.outboxBytes = outboxBytes;
     }
 
-    /** Whether the outbox is at its maximum size, or as large as the heap that the node's budget still has free. */
+    /** Whether the outbox has reached its maximum size, or the amount of heap that is free in the node's budget. */
     boolean isFull()
     {
         return outboxBytes.getAsLong() >= Math.min(AtomicAppender.MAX_UNDELIVERED, share().ownLimit());

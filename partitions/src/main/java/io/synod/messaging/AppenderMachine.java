@@ -114,8 +114,8 @@ final class AppenderMachine implements MessagingMachine
             return new FieldWriter().writeByte(INVALID)
                 .writeText("an appender can have " + MAX_NAMES + " offsets and as many targets: use another appender");
         }
-        // Reject the batch if a target's queue is full, or during a ConsistentCut for a backup. An offset refers to a
-        // position in another log, and must not advance beyond that log's end in the backup.
+        // Reject the batch if a target's queue is full, or during a ConsistentCut for a backup. During a cut, the batch
+        // could move an offset beyond the backed-up end of the log that the offset refers to.
         final String full = targets.stream().filter(target -> !outbox.hasRoom(target)).findFirst().orElse("");
         if (outbox.isPaused() || !full.isEmpty())
         {

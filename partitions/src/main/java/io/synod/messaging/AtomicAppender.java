@@ -112,9 +112,9 @@ public final class AtomicAppender
     }
 
     /**
-     * Returns a handler for one subscription to a target. It passes ordinary commands on unchanged. It removes the
-     * envelopes from the commands of atomic appends, and skips their duplicates. At the first such command it queries
-     * the target, and waits at most 30 seconds. If the query fails, the subscription's poll throws {@link
+     * Returns a handler for one subscription to a target. It passes ordinary commands on unchanged. The commands of
+     * atomic appends are stored in envelopes: the handler unwraps them, and skips duplicates. At the first envelope it
+     * queries the target, and waits at most 30 seconds. If the query fails, the subscription's poll throws {@link
      * SynodException} and can be repeated. The subscriptions of clients and nodes wrap their handlers automatically,
      * and wrapping twice is harmless.
      *

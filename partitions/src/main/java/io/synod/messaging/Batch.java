@@ -37,8 +37,8 @@ record Batch(int senderId, String sender, long acknowledged, long firstNumber, L
 
     /**
      * Returns whether the first message directly follows the last one received. Messages that the sender records as
-     * acknowledged count as received. {@code acknowledged} exceeds {@code last} only if the first messages went to an
-     * earlier log of the same name, which was dropped.
+     * acknowledged count as received. {@code acknowledged} exceeds {@code last} only if the sender's earlier messages
+     * went to a dropped log that had the target's name.
      */
     boolean isNextAfter(final long last)
     {

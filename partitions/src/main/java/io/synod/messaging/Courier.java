@@ -45,7 +45,7 @@ final class Courier
     private volatile boolean isClosed;
     private volatile String alarm;
     private long discards;
-    /** A description of the last discarded messages, kept for a while for the alarm; otherwise null. */
+    /** Describes the last discarded messages, for the alarm. Null if none were discarded in the last minute. */
     private volatile String discarded;
 
     Courier(final MachineContext context, final OutboxState outbox)

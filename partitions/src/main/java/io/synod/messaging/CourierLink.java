@@ -22,9 +22,9 @@ import io.synod.support.FieldWriter;
  * target what it has received. If the target's state machine does not understand that query, the link sends it no
  * commands. After any failure, the link starts again at the next tick.
  * <p>
- * Couriers have all rights, so the courier of an {@link AtomicAppender} sends only to logs that the catalog lists as
- * its targets. Messages for a dropped log are discarded by acknowledging them, because every release applies
- * acknowledgements in the same way.
+ * No access check restricts a courier, so the courier of an {@link AtomicAppender} itself checks that the catalog lists
+ * a log as the appender's target. Messages for a dropped log are discarded by acknowledging them, not by a special
+ * command, because replicas of all releases apply an acknowledgement in the same way.
  */
 final class CourierLink
 {

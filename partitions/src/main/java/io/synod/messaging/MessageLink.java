@@ -123,8 +123,8 @@ public final class MessageLink
         }
         else if (received > agreed())
         {
-            // Discard the sender's messages up to the last agreed one. If its state machine was not replayed, discard
-            // all that the target has received, because the outbox may contain more of them than is known here.
+            // Discard the sender's messages up to the last agreed one. If the sender's state machine was not replayed,
+            // its outbox may hold more than is known here, so discard all that the target has received.
             renumber(isExact ? agreed() : received, received);
             report.accept(describeOrphans());
         }

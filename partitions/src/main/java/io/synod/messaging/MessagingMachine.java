@@ -22,7 +22,7 @@ public interface MessagingMachine extends ReplicatedStateMachine
     void onMessage(String sender, byte[] message, long timeNs);
 
     /**
-     * Like {@link #isShort}, for {@link #onMessage}.
+     * Like {@link #isShort}: returns whether {@link #onMessage} applies this message quickly.
      *
      * @param message the bytes that the sender passed to its outbox.
      * @return false by default.

@@ -143,8 +143,8 @@ final class MessagingWrapper implements ReplicatedStateMachine
 
     private long deliver(final Batch batch, final long timeNs)
     {
-        // Messages that the sender records as acknowledged count as received. The acknowledged number is the higher one
-        // only if the first messages went to an earlier log of this name, which was dropped.
+        // Messages that the sender records as acknowledged count as received. The acknowledged number exceeds the
+        // received one only if the sender's earlier messages went to a dropped log that had this log's name.
         long last = Math.max(received.getOrDefault(batch.senderId(), 0L), batch.acknowledged());
         long number = batch.firstNumber();
         for (final byte[] message : batch.messages())

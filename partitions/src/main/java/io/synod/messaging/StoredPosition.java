@@ -50,7 +50,8 @@ record StoredPosition(long sequence, long timeNs, long idAndChecksum)
 
     /**
      * Reads the three offsets with one query each. A batch may commit between the queries, so if the checksum does not
-     * match, the queries are repeated until it matches or they return the same values twice.
+     * match, the queries are repeated. That ends when it matches, or when the same values come twice, as they do if
+     * only the sequence was updated.
      */
     static CompletableFuture<StoredPosition> read(final AppenderLink link, final String name)
     {

@@ -21,7 +21,7 @@ import io.synod.support.Causes;
 /**
  * Unwraps the commands of atomic appends for one subscription, and skips duplicates and commands that are out of order.
  * The reader queries the {@link TargetMachine} about each command until it finds a valid one. It needs no queries after
- * that, because the appender numbers its commands consecutively.
+ * that: the appender numbers its commands consecutively, so the next valid command is the one with the next number.
  */
 final class TargetReader implements CommandHandler
 {

@@ -213,9 +213,9 @@ public final class ConsumerGroup
     }
 
     /**
-     * Creates the group by storing the start offsets of all partitions at once, so that they do not depend on when a
-     * consumer claims each partition. If the group exists, only the missing offsets of the topic's initial partitions
-     * are stored.
+     * Creates the group by storing the start offsets of all partitions at once, so that these offsets do not depend on
+     * when a consumer claims each partition. If the group exists, missing offsets are stored only for the partitions
+     * that the topic was created with.
      */
     void createIfAbsent(final Start start) throws InterruptedException
     {
@@ -242,7 +242,7 @@ public final class ConsumerGroup
             if (!added.isEmpty())
             {
                 // Store the added partitions' offsets only if the group is still new. Another consumer may have created
-                // it meanwhile, before these partitions were added.
+                // the group before these partitions were added, and then they must start at their first record.
                 steps.add(0, Txn.when(keys.hasNoOffsets()).then(added.toArray(Op[]::new)));
             }
             await("join", store -> store.commit(Txn.of(steps.toArray(Op[]::new))));

@@ -11,7 +11,10 @@ import io.synod.SynodException;
 /** How records reach the application. A handler of single records gets batches of one. */
 record Delivery<T>(Codec<T> codec, int maxBatch, Consumer<List<TopicRecord<T>>> handler)
 {
-    /** Thrown by a handler when no record is at fault. The poll fails with the cause, bypassing the error policy. */
+    /**
+     * Thrown by a handler that has failed for a reason that has nothing to do with its records. The poll then fails
+     * with this exception's cause, and the error policy is not applied.
+     */
     static final class Aborted extends RuntimeException
     {
         private static final long serialVersionUID = 1;

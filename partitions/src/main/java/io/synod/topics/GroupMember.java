@@ -41,8 +41,8 @@ import io.synod.topics.format.PartitionErrors;
  * {@link #work}, which never blocks and has at most one request in flight. The store's thread renews the lease, commits
  * offsets and watches for a stalled application.
  * <p>
- * If the outcome of a request is unknown, the member ends its lease and joins again. Ending the lease deletes all of
- * the member's keys, so it never has to find out which of them exist.
+ * If the outcome of a request is unknown, the consumer ends its lease and joins again. Ending the lease deletes all of
+ * the consumer's keys from the group's store, so the consumer never has to find out which of them exist.
  */
 final class GroupMember
 {

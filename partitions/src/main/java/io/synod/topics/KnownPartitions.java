@@ -53,7 +53,7 @@ final class KnownPartitions
     private final boolean mayBlock;
     private final AtomicReference<State> state;
     private final AtomicReference<Lookup> lookup;
-    /** The cause of the last lookup's failure, if it is permanent; otherwise null. */
+    /** Why the last lookup failed permanently; null if it succeeded, or its failure was not permanent. */
     private volatile Throwable failure;
 
     KnownPartitions(final NamedLogs logs, final TopicInfo info, final List<OrderedLog> partitions, final long askedNs)
@@ -105,7 +105,7 @@ final class KnownPartitions
         }
     }
 
-    /** Like {@link #refreshIfDue}, but waits briefly for the lookup if the topic has not been used for a while. */
+    /** Like {@link #refreshIfDue}, but waits briefly for the lookup if the state is older than {@link #MAX_AGE_NS}. */
     void refreshIfStale()
     {
         final long nowNs = clock.nanoTime();

@@ -62,7 +62,8 @@ public final class NumberedProducer<T> implements AutoCloseable
     static <T> NumberedProducer<T> open(final Topic topic, final String name, final Producer<T> encoder)
         throws InterruptedException
     {
-        // Check the read permission now. Its absence would otherwise be noticed only after the first crash.
+        // Check the right to read now. It is needed to find an earlier instance's last records, so a missing right
+        // would otherwise be noticed only after the application's first restart.
         topic.await(topic.partitionLog(0)::endSequence, "read the " + topic + " for a numbered producer");
         final PartitionProducers partitions = new PartitionProducers(topic, name);
         try

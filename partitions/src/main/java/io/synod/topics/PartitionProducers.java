@@ -29,7 +29,7 @@ import io.synod.topics.format.RecordFormat;
  */
 final class PartitionProducers
 {
-    /** A long expiry, so that an idle partition does not forget the name while other partitions are in use. */
+    /** A long expiry, so that an idle partition does not forget the producer while other partitions are in use. */
     private static final ProducerOptions OPTIONS = ProducerOptions.defaults().withExpiry(Duration.ofDays(366));
 
     /**

@@ -163,7 +163,7 @@ final class Readers<T>
             delivered += readers.get(lastPolled).poll(limit - delivered);
             if (delivered > 0 && delivery.maxBatch() > 1)
             {
-                // End the poll here, so that the next partition also gets a full batch.
+                // End the poll here. Otherwise the next partition's batch would be cut to what is left of the limit.
                 break;
             }
         }

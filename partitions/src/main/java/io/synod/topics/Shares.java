@@ -32,8 +32,8 @@ final class Shares
      * Returns the lease ids that identify a group's consumers, in an order that differs for each topic and group
      * (rendezvous hashing). This spreads many small topics across an application's instances.
      * <p>
-     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks by age, so
-     * all consumers rank by age while the group includes a consumer of that release.
+     * All consumers must agree on the order, or a partition could stay without an owner. Release 0.1.0 ranks the oldest
+     * consumer first, so all consumers do so while the group includes a consumer of that release.
      *
      * @param live the group's leased keys in the store, which include one for each running consumer.
      */

@@ -35,7 +35,8 @@ import io.synod.topics.lag.PartitionEnd;
 
 /**
  * An open topic, from {@link Topics}. It is thread-safe and need not be closed. It is usable until its client or node
- * is closed, one of its logs is dropped, or the cluster is restored from a backup. Then open it again.
+ * is closed, one of its logs is dropped, or the cluster is restored from a backup. After a drop or a restore, open it
+ * again.
  * <p>
  * It notices {@linkplain Topics#increasePartitions added partitions} within 5 seconds, as long as the catalog is
  * available. If the topic was not used for 5 seconds, the next call that depends on the number of partitions waits up
@@ -361,7 +362,8 @@ public final class Topic implements DeadLetter.Target
             final CompletableFuture<PartitionEnd> lookup = ends.get(index);
             final PartitionEnd end =
                 await(() -> lookup, "find the end of partition " + selected[index] + " of " + this);
-            // An empty partition gets an exact offset, so that a group notices if retention deletes its first records.
+            // An empty partition gets offset 1 instead of BEGINNING, so that a group notices if retention deletes its
+            // first records.
             final boolean isAtEnd = end.nextSequence() == 1 || start.kind() == Start.Kind.NOW;
             offsets.add(GroupOffset.of(end.logId(), isAtEnd ? end.nextSequence() :
                 start.kind() == Start.Kind.TIME ? offsetAt(selected[index], start) : GroupKeys.BEGINNING));

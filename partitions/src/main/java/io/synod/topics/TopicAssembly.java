@@ -97,8 +97,8 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
 
     /**
      * Whether logs are missing because the topic's creation is unfinished, and not because they were dropped. The log
-     * of the groups is created last, and no client can open the topic without it. So any record in the topic proves
-     * that the creation was finished.
+     * of the groups is created last, and no client can open the topic without it. So if a partition has a record, that
+     * proves that the creation was finished.
      */
     private CompletableFuture<Boolean> isUnfinished(final TopicParts parts)
     {

@@ -86,10 +86,10 @@ public final class TopicConsumer implements AutoCloseable
     }
 
     /**
-     * Delivers the next records to the handler, waiting if none is available. Partitions move only at the start of a
-     * poll, so choose a limit that the handler finishes in a few seconds. If the handler throws, the exception reaches
-     * the caller, and a later poll delivers the same record again. Set an {@link ErrorPolicy} to handle failed records
-     * differently. A failover or an unreachable cluster does not cause an exception.
+     * Delivers the next records to the handler, waiting if none is available. Partitions move between consumers only at
+     * the start of a poll, so choose a limit that the handler finishes in a few seconds. If the handler throws, the
+     * exception reaches the caller, and a later poll delivers the same record again. Set an {@link ErrorPolicy} to
+     * handle failed records differently. A failover or an unreachable cluster does not cause an exception.
      *
      * @param limit   the maximum number of records to deliver, at least 1.
      * @param timeout how long to wait for the first record; zero does not wait.
@@ -346,9 +346,9 @@ public final class TopicConsumer implements AutoCloseable
 
     /**
      * Stops after the current record, commits unless commits are manual, and hands the partitions to the other
-     * consumers. It waits for a running handler, and for at most 7 seconds for the cluster. If a callback calls this
-     * method, the consumer closes at the end of that poll. Closing the client closes its consumers first, but waits at
-     * most 4 seconds for their handlers.
+     * consumers. It waits until a running handler returns, and then at most 7 seconds for the cluster. If a callback
+     * calls this method, the consumer closes at the end of that poll. Closing the client closes its consumers first,
+     * but waits at most 4 seconds for their handlers.
      */
     @Override
     public void close()
