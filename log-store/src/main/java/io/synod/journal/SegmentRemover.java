@@ -14,7 +14,7 @@ final class SegmentRemover
     /**
      * The maximum number of spare files, which are kept for recycling. Several are useful, because a snapshot can free
      * many segments at once, and the journal reuses them one by one. The number is also limited to half the journal's
-     * segment count. One spare is always allowed: on a full disk, deleting it could lose its space to other files.
+     * segment count. One spare is always allowed: on a full disk, other files could take its space if it were deleted.
      */
     private static final int MAX_SPARE = 8;
 
@@ -60,8 +60,8 @@ final class SegmentRemover
     }
 
     /**
-     * Deletes the spare files, which still contain truncated records, if the writer has requested it. Does nothing
-     * until the truncated segments have been removed. Returns whether it carried out a request.
+     * Deletes the spare files, which still contain records that were dropped from the log, if the writer has requested
+     * it. Does nothing until the truncated segments have been removed. Returns whether it carried out a request.
      */
     boolean erase()
     {

@@ -46,8 +46,8 @@ final class DueReplies
         workCount += connection.workProposals(replica);
         if (connection.isAckDue() && connection.results.allowsAcksAfterLongAnswer())
         {
-            // Send acknowledgements ahead of a queued answer that has many parts, because those would fill the client's
-            // stream.
+            // Send acknowledgements ahead of a queued answer that has many parts, because the parts would fill the
+            // client's stream.
             workCount += sendAcks(connection);
         }
         if (!connection.results.isEmpty())

@@ -86,8 +86,8 @@ public final class Sender
     }
 
     /**
-     * The caller, as the catalog sees it. Its {@code prefix} is the prefix of the log names that the client may use or,
-     * for grants that release 0.1.0 cannot express, the text of all grants.
+     * The caller, as the catalog sees it. Its {@code prefix} is normally the prefix of the log names that the client
+     * may use. For grants that release 0.1.0 cannot express, it is the text of all grants.
      */
     Caller catalogCaller()
     {
@@ -109,7 +109,7 @@ public final class Sender
             namedCallers[indexOf(mayAppend, mayRead, grants.allow(Right.ADMINISTER, log))];
     }
 
-    /** Tests by name whether this client may write to a log indirectly, through another log's state machine. */
+    /** Returns a test on log names: whether this client may write to that log through another log's state machine. */
     Predicate<String> targets()
     {
         return targets;

@@ -6,9 +6,9 @@ package io.synod.topics;
  *
  * @param partition    the partition.
  * @param owner        the name of the consumer that has the partition; empty if none has it.
- * @param offset       the committed sequence of the next record to process; 0 for the oldest retained record.
- *                     {@link #UNKNOWN} if the stored offset belongs to another log or is beyond the end of the
- *                     partition; see {@link ConsumerGroup#resetToUnread}.
+ * @param offset the sequence of the next record to process, as the group has stored it; 0 for the oldest retained
+ *     record. {@link #UNKNOWN} if the stored offset belongs to another log or is beyond the end of the partition; see
+ *     {@link ConsumerGroup#resetToUnread}.
  * @param lastSequence the sequence of the newest record; 0 if the partition has never had one. {@link #UNKNOWN} if the
  *                     partition is missing or has no leader.
  */

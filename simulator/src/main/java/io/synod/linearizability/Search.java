@@ -22,7 +22,9 @@ final class Search<S, I, O>
     /** The operations that need not have taken effect, and whose responses are not checked. */
     private final BitSet ignored;
     private final StateGraph<S, I, O> graph;
-    /** The slots of pending operations that eventually return. */
+    /**
+     * The slots of pending operations that eventually return. A slot is an index that an operation has while pending.
+     */
     private final BitSet answered = new BitSet();
     /** Scratch space of {@link #freeHidden}: the state after each hidden operation found so far. */
     private final StateNode<S>[] hiddenStates;

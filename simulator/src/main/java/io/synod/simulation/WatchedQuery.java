@@ -65,6 +65,7 @@ final class WatchedQuery implements ReplicatedStateMachine.Query
         return callBuffer.buffer;
     }
 
+    /** The {@link CallBuffer} puts a prefix of the same length in front of the query. */
     @Override
     public int offset()
     {

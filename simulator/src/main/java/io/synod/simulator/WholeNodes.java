@@ -131,7 +131,8 @@ public final class WholeNodes
         }
         else if (logId != MAIN_LOG)
         {
-            // Stop the log's built-in clients, which keep saving positions and so would never let the log sleep.
+            // Stop the log's built-in clients, whose subscribers keep saving their positions, so that the log would
+            // never become idle.
             log.clients.finish();
         }
         return log;
@@ -150,8 +151,8 @@ public final class WholeNodes
     }
 
     /**
-     * Returns the directory of a log on node {@code to}; null if that node has none, is down, or cannot be reached from
-     * node {@code from}.
+     * Returns a log's replica on node {@code to}; null if that node has none, is down, or cannot be reached from node
+     * {@code from}.
      */
     CatalogReplica reach(final int from, final int to, final int logId)
     {
@@ -223,7 +224,8 @@ public final class WholeNodes
     /**
      * Heals the nodes, and runs until every log has its planned replicas and leader, and all clients are served.
      *
-     * @param pendingOfClients returns what the caller's clients still wait for, or null.
+     * @param pendingOfClients returns what the caller's clients still wait for, or returns null if they wait for
+     *     nothing.
      */
     public void settle(final Supplier<String> pendingOfClients)
     {

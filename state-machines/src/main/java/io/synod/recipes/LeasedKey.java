@@ -54,8 +54,8 @@ final class LeasedKey
     }
 
     /**
-     * Puts the key again if it may be missing. That is the case after a deletion, and also if the list is empty, which
-     * can mean that {@link LiveKeys} has read the key's range anew and found nothing.
+     * Puts the key again if it may be missing. That is the case after a deletion, and also if {@code changes} is empty,
+     * which can mean that {@link LiveKeys} has read the key's range again and found nothing.
      */
     private synchronized void onChanges(final List<Change> changes)
     {

@@ -9,7 +9,7 @@ import io.synod.DelegatingSubscription;
 import io.synod.Subscription;
 
 /**
- * A subscription that drops the commands before a given time. Its start was looked up by that time, so it drops
+ * A subscription that drops the commands before a given time. Its start was looked up with that timestamp, so it drops
  * commands only if the time is in the future, or if the members that answered the lookup were lagging.
  */
 final class FromTime extends DelegatingSubscription

@@ -150,7 +150,10 @@ final class MemberStreams
         }
     }
 
-    /** Whether a member hears this one. Hearing from it is not enough, as this one may send to a wrong address. */
+    /**
+     * Whether the peer receives this member's messages. Receiving the peer's messages does not prove that, because this
+     * member may be sending to a wrong address.
+     */
     boolean isReached(final int id)
     {
         return view.isHeard(id) && MemberSet.contains(view.heardBy(id), memberId);

@@ -3,7 +3,7 @@ package io.synod.transport.aeron;
 
 import io.synod.annotation.Internal;
 
-/** The stream on which members send commands to one subscriber. Belongs to the thread of the driver. */
+/** The stream on which members send commands to one subscriber. Not thread-safe. */
 @Internal
 public final class CommandsStream implements AutoCloseable
 {

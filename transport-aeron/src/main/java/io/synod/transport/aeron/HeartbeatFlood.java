@@ -3,8 +3,8 @@ package io.synod.transport.aeron;
 
 /**
  * Detects when many named logs send heartbeats to a peer at once, as after a restart. The caller then sends them on the
- * ordinary stream instead of the heartbeat stream. On the heartbeat stream each is a small datagram, which is allowed
- * to exceed the congestion window. So a flood there would use up the path's capacity, and starve election messages.
+ * ordinary stream instead of the heartbeat stream. On the heartbeat stream each is a small datagram, which is sent even
+ * if the congestion window is full. So a flood there would use up the path's capacity, and starve election messages.
  */
 final class HeartbeatFlood
 {

@@ -27,7 +27,7 @@ public final class ClientProcess extends JavaProcess
 {
     private static final long TIMEOUT_SECONDS = 300;
 
-    /** The tasks that wait for the operator, by name. */
+    /** The application's tasks that have stopped with an error and wait to be resumed, by name. */
     final Map<String, Stop> stops = new ConcurrentHashMap<>();
     private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
     private final Ledger ledger;
