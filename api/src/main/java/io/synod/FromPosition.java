@@ -13,8 +13,8 @@ import io.synod.failure.Reason;
 import io.synod.support.Causes;
 
 /**
- * A subscription that first validates a {@link LogPosition}. A position may hold the timestamp of the command before it
- * (the <i>anchor</i>). In that case the subscription rereads the anchor, and checks that its timestamp is still the
+ * A subscription that first validates a {@link LogPosition}. A position may contain the timestamp of the command before
+ * it (the <i>anchor</i>). In that case the subscription rereads the anchor, and checks that its timestamp is still the
  * same. The same underlying subscription then delivers the commands, so no restore can happen between the check and the
  * delivery. Until a command arrives, this class also checks that the position is not beyond the end of the log.
  *

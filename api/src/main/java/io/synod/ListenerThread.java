@@ -193,8 +193,8 @@ final class ListenerThread implements Listener, ListenerLoop.Task
     }
 
     /**
-     * Publishes progress without a full memory fence per command. The signal may therefore miss a waiting thread, which
-     * checks again after {@link #RECHECK_NS}.
+     * Publishes progress without a full memory barrier per command. The signal may therefore miss a waiting thread,
+     * which checks again after {@link #RECHECK_NS}.
      */
     private void publishHandled(final long sequence)
     {

@@ -18,7 +18,7 @@ public record LogInfo(String name, int id, LogOptions options, List<Integer> rep
     /** The phases in a log's lifecycle. Later releases may add constants. */
     public enum State
     {
-        /** The replicas are starting. If a member that hosts a replica fails meanwhile, the log gets a new id. */
+        /** The replicas are starting. If a member that has a replica fails meanwhile, the log gets a new id. */
         CREATING,
         /** The log is running on its replicas. */
         LIVE,

@@ -105,7 +105,7 @@ public interface StateLimit
      * The member that receives the request calls this on its replica thread, before a command is in the log, and again
      * if the client resends it. Use only the arguments, not the state. If the decision depends on the state, return a
      * request that includes the caller's name and let the machine decide when it applies that request. This method is
-     * not called for holders of the cluster's key file, or in a cluster without credentials.
+     * not called for clients that have the cluster's key file, or in a cluster without credentials.
      * <p>
      * By default, requests of a client with a prefix go to {@link #confined} and all others are allowed.
      *

@@ -213,7 +213,7 @@ final class Recovery
     /** Moves back to a position, and returns true, if another process has appended a record there meanwhile. */
     private boolean returnIfAppended(final long position)
     {
-        // The scan has seen a later record, so after this fence all earlier records are visible too.
+        // The scan has seen a later record, so after this memory barrier all earlier records are visible too.
         VarHandle.acquireFence();
         return scanner.returnTo(position);
     }

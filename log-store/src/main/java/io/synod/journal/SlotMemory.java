@@ -222,8 +222,8 @@ final class SlotMemory implements AutoCloseable
     private UnsafeBuffer takeMemory()
     {
         completeBatch();
-        // This fence ensures that a reader who sees new data in a reused buffer also sees that the buffer's previous
-        // page has moved.
+        // This memory barrier ensures that a reader who sees new data in a reused buffer also sees that the buffer's
+        // previous page has moved.
         VarHandle.storeStoreFence();
         final UnsafeBuffer memory = spareMemory.poll();
         return memory == null ? storage.memory(pageLength) : memory;

@@ -73,7 +73,7 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 
-    /** Whether the caller's prefix field holds a list of grants, not a log name prefix. Only grants contain '='. */
+    /** Whether the caller's prefix field contains a list of grants, not a log name prefix. Only grants contain '='. */
     private static boolean hasGrants(final Caller caller)
     {
         return caller.prefix().indexOf('=') >= 0;

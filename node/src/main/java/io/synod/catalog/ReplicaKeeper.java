@@ -108,8 +108,8 @@ final class ReplicaKeeper
     }
 
     /**
-     * Whether the log has moved off this node, so that the replica must be deleted. That holds even if the log is about
-     * to move back here, because this node must rejoin with an empty replica.
+     * Whether the log has moved off this node, so that the replica must be deleted. That applies even if the log is
+     * about to move back here, because this node must rejoin with an empty replica.
      */
     private boolean hasMovedAway(final CatalogEntry entry, final Replicas.Local local, final boolean isWanted)
     {

@@ -9,7 +9,7 @@ import io.synod.transport.client.MachineReplies;
 /** A client's unanswered query. The object is reused when the query is complete and has left the send queue. */
 final class PendingQuery
 {
-    /** The number of nonce bits that hold the query's index. With the index, an answer finds its query directly. */
+    /** The number of nonce bits that contain the query's index. With the index, an answer finds its query directly. */
     static final int INDEX_BITS = 12;
 
     /** Larger buffers are not kept for reuse. */

@@ -174,7 +174,7 @@ final class RequestSender
         }
     }
 
-    /** Whether to send without waiting for more: the window holds only one request, or unsent ones fill a frame. */
+    /** Whether to send without waiting for more: the window has only one request, or unsent ones fill a frame. */
     private boolean isWorthSending()
     {
         return window.size() == 1 || members.leader() != Members.NOBODY && nextToSend < window.nextRequestId() &&

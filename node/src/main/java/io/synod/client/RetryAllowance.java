@@ -22,7 +22,7 @@ final class RetryAllowance
     private boolean hasTimedOut;
     /** The estimate from the time that the transport took to deliver the first timed request; 0 if there is none. */
     private long deliveryNsPerByte;
-    /** The request that is being timed, or 0. The next two fields hold its send time and the bytes then in flight. */
+    /** The request that is being timed, or 0. The next two fields store its send time and the bytes then in flight. */
     private long timedId;
     private long timedNs;
     private int timedBytes;

@@ -13,7 +13,7 @@ public final class LogCursor
     private final EntryReader reader;
     private final Entry probe = new Entry();
     private long nextSequence = 1;
-    /** The slot that holds the next sequence, or an earlier slot; {@link Slot#NONE} until it is located. */
+    /** The slot that contains the next sequence, or an earlier slot; {@link Slot#NONE} until it is located. */
     private long nextSlot = Slot.NONE;
     /** No command before this one can be read; 1 until the cursor meets a truncated one. */
     private long firstSequence = 1;

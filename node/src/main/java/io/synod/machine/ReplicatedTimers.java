@@ -9,7 +9,7 @@ import org.agrona.collections.LongArrayList;
 import io.synod.ReplicatedStateMachine;
 
 /**
- * Holds a state machine's pending timers. They are ordered by deadline and then by id, so that they fire in the same
+ * Stores a state machine's pending timers. They are ordered by deadline and then by id, so that they fire in the same
  * order on every member. This is a binary heap with an index by timer id. It allocates only when more timers are set
  * than ever before.
  */

@@ -54,7 +54,7 @@ import io.synod.transport.client.RequestAdapter;
 import io.synod.transport.client.SnapshotAnswer;
 
 /**
- * Holds a member's replica, and the components that connect it with peers, clients and the state machine. {@link
+ * Contains a member's replica, and the components that connect it with peers, clients and the state machine. {@link
  * MemberDuty} creates it once the cluster has formed.
  */
 final class ReplicaState

@@ -10,7 +10,7 @@ import io.synod.process.MetricsFile;
 
 /**
  * The file {@code node.dat} in a node's data directory, which contains its counters and errors. It can be read while
- * the node is running and after it has stopped. {@link NodeReport} holds a copy of its contents.
+ * the node is running and after it has stopped. {@link NodeReport} contains a copy of its contents.
  */
 public final class NodeFile implements AutoCloseable
 {

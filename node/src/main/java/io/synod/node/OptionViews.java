@@ -78,7 +78,7 @@ final class OptionViews
         final int maxBatchLength = values.get(NodeOptions.MAX_BATCH_LENGTH);
         final int maxCommandLength = values.get(NodeOptions.MAX_COMMAND_LENGTH);
         // Check that each length fits into a frame before Limits compares the two. Otherwise, for a command length that
-        // no frame can hold, Limits would advise raising the batch length, which cannot help.
+        // fits in no frame, Limits would advise raising the batch length, which cannot help.
         NodeConfig.checkAnyFrame(NodeOptions.MAX_BATCH_LENGTH.name(), maxBatchLength);
         NodeConfig.checkAnyFrame(NodeOptions.MAX_COMMAND_LENGTH.name(), maxCommandLength);
         return new Limits(

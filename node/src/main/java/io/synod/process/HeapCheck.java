@@ -22,7 +22,7 @@ final class HeapCheck
     {
     }
 
-    /** Throws if the heap could not hold the session tables once they have grown to the maximum number of sessions. */
+    /** Throws if the session tables would not fit in the heap once grown to the maximum number of sessions. */
     static void check(final Limits limits, final long heapLength)
     {
         final long tablesLength = tablesLength(limits);

@@ -19,7 +19,7 @@ import io.synod.transport.client.Refusals;
 import io.synod.transport.client.RequestInbox;
 
 /**
- * Sends backups of a member's log to clients. It serves one client at a time, because a running backup holds back
+ * Sends backups of a member's log to clients. It serves one client at a time, because a running backup delays
  * truncation. Runs on a thread that may block on the disk. Each call does a bounded amount of work.
  */
 @Internal

@@ -121,7 +121,7 @@ public final class Survivor implements AutoCloseable
 
     /**
      * Finds the longest readable log. A damaged entry does not matter if a snapshot covers it; otherwise the log ends
-     * there. Undecided entries are included as long as each continues the previous one. That holds even for entries
+     * there. Undecided entries are included as long as each continues the previous one. That applies even for entries
      * from earlier leaders, because no peer is left that could have newer entries for those slots.
      */
     private void findSlots()

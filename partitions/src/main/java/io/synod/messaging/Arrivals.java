@@ -66,7 +66,7 @@ final class Arrivals
     private void ask(final long number)
     {
         final byte[] query = Envelope.begin(Envelope.ARRIVED).writeInt(senderId).writeLong(number).toBytes();
-        // The client may hold a handle of the target from before a restore, which fails at its first use.
+        // The client may have a handle of the target from before a restore, which fails at its first use.
         send(query).exceptionallyCompose(thrown -> Causes.hasReason(thrown, Reason.CLUSTER_REPLACED) ?
                 send(query) : CompletableFuture.failedFuture(thrown))
             .thenApply(Envelope::resultOf).whenComplete(this::onReply);

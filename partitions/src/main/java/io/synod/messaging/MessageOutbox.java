@@ -12,10 +12,10 @@ import io.synod.support.Names;
  * #hasRoom}, and reject that work if the outbox is full. Use {@link #send} for messages that finish work, such as
  * replies, which must not be lost.
  * <p>
- * A target must be a named log whose state machine is hosted by {@link Messaging}. Messages to a log that does not
- * exist, has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm. If a
- * target has received messages and is then dropped, the messages still waiting for it are discarded after five minutes,
- * with an alarm and a warning in the leader's log.
+ * A target must be a named log whose state machine is run by {@link Messaging}. Messages to a log that does not exist,
+ * has no quorum or has another state machine wait in the outbox, and the sender's leader raises an alarm. If a target
+ * has received messages and is then dropped, the messages still waiting for it are discarded after five minutes, with
+ * an alarm and a warning in the leader's log.
  * <p>
  * Undelivered messages count in the node's heap budget. They reduce the heap that is offered to the state machine's
  * {@link io.synod.StateLimit}, so a state machine with many targets should have such a limit.

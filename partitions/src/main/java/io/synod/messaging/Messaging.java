@@ -37,7 +37,7 @@ public final class Messaging
      * Returns the options for a log that sends or receives messages. They name the state machine and set the property
      * {@code outbox=true}, by which a backup finds the logs that it must pause.
      *
-     * @param kind the name of a kind whose state machines are hosted by this class.
+     * @param kind the name of a kind whose state machines are run by this class.
      */
     public static LogOptions options(final String kind)
     {
@@ -47,7 +47,7 @@ public final class Messaging
     /**
      * Like {@link #options(String)}, but adds to other options.
      *
-     * @param kind the name of a kind whose state machines are hosted by this class.
+     * @param kind the name of a kind whose state machines are run by this class.
      * @param base the log's other options.
      */
     public static LogOptions options(final String kind, final LogOptions base)

@@ -11,8 +11,8 @@ import io.synod.protocol.MembershipDescriptor;
 import io.synod.protocol.Slot;
 
 /**
- * Holds the current membership as this member knows it: the one that applies to the slot after the last decided slot. A
- * decided {@code MEMBERSHIP} entry replaces it (section 11, in {@code docs/internals/protocol-membership.md}). All
+ * Stores the current membership as this member knows it: the one that applies to the slot after the last decided slot.
+ * A decided {@code MEMBERSHIP} entry replaces it (section 11, in {@code docs/internals/protocol-membership.md}). All
  * parts of a replica share one instance, so none can use a stale membership.
  */
 @Internal

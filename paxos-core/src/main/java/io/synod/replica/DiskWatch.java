@@ -29,7 +29,7 @@ final class DiskWatch
     }
 
     /**
-     * Excludes a pause of the process from the stall time, because the pause may have held up the fsync too. Only one
+     * Excludes a pause of the process from the stall time, because the pause may have delayed the fsync too. Only one
      * pause is excluded until the disk makes progress. Otherwise repeated pauses would hide a stalled disk.
      */
     void onPause(final long pauseNs)

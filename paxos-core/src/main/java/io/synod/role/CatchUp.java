@@ -42,7 +42,7 @@ public final class CatchUp
 
     /**
      * Sends a fetch if one is due. If there is no hole, it first waits for the leader's stream, which usually delivers
-     * the slots. The wait restarts if the stream was held up by a hole, or by the leader's response to a fetch.
+     * the slots. The wait restarts if the stream was delayed by a hole, or by the leader's response to a fetch.
      *
      * @param hasHole   whether the leader's stream will not deliver the next slot.
      * @param chainFrom the first of the consecutive slots that this member has accepted from the stream.

@@ -131,7 +131,7 @@ public final class SessionsCopy
                 from.getLong(at + 16, LITTLE_ENDIAN), countAndOwner >>> Integer.SIZE);
             final int count = (int)countAndOwner;
             at += HEAD_LENGTH;
-            // If this table retains fewer requests per session than the copy holds, it keeps the latest ones.
+            // If this table retains fewer requests per session than the copy contains, it keeps the latest ones.
             for (long requestId = lastRequestId - count + 1; requestId <= lastRequestId; requestId++)
             {
                 final long sequence = from.getLong(at, LITTLE_ENDIAN);

@@ -76,7 +76,7 @@ final class Configuration<S>
 
     /**
      * Whether this configuration makes {@code other}, which has the same state, redundant: whatever can follow {@code
-     * other} can also follow this one. That holds if each operation is free here, or has the same status in both.
+     * other} can also follow this one. That is true if each operation is free here, or has the same status in both.
      */
     boolean covers(final Configuration<S> other)
     {

@@ -36,7 +36,7 @@ abstract class KeyHistory
 
     abstract void addOrder(DependencyGraph graph);
 
-    /** Adds the dependencies that hold only if the order of the versions respects real time. */
+    /** Adds the dependencies that apply only if the order of the versions respects real time. */
     abstract void addRealTimeOrder(DependencyGraph graph);
 
     final void onWrite(final int writer, final long value)
@@ -56,8 +56,8 @@ abstract class KeyHistory
     }
 
     /**
-     * Returns the version that holds a value that was read, and marks its writer as committed. If the value was never
-     * written, or its writer aborted, reports an anomaly and returns null.
+     * Returns the version that contains a value that was read, and marks its writer as committed. If the value was
+     * never written, or its writer aborted, reports an anomaly and returns null.
      */
     final Version observe(final int reader, final long value)
     {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One open transaction of the system under test, as a {@link Workload} sees it. Keys are numbers, and each holds a list
- * of numbers. A register is a list of at most one number.
+ * One open transaction of the system under test, as a {@link Workload} sees it. Keys are numbers, and each stores a
+ * list of numbers. A register is a list of at most one number.
  *
  * @param <X> the exception that the system throws.
  */

@@ -9,7 +9,7 @@ import java.util.Set;
 import io.synod.serializability.Anomaly.Kind;
 
 /**
- * The history of a key that holds a list. The longest list that was read gives the order of the versions. Every other
+ * The history of a key that stores a list. The longest list that was read gives the order of the versions. Every other
  * list that was read must be a prefix of it.
  */
 final class ListHistory extends KeyHistory

@@ -118,7 +118,7 @@ final class AlteringUser
                 onSuccess.accept(result);
                 return;
             }
-            // Creating the log fails if a node that was chosen to host a replica loses its directory first.
+            // Creating the log fails if a node that was chosen to run a replica loses its directory first.
             Violation.check(id == 0 && whole.operator.hasLostDisks, "C5", "a request fails: " + failure, id);
             create();
         }));

@@ -20,7 +20,7 @@ import io.synod.simulator.check.Violation;
 import io.synod.transport.client.MemberOrder;
 
 /**
- * One node in the {@link WholeNodes} simulation. It holds the directories of its replicas, and runs the production
+ * One node in the {@link WholeNodes} simulation. It keeps the directories of its replicas, and runs the production
  * {@link CatalogAgent}, which opens and deletes replicas as the catalog requires.
  */
 final class CatalogNode implements Replicas

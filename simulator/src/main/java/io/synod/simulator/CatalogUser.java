@@ -179,7 +179,7 @@ final class CatalogUser
         isWaiting = true;
         final CompletableFuture<T> unused = request.whenComplete((result, failure) -> whole.events.after(0, () ->
         {
-            // Creating the log fails if a node that was chosen to host a replica loses its directory first.
+            // Creating the log fails if a node that was chosen to run a replica loses its directory first.
             final Reason reason = reasonOf(failure);
             Violation.check(failure == null || (id == 0 && reason == Reason.NO_SUCH_LOG && whole.operator.hasLostDisks),
                 "C5", "a request of the only user of a name fails: " + failure, id);

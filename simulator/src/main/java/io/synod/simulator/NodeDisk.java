@@ -12,7 +12,7 @@ import io.synod.journal.memory.BlockStorage;
 import io.synod.simulator.check.Violation;
 
 /**
- * The simulated disk of a node. It holds the production write-ahead file, which makes the journals of all named logs
+ * The simulated disk of a node. It stores the production write-ahead file, which makes the journals of all named logs
  * durable with one fsync. A power loss affects this file and all journals together.
  */
 final class NodeDisk extends SimPart

@@ -145,7 +145,7 @@ final class RetentionSteps
                 continue;
             }
             // Size limits apply to whole files. A slot that was written late, after higher slots, counts as part of the
-            // earliest file that holds a higher slot.
+            // earliest file that contains a higher slot.
             filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
             final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= replica.timeNs() - limits.ageNs();
             final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);

@@ -31,9 +31,9 @@ import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
 
 /**
- * The client-facing side of a simulated member. It holds the member's ends of the client links, the production {@link
- * ClientService}, and the {@link FeedTable}, which serves subscriptions. The service and the table are created each
- * time the member starts, and are called as in a real node's duty cycle.
+ * The client-facing side of a simulated member. It contains the member's ends of the client links, the production
+ * {@link ClientService}, and the {@link FeedTable}, which serves subscriptions. The service and the table are created
+ * each time the member starts, and are called as in a real node's duty cycle.
  */
 final class SimClientService implements ResponseLinks, Feeds
 {

@@ -26,7 +26,7 @@ final class SimLink extends SimPart
 {
     static final ClientIdentity IDENTITY = new ClientIdentity(7, 0);
 
-    /** The size of the field that holds the body's length. It follows a message's fixed block. */
+    /** The size of the field that contains the body's length. It follows a message's fixed block. */
     private static final int BODY_HEADER_LENGTH = 4;
     private static final int FRAMES_PER_TURN = 20;
     private static final int CALM_LENGTH = 64;

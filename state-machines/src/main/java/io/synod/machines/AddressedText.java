@@ -18,7 +18,7 @@ final class AddressedText
         name.putPrefix(buffer, 0);
     }
 
-    /** Returns the reused buffer, which holds the name's {@link MachineName#PREFIX_LENGTH} bytes and then the text. */
+    /** Returns the reused buffer, which has the name's {@link MachineName#PREFIX_LENGTH} bytes and then the text. */
     DirectBuffer of(final DirectBuffer text, final int offset, final int length)
     {
         final int totalLength = MachineName.PREFIX_LENGTH + length;

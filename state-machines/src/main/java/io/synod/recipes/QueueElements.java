@@ -169,7 +169,7 @@ final class QueueElements extends StoreUser
         return store.commit(txn).thenApply(done -> doneIn(done.succeeded(), done.results()));
     }
 
-    /** Returns the results of the nested transaction whose conditions held. */
+    /** Returns the results of the nested transaction whose conditions were true. */
     private static List<OpResult> doneIn(final boolean succeeded, final List<OpResult> results)
     {
         return succeeded || results.isEmpty() ? results :

@@ -11,7 +11,7 @@ final class CommandCost
     }
 
     /**
-     * Whether the command takes only microseconds, whatever the store holds. Such a command concerns leases, or the
+     * Whether the command takes only microseconds, whatever the store contains. Such a command concerns leases, or the
      * current values of a few keys.
      */
     static boolean isShort(final MessageReader in)

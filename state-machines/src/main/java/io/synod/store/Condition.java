@@ -91,8 +91,8 @@ public final class Condition
     /**
      * Compares a number with a property of the keys.
      *
-     * @param range    the keys to test; the condition must hold for each. If the range contains no keys, the condition
-     *                 is evaluated as for a missing key.
+     * @param range the keys to test; the condition must be true for each. If the range contains no keys, the condition
+     *     is evaluated as for a missing key.
      * @param property any but {@link Property#VALUE}.
      */
     public static Condition of(
@@ -117,7 +117,7 @@ public final class Condition
         return new Condition(range, Property.VALUE, relation, 0, value.clone());
     }
 
-    /** Whether the condition holds for a key that exists. */
+    /** Whether the condition is true for a key that exists. */
     boolean isMet(final Version key)
     {
         return relation.isMet(switch (property)

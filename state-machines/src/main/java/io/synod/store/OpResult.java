@@ -24,7 +24,7 @@ public final class OpResult
         results = List.copyOf(in.readList(MIN_LENGTH, OpResult::new));
     }
 
-    /** False if the step was a nested transaction whose conditions did not hold, or an {@link Op#add} that failed. */
+    /** False if the step was a nested transaction with a false condition, or an {@link Op#add} that failed. */
     public boolean succeeded()
     {
         return succeeded;

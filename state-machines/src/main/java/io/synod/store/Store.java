@@ -263,7 +263,7 @@ public final class Store implements AutoCloseable
     /**
      * Runs a transaction. Either all its steps take effect, at one revision, or none does.
      *
-     * @return the result of each step, and whether the conditions held.
+     * @return the result of each step, and whether the conditions were true.
      */
     public CompletableFuture<TxnResult> commit(final Txn txn)
     {
@@ -278,8 +278,8 @@ public final class Store implements AutoCloseable
 
     /**
      * Runs a transaction without waiting for its result, which is faster than {@link #commit}. You will not learn
-     * whether its conditions held or whether the store refused it. The transaction keeps its order relative to other
-     * calls.
+     * whether its conditions were true or whether the store refused it. The transaction keeps its order relative to
+     * other calls.
      *
      * @return a future that completes when the transaction is certain to run. Later transactions and linearizable reads
      * see its changes.

@@ -14,9 +14,9 @@ import io.synod.support.FieldWriter;
  * <pre>{@code
  * Txn.when(Condition.isMissing("leader")).then(Op.put("leader", me)).otherwise(Op.get("leader"))
  * }</pre>
- * If all conditions hold, the steps of {@link #then} run, and otherwise the steps of {@link #otherwise}. Each step sees
- * the changes of the steps before it. All conditions, including those of nested transactions, see the state before the
- * first step.
+ * If all conditions are true, the steps of {@link #then} run, and otherwise the steps of {@link #otherwise}. Each step
+ * sees the changes of the steps before it. All conditions, including those of nested transactions, see the state before
+ * the first step.
  * <p>
  * Transactions are immutable: each method returns a new one.
  */
@@ -36,7 +36,7 @@ public final class Txn extends Op
         this.otherwise = otherwise;
     }
 
-    /** Begins a transaction with conditions. An empty list of conditions always holds. */
+    /** Begins a transaction with conditions. An empty list of conditions is always true. */
     public static Txn when(final Condition... conditions)
     {
         return new Txn(listOf(conditions, "conditions"), List.of(), List.of());
@@ -48,13 +48,13 @@ public final class Txn extends Op
         return when().then(steps);
     }
 
-    /** Sets the steps to run if all conditions hold. */
+    /** Sets the steps to run if all conditions are true. */
     public Txn then(final Op... steps)
     {
         return new Txn(conditions, listOf(steps, "steps"), otherwise);
     }
 
-    /** Sets the steps to run if any condition does not hold. */
+    /** Sets the steps to run if any condition is false. */
     public Txn otherwise(final Op... steps)
     {
         return new Txn(conditions, then, listOf(steps, "steps"));

@@ -7,7 +7,7 @@ import java.util.List;
  * The result of a {@link Txn}.
  *
  * @param revision  of the changes that it made; if it made none, the revision of the store.
- * @param succeeded whether the conditions held, so that the steps of {@link Txn#then} ran.
+ * @param succeeded whether the conditions were true, so that the steps of {@link Txn#then} ran.
  * @param results   of the steps that ran, in order.
  */
 public record TxnResult(long revision, boolean succeeded, List<OpResult> results)

@@ -22,8 +22,8 @@ final class WatchGroup
     private static final int MAX_RANGES_LENGTH = 8 << 10;
     private static final long RETRY_MS = 100;
     /**
-     * If an empty response arrives sooner than this, the member did not hold the query as a long poll. The next query
-     * is then delayed, to avoid a busy loop.
+     * If an empty response arrives sooner than this, the member did not keep the query open as a long poll. The next
+     * query is then delayed, to avoid a busy loop.
      */
     private static final long DELAY_NS = 20_000_000L;
     private static final long IDLE_MS = 5;

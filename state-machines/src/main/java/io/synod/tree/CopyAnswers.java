@@ -18,7 +18,7 @@ import io.synod.ReplicatedStateMachine.Reply;
  */
 record CopyAnswers(Tree tree, RecentSteps steps, int maxBytes, IntSupplier clusterVersion)
 {
-    /** Answers a query. If nothing has changed, may hold the query as a long poll instead. */
+    /** Answers a query. If nothing has changed, may keep the query open as a long poll instead. */
     void answer(final Query asked, final Reply reply)
     {
         final CopyQuery query = CopyQuery.read(new RecordReader(asked.buffer(), asked.offset(), asked.length()));

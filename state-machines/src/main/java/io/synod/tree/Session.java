@@ -10,7 +10,7 @@ import java.util.Arrays;
  * @param id         never reused.
  * @param timeoutMs  how long the session outlives the last contact with its client.
  * @param attachment identifies the connection that owns the session. Requests from earlier connections are refused.
- * @param logSession the session of the gateway (the server that holds that connection) with the replicated log. The
+ * @param logSession the session of the gateway (the server that has that connection) with the replicated log. The
  *     connection's commands are accepted only in this log session. When a log session ends, some of its commands may be
  *     lost, and the client's later changes must not be applied without them.
  * @param deadlineNs the expiry time, on the clock of {@link Sessions}.

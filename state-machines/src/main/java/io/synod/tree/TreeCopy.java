@@ -31,7 +31,7 @@ public final class TreeCopy implements AutoCloseable
     private static final long PAUSE_MS = 5;
     /**
      * An "unchanged" response that arrives sooner than this makes the copy pause before its next query. Members
-     * normally hold such a response for longer, unless they have too many queries.
+     * normally delay such a response for longer, unless they have too many queries.
      */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long MAX_AGE_MS = 4_000;

@@ -41,7 +41,7 @@ final class TreeLimit extends ShareLimit
         if (!caller.prefix().isEmpty())
         {
             // Drop the request instead of replacing it with a refusal command. The log may contain no command for the
-            // tree yet, and the first one stops any member that hosts only the key-value store, without a tree.
+            // tree yet, and the first one stops any member that runs only the key-value store, without a tree.
             refusals.accept("credentials with a prefix cannot use the ZooKeeper tree");
             return null;
         }

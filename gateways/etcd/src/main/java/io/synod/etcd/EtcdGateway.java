@@ -138,7 +138,7 @@ public final class EtcdGateway implements AutoCloseable
      * Starts a gateway without TLS.
      *
      * @param address the address to listen on; port 0 selects a free port.
-     * @param log     a log whose members host a {@code StoreMachine}. It stays open when the gateway is closed.
+     * @param log     a log whose members run a {@code StoreMachine}. It stays open when the gateway is closed.
      * @return a running gateway.
      * @throws IOException if the address cannot be bound.
      */
@@ -151,7 +151,7 @@ public final class EtcdGateway implements AutoCloseable
      * Starts a gateway.
      *
      * @param config the gateway's address and options.
-     * @param log    a log whose members host a {@code StoreMachine}. It stays open when the gateway is closed.
+     * @param log    a log whose members run a {@code StoreMachine}. It stays open when the gateway is closed.
      * @return a running gateway.
      * @throws IOException if the address cannot be bound.
      */
@@ -204,9 +204,9 @@ public final class EtcdGateway implements AutoCloseable
     }
 
     /**
-     * Checks that the members host a store.
+     * Checks that the members run a store.
      *
-     * @return a future that completes when the leader responds, and fails if it hosts no store.
+     * @return a future that completes when the leader responds, and fails if it runs no store.
      */
     public CompletableFuture<StoreStatus> status()
     {

@@ -17,7 +17,7 @@ import io.synod.tree.Applied;
 import io.synod.tree.TreeRequest;
 
 /**
- * Tracks a gateway's client connections, holds the state that they share, and keeps their sessions alive. Only the
+ * Tracks a gateway's client connections, stores the state that they share, and keeps their sessions alive. Only the
  * connection thread uses this class. A <em>step</em> is the update of the tree by one applied command; see {@link
  * TreeChannel}.
  */

@@ -46,7 +46,7 @@ final class Connection
     /** The socket is not read while the inbox uses this much heap. */
     private static final int MAX_INBOX_BYTES = 64 << 10;
     private static final int FRAME_OVERHEAD = 32;
-    /** A client that leaves this many bytes unread is disconnected, because watch events cannot be held back. */
+    /** A client that leaves this many bytes unread is disconnected, because watch events cannot be withheld. */
     static final int MAX_UNSENT_BYTES = 64 << 20;
     /**
      * The maximum total length of a client's identities. Every write carries all of them, so they must fit into one

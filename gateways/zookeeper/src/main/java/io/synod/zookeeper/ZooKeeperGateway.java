@@ -102,7 +102,7 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Returns the state machine that a member must host: the tree, together with the store for Java and etcd clients.
+     * Returns the state machine that a member must run: the tree, together with the store for Java and etcd clients.
      *
      * @param tree a new instance. Pass the same one to {@link #start}.
      */
@@ -248,9 +248,9 @@ public final class ZooKeeperGateway implements AutoCloseable
     }
 
     /**
-     * Checks that the members host a tree.
+     * Checks that the members run a tree.
      *
-     * @return a future that completes when the leader responds, and fails if it hosts no tree.
+     * @return a future that completes when the leader responds, and fails if it runs no tree.
      */
     public CompletableFuture<Void> status()
     {

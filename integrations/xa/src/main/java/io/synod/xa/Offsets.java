@@ -113,8 +113,8 @@ final class Offsets
     }
 
     /**
-     * Returns the store conditions that hold only if a consumer is at the given position. Comparing only the sequence
-     * is not enough, because it can recur after a restore or in a new log.
+     * Returns the store conditions that are true only if a consumer is at the given position. Comparing only the
+     * sequence is not enough, because it can recur after a restore or in a new log.
      */
     static List<Condition> isAt(final BranchKeys keys, final String consumer, final LogPosition position)
     {

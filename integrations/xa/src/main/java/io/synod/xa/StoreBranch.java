@@ -15,8 +15,8 @@ import io.synod.store.Op;
 /**
  * The part of a JTA transaction that changes the Synod store. {@link SynodXa#storeBranch} returns it. Nothing is sent
  * before the commit. At the commit, one store transaction checks the conditions, runs the operations and logs the
- * decision. So this branch holds no locks and is never in doubt. If a condition does not hold, the whole JTA
- * transaction rolls back.
+ * decision. So this branch holds no locks and is never in doubt. If a condition is false, the whole JTA transaction
+ * rolls back.
  * <p>
  * Other clients can see these changes a moment before the databases have committed theirs.
  */

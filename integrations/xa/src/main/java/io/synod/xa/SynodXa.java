@@ -101,8 +101,8 @@ public final class SynodXa implements AutoCloseable
     /**
      * Begins the configuration.
      *
-     * @param store       holds the decisions, under the prefix {@code xa/<application>/}. Closing the {@code SynodXa}
-     *                    leaves it open.
+     * @param store keeps the decisions, under the prefix {@code xa/<application>/}. Closing the {@code SynodXa} leaves
+     *     it open.
      * @param application the name shared by all processes that recover each other's transactions: up to 64 letters,
      *                    digits, dots, underscores and dashes.
      * @return a builder.

@@ -13,8 +13,8 @@ import java.util.List;
  * @param refusals           its transactions that rolled back because no decision could be logged.
  * @param recoveredCommits   the branches that its recovery has committed.
  * @param recoveredRollbacks the branches that its recovery has rolled back.
- * @param unreachable        the resources that its recovery cannot reach. They may hold branches that are missing from
- *                           {@code inDoubt}.
+ * @param unreachable the resources that its recovery cannot reach. They may have branches that are missing from {@code
+ *     inDoubt}.
  * @param inDoubt            the branches of all processes that need attention, oldest first.
  */
 public record XaStatus(

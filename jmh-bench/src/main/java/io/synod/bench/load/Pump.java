@@ -105,7 +105,7 @@ final class Pump implements Client.Acks
     {
         final int work = offeredNow + client.poll(this);
         // Stay awake if a command is about to become due. If one is already due, sleeping is harmless: that command is
-        // held up by back pressure, and must wait for an acknowledgement anyway.
+        // delayed by back pressure, and must wait for an acknowledgement anyway.
         final boolean isDueSoon = !isDue(atNs) && isDue(atNs + AWAKE_AGAIN_NS);
         if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
         {

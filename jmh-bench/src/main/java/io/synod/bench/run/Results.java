@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /**
  * The results of a comparison, as a table. It has a column for each compared system (contender) and a row for each
- * case. Each cell holds one result per round.
+ * case. Each cell contains one result per round.
  */
 record Results(List<String> contenders, List<Case> cases, List<Result> all)
 {

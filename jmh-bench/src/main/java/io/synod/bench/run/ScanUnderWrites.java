@@ -17,8 +17,8 @@ import io.synod.store.KeyValue;
 import io.synod.transactions.PartitionedStore;
 
 /**
- * Measures how much snapshot reads delay writes to a partitioned store. The store holds bank accounts. Each read sums
- * all balances, while the writers transfer money between accounts.
+ * Measures how much snapshot reads delay writes to a partitioned store. The store contains bank accounts. Each read
+ * sums all balances, while the writers transfer money between accounts.
  */
 final class ScanUnderWrites
 {

@@ -46,8 +46,8 @@ interface Calls extends AutoCloseable
                 sender.send().get();
                 return;
             }
-            // Hold back all permits except a window's worth, so that at most that many requests are in flight. The
-            // first call takes the surplus permits, and they stay taken until await() releases them.
+            // Withhold all permits except a window's worth, so that at most that many requests are in flight. The first
+            // call takes the surplus permits, and they stay taken until await() releases them.
             final int beyond = CAPACITY - window - reserved;
             permits.acquire(beyond + 1);
             reserved += beyond;

@@ -31,7 +31,7 @@ import io.synod.failure.Reason;
 import io.synod.protocol.CommandList;
 
 /**
- * Passes requests from any thread to the polling thread, and holds them until their futures complete. A client has one
+ * Passes requests from any thread to the polling thread, and keeps them until their futures complete. A client has one
  * queue for commands, and one for queries. At most {@link #MAX_WAITING} requests may wait for their outcome or their
  * callbacks; beyond that, the caller blocks.
  */

@@ -263,7 +263,7 @@ public final class ClusterLogs implements NamedLogs
         }
     }
 
-    /** Holds the random generator, so that its slow seeding is deferred until the first log is created. */
+    /** Contains the random generator, so that its slow seeding is deferred until the first log is created. */
     private static final class Tokens
     {
         static final SecureRandom RANDOM = new SecureRandom();

@@ -11,7 +11,7 @@ import io.synod.transport.aeron.PeerChannels;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.aeron.TransportDriver;
 
-/** Holds the streams to peers and clients, which all logs of a node share. Only the replica thread may use it. */
+/** Keeps the streams to peers and clients, which all logs of a node share. Only the replica thread may use it. */
 public final class NodeStreams implements AutoCloseable
 {
     final ReplyStreams replies;

@@ -27,7 +27,7 @@ import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.SnapshotOutcome;
 
 /**
- * Holds a member's metrics, as counters in shared memory. Only one thread at a time may write a given metric. Any
+ * Stores a member's metrics, as counters in shared memory. Only one thread at a time may write a given metric. Any
  * thread, and other processes, may read it.
  */
 public final class MemberMetrics

@@ -73,7 +73,7 @@ public final class MemberSnapshots implements AutoCloseable
     }
 
     /**
-     * The maximum size of a snapshot that holds only the client sessions, as it does without a state machine. Disk
+     * The maximum size of a snapshot that contains only the client sessions, as it does without a state machine. Disk
      * space is reserved only for this much. A state machine's snapshot can instead reuse the space of an older
      * snapshot, which is obsolete once the log is truncated up to the newest one.
      */

@@ -27,7 +27,7 @@ public record TopicLogs(String topic)
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
 
-    /** The key prefix of the properties that hold a gateway's settings. All partitions have the same values. */
+    /** The key prefix of the properties that store a gateway's settings. All partitions have the same values. */
     private static final String CONFIG = "topic.config.";
     private static final String PARTITIONS = "topic.partitions";
     private static final String INITIAL_PARTITIONS = "topic.initialPartitions";

@@ -18,10 +18,10 @@ import io.synod.ReplicatedStateMachine;
  * <pre>
  *   format, head, leases, the keys as of just before the oldest retained change, all retained changes
  * </pre>
- * The lowest format that can hold the state is written, because older releases refuse newer formats. Format 2, needed
- * after a restore from a backup, adds the revision that the restore jumped to and each lease's renewable flag. Format 3
- * adds the value length limit, once long values are allowed. Format 4 adds the gateways' user accounts, if there are
- * any. Format 5 adds lease owners, once they are recorded.
+ * The lowest format that can represent the state is written, because older releases refuse newer formats. Format 2,
+ * needed after a restore from a backup, adds the revision that the restore jumped to and each lease's renewable flag.
+ * Format 3 adds the value length limit, once long values are allowed. Format 4 adds the gateways' user accounts, if
+ * there are any. Format 5 adds lease owners, once they are recorded.
  */
 public final class KeyspaceView implements ReplicatedStateMachine.Snapshot
 {

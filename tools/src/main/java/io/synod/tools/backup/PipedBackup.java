@@ -21,7 +21,7 @@ import io.synod.tools.cli.TimeOption;
 
 /**
  * Writes a backup to a pipe, whose reader may be slow. The writes run on a separate thread, because the member that
- * supplies the backup would drop a client that blocks for too long. The backup's last bytes are held back until
+ * supplies the backup would drop a client that blocks for too long. The backup's last bytes are withheld until
  * everything before them has been written, so that a partial backup is never mistaken for a complete one.
  */
 final class PipedBackup implements BackupOutput

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
 import io.synod.backup.BackupInput;
 
 /**
- * Defines and reads the stream format, which holds a {@link BackupSet} as one sequence of bytes. The format suits a
+ * Defines and reads the stream format, which encodes a {@link BackupSet} as one sequence of bytes. The format suits a
  * writer that cannot seek, such as one that writes to a pipe. Numbers are little-endian.
  *
  * <pre>

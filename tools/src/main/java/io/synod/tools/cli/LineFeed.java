@@ -18,8 +18,8 @@ public final class LineFeed
     private static final int MAX_BYTES = 32 << 20;
 
     /**
-     * The lines that wait to be polled; guarded by {@code this}. The queue holds at most {@link #MAX_LINES} lines and
-     * {@link #MAX_BYTES} bytes. A line above that size is accepted only into an empty queue.
+     * The lines that wait to be polled; guarded by {@code this}. The queue contains at most {@link #MAX_LINES} lines
+     * and {@link #MAX_BYTES} bytes. A line above that size is accepted only into an empty queue.
      */
     private final Queue<byte[]> lines = new ArrayDeque<>();
     private long bytes;

@@ -24,7 +24,7 @@ public enum GatewayKind
 
     final String product;
     final String usualAddress;
-    /** What the members must host for this gateway, as named in error messages. */
+    /** What the members must run for this gateway, as named in error messages. */
     final String state;
     @SuppressWarnings("ImmutableEnumChecker") // An Option never changes once it is declared.
     final Option<String> listen;

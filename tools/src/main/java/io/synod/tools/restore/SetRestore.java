@@ -34,7 +34,7 @@ record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keep
     {
         from.verify();
         final AtomicInteger replicas = new AtomicInteger();
-        // This file holds one generated backup at a time, for an empty log or for the catalog.
+        // This file contains one generated backup at a time, for an empty log or for the catalog.
         final Path synthetic = Files.createTempFile("synod-", ".synod");
         try
         {

@@ -70,7 +70,7 @@ final class DriverContexts
         // Request only what the system grants, or the launch would fail with a warning on System.err.
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
         final int sendLength = granted(StandardSocketOptions.SO_SNDBUF, config.socketBufferLength());
-        // Limit the window to half the buffer, so that two peers can send at once. It must still hold one datagram.
+        // Limit the window to half the buffer, so that two peers can send at once. It must still fit one datagram.
         final int windowLength = Math.max(
             Math.min(config.receiverWindowLength(), receiveLength / 2),
             Math.max(config.mtuLength(), config.loopbackMtuLength()));

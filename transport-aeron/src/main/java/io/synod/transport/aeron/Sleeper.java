@@ -47,7 +47,7 @@ public class Sleeper
     /** Wakes the thread if it has announced a sleep. Call this after publishing the work. */
     public void wake()
     {
-        // With this fence, a thread that is just announcing its sleep either sees the work, or is seen here.
+        // With this memory barrier, a thread that is just announcing its sleep either sees the work, or is seen here.
         VarHandle.fullFence();
         final Thread sleeping = thread;
         if (sleeping == Thread.currentThread())

@@ -75,8 +75,8 @@ public final class Keys
     /**
      * Derives a client's credentials, which do not reveal the cluster's secrets.
      *
-     * @throws ConfigException if this object holds a client's keys rather than the cluster's, or if the new credentials
-     *     would be rejected because their name was withdrawn or restricted.
+     * @throws ConfigException if this object contains a client's keys rather than the cluster's, or if the new
+     *     credentials would be rejected because their name was withdrawn or restricted.
      */
     public Keys forClient(final Party client)
     {

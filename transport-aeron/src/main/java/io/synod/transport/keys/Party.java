@@ -16,9 +16,9 @@ import io.synod.protocol.ConfigException;
  * are inputs to the derivation of the party's key, so a client cannot claim more than it was given. The methods without
  * a log name describe the default log; {@link #on} returns the party's view of a named log.
  * <p>
- * Each party has one canonical text, in one of two forms. The <em>form of release 0.1.0</em> holds a single grant, such
- * as {@code billing read,logs=billing/}, and is used whenever it can express the party. The <em>grant form</em> has one
- * word for each grant, and older releases reject it.
+ * Each party has one canonical text, in one of two forms. The <em>form of release 0.1.0</em> contains a single grant,
+ * such as {@code billing read,logs=billing/}, and is used whenever it can express the party. The <em>grant form</em>
+ * has one word for each grant, and older releases reject it.
  */
 public final class Party
 {

@@ -39,7 +39,7 @@ public final class Sessions
     private static final int MAX_UNCONFIRMED = 1024;
     private static final int MAX_LENGTH = 1 << 16;
     /**
-     * The longest datagram that is held back until the handshake completes. This suffices for the frames that begin a
+     * The longest datagram that is withheld until the handshake completes. This suffices for the frames that begin a
      * stream. Longer datagrams are left to Aeron to retransmit.
      */
     private static final int MAX_WAITING = 128;

@@ -111,7 +111,7 @@ final class BoltWriter
     private void add(final int at, final Element element) throws IOException
     {
         final Level level = levels.get(at);
-        // Hold back one element for the next branch page: bbolt's deletion needs at least two children per branch.
+        // Reserve one element for the next branch page: bbolt's deletion needs at least two children per branch.
         final int retained = at == 0 ? 0 : 1;
         if (level.elements.size() > 2 * retained && level.length + element.length() > PAGE_LENGTH)
         {

@@ -148,8 +148,8 @@ public final class TopicCache
     }
 
     /**
-     * Opens the log. The node's cache may still hold a dropped log of the same name. In that case, this method evicts
-     * the dropped log by sending it a request, which fails, and then opens the name again.
+     * Opens the log. The node's cache may still contain a dropped log of the same name. In that case, this method
+     * evicts the dropped log by sending it a request, which fails, and then opens the name again.
      */
     private CompletableFuture<OrderedLog> openLog(final LogInfo info)
     {

@@ -22,7 +22,7 @@ import io.synod.topics.format.GroupKeys;
 /**
  * The state machine of one group in Kafka's classic protocol. It rejects a request by throwing Kafka's exception.
  * <p>
- * This class changes only in-memory state, and produces its responses immediately. The caller must hold back each join
+ * This class changes only in-memory state, and produces its responses immediately. The caller must withhold each join
  * or sync response until the {@link #version} that produced it has been stored.
  */
 final class Group

@@ -15,7 +15,7 @@ import io.synod.store.KeyRange;
 import io.synod.store.Op;
 
 /**
- * The consumer groups that the coordinator holds in memory during one {@link Term}. The table loads and stores them,
+ * The consumer groups that the coordinator keeps in memory during one {@link Term}. The table loads and stores them,
  * and keeps their size within the limits.
  */
 final class GroupTable

@@ -23,7 +23,7 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.StoredGroups;
 
 /**
- * The group coordinator's access to the store {@code TOPIC/groups}, which holds the consumer offsets of one topic.
+ * The group coordinator's access to the store {@code TOPIC/groups}, which contains the consumer offsets of one topic.
  * Requests take effect in the order of the calls. Queued requests ("steps") are combined into one transaction.
  * <p>
  * Each transaction is conditional on the revision of a fence key. Before its first transaction, the coordinator writes

@@ -19,7 +19,7 @@ final class SnappyInput extends InputStream
     private static final int LITERAL = 0;
     private static final int NEAR = 1;
     private static final int FAR = 2;
-    /** From this value up, the size in a literal's tag encodes how many following bytes hold the length. */
+    /** From this value up, the size in a literal's tag encodes how many following bytes contain the length. */
     private static final int LONG_LITERAL = 60;
 
     private final DataInputStream in;
