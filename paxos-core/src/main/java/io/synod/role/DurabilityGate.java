@@ -183,7 +183,7 @@ public final class DurabilityGate
         return durablePosition;
     }
 
-    /** Sends what has become durable: one cumulative {@code accepted} message, and the next parts of a promise. */
+    /** Sends what has become durable: one cumulative Accepted message, and the next parts of a promise. */
     public int flush(final Acceptor acceptor, final long decidedThrough)
     {
         int sent = 0;

@@ -55,7 +55,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         return topic.partitions();
     }
 
-    /** Calls {@code partitionLog}, which throws for an unknown partition but finds one that was just added. */
+    /** Asks the topic for the log, which throws for an unknown partition but finds one that was just added. */
     @Override
     void requirePartition(final int partition)
     {
