@@ -88,7 +88,7 @@ spec:
                 matchLabels: {app: synod}
       containers:
         - name: synod
-          image: synod:0.2.0
+          image: synod:0.3.0
           args:
             - node
             - --service
