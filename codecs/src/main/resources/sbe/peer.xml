@@ -17,11 +17,12 @@
 
     Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
+    Version 5 adds Clock.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="4"
+                   version="5"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"
@@ -98,6 +99,10 @@
 
         <set name="RequestFlags" encodingType="uint32">
             <choice name="always" description="Also if the receiver still has the log from neededSlot on">0</choice>
+        </set>
+
+        <set name="ClockFlags" encodingType="uint32">
+            <choice name="wantsAnswer" description="The sender needs a reading of the receiver's clock now">0</choice>
         </set>
 
         <set name="HelloFlags" encodingType="uint32">
@@ -271,5 +276,15 @@
         <group name="revoked" id="3" dimensionType="groupSize" description="The last 64 revocations, oldest first">
             <field name="logId" id="4" type="int32" description="Whose earlier heartbeats are no longer repeated"/>
         </group>
+    </sbe:message>
+
+    <!-- Below: once for each pair of nodes, on the main log. See docs/internals/time.md. -->
+
+    <sbe:message name="Clock" id="21" sinceVersion="5" description="A reading of the sender's wall clock">
+        <field name="sentNs" id="1" type="int64" description="The sender's monotonic clock"/>
+        <field name="echoNs" id="2" type="int64" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
+        <field name="wallNs" id="3" type="int64" description="The sender's wall clock: nanoseconds since 1970, up to 2^62"/>
+        <field name="agreedNs" id="4" type="int64" description="The majority's time as the sender knows it, up to 2^62; 0 for none"/>
+        <field name="flags" id="5" type="ClockFlags" description="Whether an answer is wanted"/>
     </sbe:message>
 </sbe:messageSchema>

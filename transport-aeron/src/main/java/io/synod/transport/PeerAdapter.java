@@ -83,6 +83,12 @@ public final class PeerAdapter extends CountedFrames
         return versionZeroMembers;
     }
 
+    /** The schema version of a member's last frame; -1 before its first frame. */
+    public int versionOf(final int memberId)
+    {
+        return versions[memberId] > 0 || MemberSet.contains(versionZeroMembers, memberId) ? versions[memberId] : -1;
+    }
+
     /** The lowest schema version that the members in a {@link MemberSet} use; 0 if one has sent no frame yet. */
     public int lowestVersion(final long members)
     {

@@ -5,6 +5,7 @@ import io.synod.codecs.peer.AcceptDecoder;
 import io.synod.codecs.peer.AcceptedDecoder;
 import io.synod.codecs.peer.AdmissionDecoder;
 import io.synod.codecs.peer.ApplicationDecoder;
+import io.synod.codecs.peer.ClockDecoder;
 import io.synod.codecs.peer.FetchDecoder;
 import io.synod.codecs.peer.FillDecoder;
 import io.synod.codecs.peer.FrameHeaderDecoder;
@@ -81,6 +82,9 @@ final class PeerFormats
     static final FrameFormat PULSES = format()
         .withGroup(PulseDecoder.TEMPLATE_ID, PulseDecoder.BLOCK_LENGTH,
             PulseDecoder.RevokedDecoder.sbeBlockLength(), Pulse.MAX_REVOKED);
+
+    /** The messages for {@link ClockChannel}. */
+    static final FrameFormat CLOCKS = format().with(ClockDecoder.TEMPLATE_ID, ClockDecoder.BLOCK_LENGTH);
 
     private PeerFormats()
     {

@@ -55,14 +55,21 @@ class FirstVersionTest
         isReadAsToday(message, "version3");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion4IsReadAsToday(final Message message) throws IOException
+    {
+        isReadAsToday(message, "version4");
+    }
+
     @Test
     void theLowestVersionIsZeroUntilEveryPeerWasHeard() throws IOException
     {
         final long both = 1L << Frames.SENDER | 1L << Frames.RECEIVER;
-        assertEquals(4, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
+        assertEquals(5, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
         assertEquals(0, adapter.lowestVersion(both));
         Frames.deliver(adapter, Message.HEARTBEAT.frame());
-        assertEquals(4, adapter.lowestVersion(both));
+        assertEquals(5, adapter.lowestVersion(both));
         assertEquals(0, adapter.lowestVersion(both | 1L << 63));
         Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, "version2"));
         assertEquals(2, adapter.lowestVersion(both));
@@ -92,6 +99,16 @@ class FirstVersionTest
     }
 
     @Test
+    void aPeersVersionIsUnknownUntilItsFirstFrame() throws IOException
+    {
+        assertEquals(-1, adapter.versionOf(Frames.SENDER));
+        Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, FOLDER));
+        assertEquals(0, adapter.versionOf(Frames.SENDER));
+        Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, "version4"));
+        assertEquals(4, adapter.versionOf(Frames.SENDER));
+    }
+
+    @Test
     void helloHasNoOrigin() throws IOException
     {
         assertTrue(node.deliver(GoldenFile.read(NodeMessage.HELLO, FOLDER)));
@@ -104,8 +121,10 @@ class FirstVersionTest
     {
         assertTrue(node.deliver(GoldenFile.read(NodeMessage.STATE_DIGEST, FOLDER)));
         assertTrue(node.deliver(NodeMessage.STATE_DIGEST.frame()));
+        assertTrue(node.deliver(GoldenFile.read(NodeMessage.STATE_DIGEST, "version4")));
 
         assertEquals(node.calls().get(0), node.calls().get(1));
+        assertEquals(node.calls().get(0), node.calls().get(2));
     }
 
     @Test

@@ -50,7 +50,7 @@ final class PulseChannelTest
     @Test
     void aPulseOfTheLastReleaseIsRead() throws IOException
     {
-        assertTrue(deliver(GoldenFile.read(Golden.PULSE, "version3")));
+        assertTrue(deliver(GoldenFile.read(Golden.PULSE, "version4")));
 
         assertEquals(List.of(Frames.SENDER + ": " + describe(pulse(2))), arrived);
     }

@@ -6,6 +6,7 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
+import io.synod.codecs.peer.ClockDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
@@ -79,13 +80,14 @@ final class PeerStreams implements AutoCloseable
     }
 
     /**
-     * Whether a frame may overtake other frames. Heartbeats and pulses (one heartbeat for a whole node) may. During a
-     * {@link HeartbeatFlood}, the standing heartbeats of idle logs may not. Their delay does no harm, because pulses
-     * keep those logs alive.
+     * Whether a frame may overtake other frames. Heartbeats, pulses (one heartbeat for a whole node) and clock readings
+     * may. During a {@link HeartbeatFlood}, the standing heartbeats of idle logs may not. Their delay does no harm,
+     * because pulses keep those logs alive.
      */
     private boolean isUrgent(final int templateId)
     {
         return templateId == HeartbeatDecoder.TEMPLATE_ID || templateId == PulseDecoder.TEMPLATE_ID ||
+            templateId == ClockDecoder.TEMPLATE_ID ||
             (templateId == StandingHeartbeatDecoder.TEMPLATE_ID && !flood.add(clock.nanoTime()));
     }
 
