@@ -49,6 +49,7 @@ public final class KafkaGateway implements AutoCloseable
     /** The gateway's components, in the order in which they must be closed. */
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Apis apis = new Apis();
+    private final MemoryBudget recordMemory = new MemoryBudget();
     private final KafkaServer server;
     private final Brokers brokers;
 
@@ -70,8 +71,8 @@ public final class KafkaGateway implements AutoCloseable
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(name, config.defaultPartitions()) : null).addTo(apis);
             final int maxRecordBytes = node.config().limits().maxCommandLength();
-            own(new ProduceApi(topics, leaders, maxRecordBytes, config.producerExpiry(), server.traffic()))
-                .addTo(apis);
+            own(new ProduceApi(topics, leaders, node.config().limits(), config.producerExpiry(), recordMemory,
+                server.traffic())).addTo(apis);
             own(new FetchApi(topics, leaders, responseMemory)).addTo(apis);
             own(new ListOffsetsApi(logs, topics, leaders)).addTo(apis);
             final TopicPolicy policy = new TopicPolicy(
@@ -156,6 +157,12 @@ public final class KafkaGateway implements AutoCloseable
     Apis apis()
     {
         return apis;
+    }
+
+    /** Returns the budget for records that are not acknowledged yet. */
+    MemoryBudget recordMemory()
+    {
+        return recordMemory;
     }
 
     /** Closes all connections. The member keeps running, and other gateways take over serving the partitions. */

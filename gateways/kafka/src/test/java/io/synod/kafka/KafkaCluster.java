@@ -24,6 +24,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.node.SynodNode;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.Topic;
@@ -106,6 +107,11 @@ public final class KafkaCluster implements AutoCloseable
     public Apis apis()
     {
         return gateways[0].apis();
+    }
+
+    MemoryBudget recordMemory(final int id)
+    {
+        return gateways[id].recordMemory();
     }
 
     public String bootstrapServers()

@@ -199,7 +199,6 @@ class RecordRequestsTest
     @Test
     void rejectsGapsAndStaleEpochs() throws Exception
     {
-        assertEquals("UNKNOWN_PRODUCER_ID", send(idempotent(7, 0, 1, "overtook the first batch")));
         assertEquals("0", send(idempotent(7, 0, 0, "a")));
         assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", send(idempotent(7, 0, 2, "gap")));
         assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", send(idempotent(7, 1, 1, "an epoch starts at 0")));
@@ -256,7 +255,7 @@ class RecordRequestsTest
         final String[] values = IntStream.range(0, 10_000).mapToObj(index -> index + "v".repeat(90))
             .toArray(String[]::new);
         assertEquals("0", send(idempotent(7, 0, 0, values)));
-        assertTrue(List.of("0", "-1").contains(send(idempotent(7, 0, 0, values))));
+        assertEquals("0", send(idempotent(7, 0, 0, values)));
         assertEquals(IntStream.range(0, values.length).mapToObj(index -> index + "=" + values[index]).toList(),
             Wire.readAll(raw, topic));
     }

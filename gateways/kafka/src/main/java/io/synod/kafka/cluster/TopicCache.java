@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.cluster;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -40,6 +43,8 @@ public final class TopicCache
     private final NamedLogs logs;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
+    /** The {@link Partition#acknowledgedEnd} of each open log. It outlasts a change of the log's topic. */
+    private final Map<OrderedLog, AtomicLong> ends = Collections.synchronizedMap(new WeakHashMap<>());
 
     public TopicCache(final NamedLogs logs)
     {
@@ -141,7 +146,8 @@ public final class TopicCache
                 forget(topic.name());
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the topic has just been created again");
             }
-            final Partition partition = new Partition(topic.name(), info, log);
+            final Partition partition =
+                new Partition(topic.name(), info, log, ends.computeIfAbsent(log, key -> new AtomicLong()));
             to.put(index, partition);
             return partition;
         }).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);

@@ -24,8 +24,11 @@ final class ApiVersions
 
     static void addTo(final Apis apis)
     {
-        apis.add(ApiKeys.API_VERSIONS, 0, MAX_VERSION, ApiVersionsRequestData.class,
-            request -> CompletableFuture.completedFuture(responseOf(apis.all())));
+        apis.add(ApiKeys.API_VERSIONS, 0, MAX_VERSION, ApiVersionsRequestData.class, request ->
+        {
+            request.session().software(request.data().clientSoftwareName());
+            return CompletableFuture.completedFuture(responseOf(apis.all()));
+        });
     }
 
     /**

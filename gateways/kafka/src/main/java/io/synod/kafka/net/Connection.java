@@ -31,7 +31,6 @@ import io.synod.kafka.protocol.Traffic;
 final class Connection extends ChannelInboundHandlerAdapter
 {
     private static final int MAX_IN_FLIGHT = 16;
-    private static final long MEMORY_RETRY_MS = 5;
     /** Idle connections are closed after this long, as in Kafka. Kafka's clients close them a little earlier. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -39,7 +38,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private final Session session;
     private final Apis apis;
     private final Traffic traffic;
-    private final MemoryBudget requestMemory;
+    private final RequestMemory requestMemory;
     private final MemoryBudget responseMemory;
     private final long stallNs;
     private final FrameReader frames;
@@ -51,23 +50,22 @@ final class Connection extends ChannelInboundHandlerAdapter
     private long writeNs;
     private int unsent;
     private boolean awaitsClient;
-    private boolean awaitsMemory;
     private boolean isAdvancing;
     private boolean hasFailed;
 
     Connection(
-        final Channel channel, final Apis apis, final MemoryBudget requestMemory, final MemoryBudget responseMemory,
+        final Channel channel, final Apis apis, final RequestMemory requestMemory, final MemoryBudget responseMemory,
         final Duration stallLimit, final Traffic traffic)
     {
         this.channel = channel;
         this.traffic = traffic;
-        session = new Session((InetSocketAddress)channel.remoteAddress(),
+        session = new Session((InetSocketAddress)channel.remoteAddress(), channel.eventLoop(),
             reason -> channel.eventLoop().execute(() -> fail(Level.WARNING, reason)));
         this.apis = apis;
         this.requestMemory = requestMemory;
         this.responseMemory = responseMemory;
         stallNs = stallLimit.toNanos();
-        frames = new FrameReader(requestMemory);
+        frames = new FrameReader(requestMemory, channel.eventLoop(), this::advance);
         watchdog = channel.eventLoop()
             .scheduleWithFixedDelay(this::checkProgress, stallNs / 4, stallNs / 4, TimeUnit.NANOSECONDS);
     }
@@ -101,7 +99,10 @@ final class Connection extends ChannelInboundHandlerAdapter
         advance();
     }
 
-    /** Still runs the requests already received, because a producer with acks=0 may close right after sending. */
+    /**
+     * Still runs the requests already received, unless they only read. A producer with acks=0, or a consumer that
+     * leaves its group, may close right after sending.
+     */
     @Override
     public void channelInactive(final ChannelHandlerContext context)
     {
@@ -217,21 +218,12 @@ final class Connection extends ChannelInboundHandlerAdapter
             frames.discard();
         }
         channel.config().setAutoRead(frames.canAcceptMore());
-        if (frames.lacksMemory() && !awaitsMemory && !hasFailed)
-        {
-            awaitsMemory = true;
-            final Future<?> unused = channel.eventLoop().schedule(() ->
-            {
-                awaitsMemory = false;
-                advance();
-            }, MEMORY_RETRY_MS, TimeUnit.MILLISECONDS);
-        }
     }
 
     private void checkProgress()
     {
         final long nowNs = System.nanoTime();
-        if (awaitsClient && nowNs - readNs > stallNs)
+        if (awaitsClient && nowNs - readNs > stallNs * frames.timeFactor())
         {
             fail(Level.WARNING, "it has not finished its request in time");
         }
@@ -239,7 +231,7 @@ final class Connection extends ChannelInboundHandlerAdapter
         {
             fail(Level.WARNING, "it has not read a response in time");
         }
-        else if (inFlight.isEmpty() && nowNs - readNs > IDLE_NS)
+        else if (inFlight.isEmpty() && !frames.awaitsMemory() && nowNs - readNs > IDLE_NS)
         {
             fail(Level.DEBUG, "it is idle");
         }

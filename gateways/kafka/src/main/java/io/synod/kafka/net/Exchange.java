@@ -34,6 +34,10 @@ final class Exchange
 {
     private static final Set<ApiKeys> BEFORE_AUTHENTICATION =
         Set.of(ApiKeys.API_VERSIONS, ApiKeys.SASL_HANDSHAKE, ApiKeys.SASL_AUTHENTICATE);
+    /** The costly requests that change nothing, and so are not run for a client that has gone. */
+    private static final Set<ApiKeys> READS = Set.of(ApiKeys.METADATA, ApiKeys.FETCH, ApiKeys.LIST_OFFSETS,
+        ApiKeys.OFFSET_FETCH, ApiKeys.FIND_COORDINATOR, ApiKeys.LIST_GROUPS, ApiKeys.DESCRIBE_GROUPS,
+        ApiKeys.DESCRIBE_CONFIGS, ApiKeys.DESCRIBE_LOG_DIRS);
 
     private final Apis.Api api;
     private final boolean isBareToken;
@@ -88,6 +92,11 @@ final class Exchange
                 "the properties that 'synod keys sasl' prints");
         }
         traffic.onRequest(api.key(), requestLength);
+        if (session.closed().isDone() && READS.contains(api.key()))
+        {
+            response = CompletableFuture.completedFuture(null);
+            return response;
+        }
         if (isBareToken)
         {
             final byte[] token = new byte[requestLength];

@@ -2,6 +2,7 @@
 package io.synod.kafka.net;
 
 import java.nio.ByteBuffer;
+import java.util.concurrent.Executor;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -13,7 +14,9 @@ import io.synod.kafka.protocol.MemoryBudget;
 /** Splits a connection's bytes into requests. It reserves a request's memory before it accepts the body. */
 final class FrameReader
 {
-    static final int MAX_PRODUCE_LENGTH = 8 << 20;
+    /** Kafka's limit of 100 MiB, which some clients fill by default, or a quarter of the heap if that is less. */
+    static final int MAX_PRODUCE_LENGTH =
+        (int)Math.max(RequestMemory.MAX_ORDINARY_LENGTH, Math.min(100 << 20, Runtime.getRuntime().maxMemory() / 4));
     /** The limit for requests other than Produce. It is lower, because they take many times their size once parsed. */
     static final int MAX_OTHER_LENGTH = 2 << 20;
     /**
@@ -24,13 +27,20 @@ final class FrameReader
     private static final int MIN_LENGTH = 2 * Short.BYTES + Integer.BYTES;
 
     private final ByteBuf input = Unpooled.buffer(0);
-    private final MemoryBudget memory;
+    private final RequestMemory memory;
+    private final Executor executor;
+    private final Runnable onMemory;
     private ByteBuffer frame;
-    private boolean lacksMemory;
+    private boolean awaitsMemory;
+    /** The budget that has just given this connection its turn; null at other times. */
+    private MemoryBudget turn;
 
-    FrameReader(final MemoryBudget memory)
+    /** {@code onMemory} runs on the executor when a request has waited for memory, and must call {@link #peek}. */
+    FrameReader(final RequestMemory memory, final Executor executor, final Runnable onMemory)
     {
         this.memory = memory;
+        this.executor = executor;
+        this.onMemory = onMemory;
     }
 
     void add(final ByteBuf bytes)
@@ -52,7 +62,6 @@ final class FrameReader
      */
     ByteBuffer peek(final boolean isIdle, final boolean isAdmitted)
     {
-        lacksMemory = false;
         if (frame == null && !begin(isIdle, isAdmitted))
         {
             return null;
@@ -75,18 +84,29 @@ final class FrameReader
             throw new InvalidRequestException("a request has " + length + " bytes, and the limit is " + limit +
                 ". Check that the client speaks Kafka's protocol, and agrees with the gateway on TLS and SASL");
         }
-        if (isIdle && length <= SMALL_LENGTH)
+        final MemoryBudget budget = memory.budgetFor(length);
+        if (turn != budget && !(isIdle && length <= SMALL_LENGTH) && !budget.isAvailable())
         {
-            memory.take(length);
-        }
-        else if (!memory.tryTake(length))
-        {
-            lacksMemory = true;
+            if (!awaitsMemory)
+            {
+                awaitsMemory = true;
+                budget.await(executor, () -> onTurn(budget));
+            }
             return false;
         }
-        input.skipBytes(Integer.BYTES);
         frame = ByteBuffer.allocate(length);
+        budget.take(length);
+        turn = null;
+        input.skipBytes(Integer.BYTES);
         return true;
+    }
+
+    private void onTurn(final MemoryBudget budget)
+    {
+        awaitsMemory = false;
+        turn = budget;
+        onMemory.run();
+        turn = null;
     }
 
     private void fillFrom(final ByteBuf bytes)
@@ -106,10 +126,16 @@ final class FrameReader
         }
     }
 
-    /** Whether the last {@link #peek} found the memory budget used up. */
-    boolean lacksMemory()
+    /** Whether a request waits for memory. */
+    boolean awaitsMemory()
     {
-        return lacksMemory;
+        return awaitsMemory;
+    }
+
+    /** How many times the usual time the client may take for the current request: more than 1 if it is huge. */
+    int timeFactor()
+    {
+        return frame == null ? 1 : 1 + frame.position() / RequestMemory.MAX_ORDINARY_LENGTH;
     }
 
     /** Whether the client has begun a request, and the gateway waits for the rest. */

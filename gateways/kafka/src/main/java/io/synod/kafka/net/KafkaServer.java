@@ -31,7 +31,7 @@ public final class KafkaServer implements AutoCloseable
 
     private final ConnectionThreads threads = new ConnectionThreads(ConnectionThreads.DEFAULT_COUNT);
     private final ChannelGroup channels = new DefaultChannelGroup(threads.loop(), true);
-    private final MemoryBudget requestMemory = new MemoryBudget();
+    private final RequestMemory requestMemory = new RequestMemory();
     private final MemoryBudget responseMemory;
     private final Apis apis;
     private final Supplier<SslContext> tls;

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,20 +15,41 @@ public final class Session
     private final InetSocketAddress remote;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
+    private final Executor executor;
     private final Consumer<String> closer;
     private volatile Access access = Access.NONE;
     private volatile boolean sendsBareTokens;
+    private volatile String software = "";
 
     /** {@code closer} closes the connection, and logs the reason that it is given. */
-    public Session(final InetSocketAddress remote, final Consumer<String> closer)
+    public Session(final InetSocketAddress remote, final Executor executor, final Consumer<String> closer)
     {
         this.remote = remote;
+        this.executor = executor;
         this.closer = closer;
     }
 
     public InetSocketAddress remote()
     {
         return remote;
+    }
+
+    /** The thread on which this connection's handlers are called. */
+    public Executor executor()
+    {
+        return executor;
+    }
+
+    /** Sets the name of the client's library, as sent with ApiVersions. */
+    public void software(final String name)
+    {
+        software = name;
+    }
+
+    /** Whether the client has identified itself as Kafka's Java client, as it does from version 2.4. */
+    public boolean isJavaClient()
+    {
+        return software.equals("apache-kafka-java");
     }
 
     public Access access()

@@ -17,4 +17,15 @@ record Batch(long producerId, short epoch, int firstSequence, List<List<byte[]>>
     {
         return producerId >= 0;
     }
+
+    int count()
+    {
+        return entries.stream().mapToInt(List::size).sum();
+    }
+
+    /** Whether the batch needs several entries, between which the log could put other producers' records. */
+    boolean isSplit()
+    {
+        return entries.size() > 1;
+    }
 }

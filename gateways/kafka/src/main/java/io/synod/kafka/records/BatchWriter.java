@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.apache.kafka.common.protocol.Errors;
@@ -39,14 +40,18 @@ final class BatchWriter
 
     private static final String NAME = "kafka";
     private static final long OPEN_SECONDS = 30;
+    private static final long SESSION_RETRY_MS = 20;
     /** Far below the log producer's own limit, so that the log producer never rejects an append. */
     private static final int MAX_APPENDS_IN_FLIGHT = 64;
+    /** The position of the epoch in a record number: see {@link #baseOf}. */
+    private static final int EPOCH_SHIFT = 44;
 
     private record Write(Batch batch, CompletableFuture<Long> offset)
     {
     }
 
     private final short epoch;
+    private final int firstSequence;
     private final long leaderBallot;
     private final Queue<Write> waiting = new ArrayDeque<>();
     private final Set<CompletableFuture<Long>> unfinished = new HashSet<>();
@@ -56,10 +61,16 @@ final class BatchWriter
     private long progressNs = System.nanoTime();
     private Throwable end;
 
-    /** {@code leaderBallot} is the ballot of the partition's current leader. */
-    BatchWriter(final short epoch, final long leaderBallot)
+    /**
+     * Creates a writer that is not open yet.
+     *
+     * @param firstSequence where a producer starts if the log does not know it. As in Kafka, that need not be 0.
+     * @param leaderBallot  the ballot of the partition's current leader.
+     */
+    BatchWriter(final short epoch, final int firstSequence, final long leaderBallot)
     {
         this.epoch = epoch;
+        this.firstSequence = firstSequence;
         this.leaderBallot = leaderBallot;
     }
 
@@ -71,16 +82,30 @@ final class BatchWriter
      */
     void open(final OrderedLog log, final Batch first, final Duration expiry, final BooleanSupplier isServedHere)
     {
-        final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry);
-        final CompletableFuture<LogProducer> opening = Futures.attempt(() -> first.isIdempotent() ?
+        final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry)
+            .withStartAfter(firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
+        open(() -> first.isIdempotent() ?
             log.openProducer(NAME + "/" + first.producerId(), options.withEpoch(first.epoch() + 1L)) :
-            log.openProducer(NAME, options));
+            log.openProducer(NAME, options), first.isIdempotent(), isServedHere);
+    }
+
+    private void open(
+        final Supplier<CompletableFuture<LogProducer>> opener, final boolean isIdempotent,
+        final BooleanSupplier isServedHere)
+    {
         // The timeout cancels the request, which would otherwise outlive this writer during an outage.
+        final CompletableFuture<LogProducer> opening = Futures.attempt(opener);
         final Future<?> unused = opening.orTimeout(OPEN_SECONDS, TimeUnit.SECONDS).whenComplete((opened, ex) ->
         {
-            if (ex != null)
+            if (ex != null && KafkaErrors.reasonOf(ex) == Reason.SESSION_LIMIT && !isStale(Long.MAX_VALUE))
             {
-                end(KafkaErrors.reasonOf(ex) == Reason.PRODUCER_FENCED && first.isIdempotent() ?
+                // The sessions of ended writers close in the background.
+                CompletableFuture.delayedExecutor(SESSION_RETRY_MS, TimeUnit.MILLISECONDS)
+                    .execute(() -> open(opener, isIdempotent, isServedHere));
+            }
+            else if (ex != null)
+            {
+                end(KafkaErrors.reasonOf(ex) == Reason.PRODUCER_FENCED && isIdempotent ?
                     Errors.INVALID_PRODUCER_EPOCH.exception() : retriable(ex));
             }
             else if (!isServedHere.getAsBoolean() || !onOpen(opened))
@@ -103,6 +128,12 @@ final class BatchWriter
         return true;
     }
 
+    /** Returns where this writer's successor starts an unknown producer: not after a batch that has failed here. */
+    synchronized int firstSequenceAfter(final short nextEpoch, final int proposed)
+    {
+        return producer == null && nextEpoch == epoch ? Math.min(firstSequence, proposed) : proposed;
+    }
+
     short epoch()
     {
         return epoch;
@@ -121,7 +152,23 @@ final class BatchWriter
     private boolean leavesGap(final Batch batch)
     {
         return producer != null && batch.isIdempotent() &&
-            numberOf(batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) > nextNumber;
+            numberOf(batch.firstSequence(), nextNumber, base()) > nextNumber;
+    }
+
+    private long base()
+    {
+        return baseOf(epoch, producer.lastNumberBeforeEpoch());
+    }
+
+    /**
+     * Returns the record number that precedes the epoch's sequence number 0. That is usually the last number before the
+     * epoch. A producer that was unknown and started at a later sequence number has the epoch in the high bits of its
+     * numbers, and the sequence number in the low bits. So every gateway can derive the base from the log.
+     */
+    static long baseOf(final short epoch, final long lastNumberBeforeEpoch)
+    {
+        return lastNumberBeforeEpoch >>> EPOCH_SHIFT == epoch + 1L ?
+            (epoch + 1L) << EPOCH_SHIFT : lastNumberBeforeEpoch;
     }
 
     /** Whether the writer has ended, or has neither been given work nor finished any for this long. */
@@ -154,11 +201,11 @@ final class BatchWriter
         {
             final Write write = waiting.remove();
             final long number = write.batch.isIdempotent() ?
-                numberOf(write.batch.firstSequence(), nextNumber, producer.lastNumberBeforeEpoch()) : nextNumber;
+                numberOf(write.batch.firstSequence(), nextNumber, base()) : nextNumber;
             if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
-                // Reject a batch that is out of sequence. A producer that is new to the log must start at sequence 0.
-                // If it could start higher, its delayed lower batches would be discarded as duplicates.
+                // The batch leaves a gap, or precedes the one with which the producer started. The log would take the
+                // latter for a duplicate.
                 unfinished.remove(write.offset);
                 write.offset.completeExceptionally(
                     (nextNumber == 1 ? Errors.UNKNOWN_PRODUCER_ID : Errors.OUT_OF_ORDER_SEQUENCE_NUMBER).exception());
@@ -174,9 +221,9 @@ final class BatchWriter
      * Converts Kafka's sequence number to the log producer's record number. The sequence starts at 0 in each epoch and
      * wraps around at 2^31, so several record numbers match. This returns the one closest to {@code nextNumber}.
      */
-    static long numberOf(final int sequence, final long nextNumber, final long lastNumberBeforeEpoch)
+    static long numberOf(final int sequence, final long nextNumber, final long base)
     {
-        final int expected = (int)(nextNumber - 1 - lastNumberBeforeEpoch);
+        final int expected = (int)(nextNumber - 1 - base);
         return nextNumber + (((sequence - expected) << 1) >> 1);
     }
 

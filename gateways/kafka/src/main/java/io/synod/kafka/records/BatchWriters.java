@@ -9,6 +9,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -24,72 +26,116 @@ final class BatchWriters implements AutoCloseable
     /** How long a writer may make no progress before it is ended. This is Kafka producers' default request timeout. */
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long SWEEP_SECONDS = 5;
+    /** Beyond this number of writers in all partitions, idle ones are ended. */
     private static final int MAX_WRITERS = 65_536;
 
-    private record Key(int logId, long producerId)
+    /** The writers of one partition, by {@link Submission#writerId}. */
+    private record Writers(Turns turns, Map<Long, BatchWriter> byId)
     {
     }
 
-    private final Map<Key, BatchWriter> writers = new ConcurrentHashMap<>();
+    private final Map<Integer, Writers> partitions = new ConcurrentHashMap<>();
+    private final AtomicInteger count = new AtomicInteger();
     private final ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("synod-kafka-writers", true));
     private final Leaders leaders;
     private final Duration producerExpiry;
+    /** Half of a log's sessions. The rest is left for native clients, and for sessions that are still closing. */
+    private final int maxPerPartition;
 
-    BatchWriters(final Leaders leaders, final Duration producerExpiry)
+    BatchWriters(final Leaders leaders, final Duration producerExpiry, final int maxSessions)
     {
         this.leaders = leaders;
         this.producerExpiry = producerExpiry;
+        maxPerPartition = Math.max(1, maxSessions / 2);
         final Future<?> unused = timer.scheduleWithFixedDelay(
             () -> endIf(writer -> writer.isStale(STALE_NS)), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Appends a batch as {@link BatchWriter#write} does. May throw instead of returning a failed future. */
-    CompletableFuture<Long> write(final Partition partition, final Batch batch)
+    /** Appends a batch as {@link BatchWriter#write} does, when its {@linkplain Turns turn} has come. */
+    CompletableFuture<Long> write(final Submission submission)
     {
-        if (!leaders.isServedHere(partition.info()))
+        final AtomicReference<CompletableFuture<Long>> offset = new AtomicReference<>();
+        // Queue the batch inside compute(), so that the sweep cannot remove the partition's entry meanwhile.
+        partitions.compute(submission.partition().info().id(), (id, old) ->
+        {
+            final Writers writers =
+                old != null ? old : new Writers(new Turns(maxPerPartition), new ConcurrentHashMap<>());
+            offset.set(writers.turns.add(
+                submission.writerId(), submission.batch().isSplit(), () -> start(writers, submission)));
+            return writers;
+        }).turns.startReady();
+        return offset.get();
+    }
+
+    /** Only one thread at a time calls this for a partition. */
+    private CompletableFuture<Long> start(final Writers writers, final Submission submission)
+    {
+        final Partition partition = submission.partition();
+        final Batch batch = submission.batch();
+        if (timer.isShutdown() || !leaders.isServedHere(partition.info()))
         {
             throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
         }
-        final Key key = new Key(partition.info().id(), batch.isIdempotent() ? batch.producerId() : -1);
+        if (submission.isAbandoned().getAsBoolean())
+        {
+            throw Errors.NETWORK_EXCEPTION.exception();
+        }
         final short epoch = batch.isIdempotent() ? batch.epoch() : 0;
         final long ballot = leaders.localReplica(partition.info()).map(LocalReplica::leaderBallot).orElse(0L);
-        while (true)
+        final BatchWriter old = writers.byId.get(submission.writerId());
+        if (old != null && old.isUsable(ballot, batch) && old.epoch() >= epoch)
         {
-            final BatchWriter old = writers.get(key);
-            if (old != null && old.isUsable(ballot, batch) && old.epoch() >= epoch)
-            {
-                return old.epoch() == epoch ?
-                    old.write(batch) : CompletableFuture.failedFuture(Errors.INVALID_PRODUCER_EPOCH.exception());
-            }
-            if (old == null && writers.size() >= MAX_WRITERS)
-            {
-                throw Errors.REQUEST_TIMED_OUT.exception("the gateway has too many active producers");
-            }
-            final BatchWriter writer = new BatchWriter(epoch, ballot);
-            if (old == null ? writers.putIfAbsent(key, writer) == null : writers.replace(key, old, writer))
-            {
-                if (old != null)
-                {
-                    // Another connection may just have given the old writer a batch. If the epoch is unchanged, fail
-                    // that batch with a retriable error.
-                    old.end((old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER)
-                        .exception());
-                }
-                writer.open(partition.log(), batch, producerExpiry, () -> leaders.isServedHere(partition.info()));
-                return writer.write(batch);
-            }
+            return old.epoch() == epoch ?
+                old.write(batch) : CompletableFuture.failedFuture(Errors.INVALID_PRODUCER_EPOCH.exception());
         }
+        if (old != null)
+        {
+            end(writers, submission.writerId(), old,
+                (old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER).exception());
+        }
+        endIdleIfFull(writers);
+        final int first = submission.firstSequence().getAsInt();
+        final BatchWriter writer =
+            new BatchWriter(epoch, old == null ? first : old.firstSequenceAfter(epoch, first), ballot);
+        writers.byId.put(submission.writerId(), writer);
+        count.incrementAndGet();
+        writer.open(partition.log(), batch, producerExpiry, () -> leaders.isServedHere(partition.info()));
+        return writer.write(batch);
+    }
+
+    /** Frees a session for a new writer. A producer whose idle writer is ended gets a new one with its next batch. */
+    private void endIdleIfFull(final Writers writers)
+    {
+        if (writers.byId.size() >= maxPerPartition || count.get() >= MAX_WRITERS)
+        {
+            writers.byId.entrySet().stream().filter(each -> !writers.turns.isBusy(each.getKey())).findAny().ifPresent(
+                idle -> end(writers, idle.getKey(), idle.getValue(), Errors.NOT_LEADER_OR_FOLLOWER.exception()));
+        }
+    }
+
+    private void end(final Writers writers, final long id, final BatchWriter writer, final Throwable cause)
+    {
+        if (writers.byId.remove(id, writer))
+        {
+            count.decrementAndGet();
+        }
+        writer.end(cause);
     }
 
     private void endIf(final Predicate<BatchWriter> condition)
     {
-        writers.forEach((key, writer) ->
+        partitions.forEach((logId, writers) ->
         {
-            if (condition.test(writer) && writers.remove(key, writer))
+            writers.byId.forEach((id, writer) ->
             {
-                writer.end(Errors.REQUEST_TIMED_OUT.exception("the partition has no majority, or its disks are full"));
-            }
+                if (condition.test(writer))
+                {
+                    end(writers, id, writer,
+                        Errors.REQUEST_TIMED_OUT.exception("the partition has no majority, or its disks are full"));
+                }
+            });
+            partitions.computeIfPresent(logId, (id, same) -> same.turns.isIdle() && same.byId.isEmpty() ? null : same);
         });
     }
 

@@ -25,8 +25,8 @@ final class Decompression
     /** The first four bytes of the framing that Java clients put around Snappy blocks. Other clients omit it. */
     private static final int SNAPPY_MAGIC = 0x82534E41;
     private static final int SNAPPY_HEADER_LENGTH = 16;
-    /** A window of 32 MiB, which covers compression levels up to 20. */
-    private static final int MAX_ZSTD_WINDOW_LOG = 25;
+    /** A window of 128 MiB, which covers all compression levels. Only as much of it is touched as is decompressed. */
+    private static final int MAX_ZSTD_WINDOW_LOG = 27;
 
     private Decompression()
     {

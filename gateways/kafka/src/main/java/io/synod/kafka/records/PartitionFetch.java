@@ -203,7 +203,8 @@ final class PartitionFetch
     private long highWatermark(final Fetch.Context context)
     {
         return Math.max(Math.max(cursor.deliveredEnd(), cursor.endSequence().join() - 1),
-            localReplica(context).map(LocalReplica::decidedSequence).orElse(0L));
+            Math.max(partition.acknowledgedEnd().get(),
+            localReplica(context).map(LocalReplica::decidedSequence).orElse(0L)));
     }
 
     /** Gives the cursor back, and returns this partition's part of the response. */

@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.InitProducerIdResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -38,6 +37,7 @@ import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Traffic;
 import io.synod.logs.LocalReplica;
 import io.synod.messaging.AtomicAppender;
+import io.synod.role.Limits;
 
 /** Serves Produce and InitProducerId. Whatever {@code acks} is, a response means that a majority has the records. */
 public final class ProduceApi implements AutoCloseable
@@ -46,23 +46,24 @@ public final class ProduceApi implements AutoCloseable
     private static final int MAX_VERSION = 12;
     private static final int MIN_VERSION = 3;
     private static final int MAX_INIT_VERSION = 5;
-
+    /** The memory that is charged for a batch besides its records. It also bounds the number of busy writers. */
+    private static final int BATCH_OVERHEAD = 2048;
     /**
-     * The Produce state of one connection. Several of its requests can be in flight. To preserve their order, each is
-     * handed to the {@link BatchWriters} only after the previous one.
+     * The base offset of a stored batch whose offsets are unknown. The Java client understands -1. Other clients count
+     * up from the base offset, so theirs must be so low that no record gets the offset of another.
      */
-    private static final class Pipeline
-    {
-        CompletableFuture<?> submitted = CompletableFuture.completedFuture(null);
-        /** The partitions whose last batch failed with a retriable error. */
-        final Set<Partition> interrupted = ConcurrentHashMap.newKeySet();
-    }
+    private static final long NO_OFFSETS = -(1L << 40);
 
     /** One partition of a request. */
     private record Part(
         String topic, PartitionProduceData data, CompletableFuture<Partition> partition,
         CompletableFuture<Long> offset)
     {
+        Interruptions.Mark mark()
+        {
+            return Interruptions.Mark.of(topic, data.index(), data.records());
+        }
+
         Partition partitionOrNull()
         {
             return partition.isDone() && !partition.isCompletedExceptionally() ? partition.join() : null;
@@ -74,18 +75,20 @@ public final class ProduceApi implements AutoCloseable
     private final Traffic traffic;
     private final BatchParser parser;
     private final BatchWriters writers;
-    private final MemoryBudget memory = new MemoryBudget();
+    private final MemoryBudget memory;
     private final SecureRandom random = new SecureRandom();
 
+    /** {@code memory} is the budget for records that are not acknowledged yet. */
     public ProduceApi(
-        final TopicCache topics, final Leaders leaders, final int maxCommandLength, final Duration producerExpiry,
-        final Traffic traffic)
+        final TopicCache topics, final Leaders leaders, final Limits limits, final Duration producerExpiry,
+        final MemoryBudget memory, final Traffic traffic)
     {
+        this.memory = memory;
         this.traffic = traffic;
         this.topics = topics;
         this.leaders = leaders;
-        parser = new BatchParser(maxCommandLength);
-        writers = new BatchWriters(leaders, producerExpiry);
+        parser = new BatchParser(limits.maxCommandLength());
+        writers = new BatchWriters(leaders, producerExpiry, limits.maxSessions());
     }
 
     public void addTo(final Apis apis)
@@ -133,22 +136,27 @@ public final class ProduceApi implements AutoCloseable
         data.topicData().forEach(topic -> topic.partitionData().forEach(partition -> parts.add(new Part(topic.name(),
             partition, Futures.attempt(() -> find(request, topic.name(), partition.index())),
             new CompletableFuture<>()))));
-        final Pipeline pipeline = request.session().attachment(Pipeline.class, Pipeline::new);
-        final CompletableFuture<?> found =
-            CompletableFuture.allOf(parts.stream().map(Part::partition).toArray(CompletableFuture[]::new));
-        pipeline.submitted = CompletableFuture.allOf(pipeline.submitted, found).handle((done, ex) ->
-        {
-            parts.forEach(part -> submit(request, part, pipeline));
-            return null;
-        });
+        final Pipeline pipeline =
+            request.session().attachment(Pipeline.class, () -> new Pipeline(request.session().executor(), memory));
+        parts.forEach(part -> pipeline.add(part.partition, () -> submit(request, part)));
         final CompletableFuture<Void> finished =
             CompletableFuture.allOf(parts.stream().map(Part::offset).toArray(CompletableFuture[]::new));
         if (data.acks() == 0)
         {
             return finished.thenApply(done -> null);
         }
-        return finished.completeOnTimeout(null, Math.max(1, data.timeoutMs()), TimeUnit.MILLISECONDS)
-            .handle((done, ex) -> responseOf(parts, pipeline));
+        // The timeout starts when the last batch has its memory, because a timeout makes the client resend.
+        pipeline.add(CompletableFuture.completedFuture(null), () -> startTimeout(finished, data.timeoutMs()));
+        return finished.handle((done, ex) ->
+        {
+            parts.forEach(part -> part.offset.completeExceptionally(Errors.REQUEST_TIMED_OUT.exception()));
+            return responseOf(request, parts);
+        });
+    }
+
+    private static void startTimeout(final CompletableFuture<Void> finished, final int timeoutMs)
+    {
+        final Future<?> unused = finished.completeOnTimeout(null, Math.max(1, timeoutMs), TimeUnit.MILLISECONDS);
     }
 
     private CompletableFuture<Partition> find(final Request<?> request, final String kafkaName, final int index)
@@ -161,33 +169,35 @@ public final class ProduceApi implements AutoCloseable
         return topics.partition(name, index);
     }
 
-    private void submit(final Request<ProduceRequestData> request, final Part part, final Pipeline pipeline)
+    private void submit(final Request<ProduceRequestData> request, final Part part)
     {
-        final Future<?> unused = part.partition.thenCompose(partition -> write(request, part, partition))
+        final Interruptions interruptions = request.session().attachment(Interruptions.class, Interruptions::new);
+        final Interruptions.Mark mark = part.mark();
+        final Future<?> unused = part.partition
+            .thenCompose(partition -> write(request, part, partition, () -> interruptions.firstSequenceFor(mark)))
             .whenComplete((offset, ex) ->
             {
-                final Partition partition = part.partitionOrNull();
+                final Errors error = interruptions.onResult(
+                    mark, ex == null ? Errors.NONE : topics.onFailure(part.partitionOrNull(), ex));
                 if (ex == null)
                 {
-                    pipeline.interrupted.remove(partition);
                     part.offset.complete(offset);
-                    return;
                 }
-                final Errors error = topics.onFailure(partition, ex);
-                if (partition != null && error.exception() instanceof RetriableException)
+                else
                 {
-                    pipeline.interrupted.add(partition);
+                    part.offset.completeExceptionally(error.exception(KafkaErrors.messageOf(ex)));
                 }
-                part.offset.completeExceptionally(error.exception(KafkaErrors.messageOf(ex)));
             });
     }
 
     private CompletableFuture<Long> write(
-        final Request<ProduceRequestData> request, final Part part, final Partition partition)
+        final Request<ProduceRequestData> request, final Part part, final Partition partition, final IntSupplier start)
     {
-        if (request.data().acks() != 0 && request.session().closed().isDone())
+        // A producer that has given up on a request may have sent later records to another broker.
+        final BooleanSupplier isAbandoned =
+            () -> part.offset.isDone() || (request.data().acks() != 0 && request.session().closed().isDone());
+        if (isAbandoned.getAsBoolean())
         {
-            // The producer has given up on this request, and may have sent later records to another broker.
             throw Errors.NETWORK_EXCEPTION.exception();
         }
         if (AtomicAppender.isTarget(partition.info().options()))
@@ -195,62 +205,47 @@ public final class ProduceApi implements AutoCloseable
             throw Errors.INVALID_TOPIC_EXCEPTION.exception(
                 "the topic is the target of an atomic appender, so Kafka clients can only read it");
         }
-        if (memory.load() >= 1)
-        {
-            throw Errors.REQUEST_TIMED_OUT.exception("the gateway has too many unacknowledged records");
-        }
         final Batch batch = parser.parse(part.data.records(), request.version(), System.currentTimeMillis());
-        final long heapBytes = batch.heapBytes();
+        final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
+        final int count = batch.count();
         memory.take(heapBytes);
-        return Futures.attempt(() -> writers.write(partition, batch)).whenComplete((offset, ex) ->
-        {
-            memory.release(heapBytes);
-            if (ex == null)
+        return Futures.attempt(() -> writers.write(new Submission(partition, batch, start, isAbandoned)))
+            .whenComplete((offset, ex) ->
             {
-                batch.entries().forEach(entry -> traffic.onProduced(entry.size()));
-            }
-        });
+                memory.release(heapBytes);
+                if (ex == null)
+                {
+                    traffic.onProduced(count);
+                    partition.onAcknowledged(offset == BatchWriter.UNKNOWN_OFFSET ? 0 : offset + count);
+                }
+            });
     }
 
-    private ProduceResponseData responseOf(final List<Part> parts, final Pipeline pipeline)
+    private ProduceResponseData responseOf(final Request<?> request, final List<Part> parts)
     {
         final Map<String, TopicProduceResponse> byTopic = new LinkedHashMap<>();
         for (final Part part : parts)
         {
             byTopic.computeIfAbsent(part.topic, name -> new TopicProduceResponse().setName(name))
-                .partitionResponses().add(responseOf(part, pipeline));
+                .partitionResponses().add(responseOf(request, part));
         }
         return new ProduceResponseData().setResponses(new TopicProduceResponseCollection(byTopic.values().iterator()));
     }
 
-    private PartitionProduceResponse responseOf(final Part part, final Pipeline pipeline)
+    private PartitionProduceResponse responseOf(final Request<?> request, final Part part)
     {
         final Partition partition = part.partitionOrNull();
         final PartitionProduceResponse response =
             new PartitionProduceResponse().setIndex(part.data.index()).setBaseOffset(BatchWriter.UNKNOWN_OFFSET);
-        if (!part.offset.isDone())
+        if (partition != null)
         {
-            return response.setErrorCode(Errors.REQUEST_TIMED_OUT.code());
+            // Without the log start offset, the Java producer would retry UNKNOWN_PRODUCER_ID forever.
+            response.setLogStartOffset(
+                leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
         }
-        return part.offset.handle((offset, ex) ->
-        {
-            final Errors error = KafkaErrors.of(ex);
-            if (partition != null)
-            {
-                // Without the log start offset, the Java producer would retry UNKNOWN_PRODUCER_ID forever.
-                response.setLogStartOffset(
-                    leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
-            }
-            if (error == Errors.NONE)
-            {
-                return response.setBaseOffset(offset);
-            }
-            // While an earlier batch awaits a retry, librdkafka treats UNKNOWN_PRODUCER_ID as fatal. Report an
-            // out-of-order sequence instead.
-            final boolean isGap = error == Errors.UNKNOWN_PRODUCER_ID && pipeline.interrupted.contains(partition);
-            return response.setErrorCode((isGap ? Errors.OUT_OF_ORDER_SEQUENCE_NUMBER : error).code())
-                .setErrorMessage(KafkaErrors.messageOf(ex));
-        }).join();
+        return part.offset.handle((offset, ex) -> ex == null ?
+            response.setBaseOffset(offset >= 0 || request.session().isJavaClient() ? offset : NO_OFFSETS) :
+            response.setErrorCode(KafkaErrors.of(ex).code()).setErrorMessage(KafkaErrors.messageOf(ex))).join();
     }
 
     @Override

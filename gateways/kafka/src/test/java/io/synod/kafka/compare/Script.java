@@ -105,7 +105,6 @@ final class Script
     private final List<Call> calls = new ArrayList<>();
     private final Map<String, Integer> partitions = new HashMap<>();
     private final Map<String, Integer> sequences = new HashMap<>();
-    private final Map<String, Long> lastBaseOffsets = new HashMap<>();
     private final Map<String, ProduceRequestData> lastIdempotent = new HashMap<>();
     private final Map<String, Membership> members = new HashMap<>();
     private final RawKafka raw;
@@ -271,7 +270,6 @@ final class Script
         fresh.topicData().iterator().next().partitionData().get(0).setIndex(partition);
         final ProduceRequestData request = kind == 3 ? lastIdempotent.getOrDefault(name, fresh) : fresh;
         final PartitionProduceResponse response = Wire.only(call(request, ProduceResponseData.class, 0));
-        lastBaseOffsets.merge(name, response.baseOffset(), Math::max);
         if (response.errorCode() == 0 && kind != 0 && request.equals(fresh))
         {
             sequences.put(name, sequence + records.length);
@@ -287,10 +285,9 @@ final class Script
         callUntil(request, FetchResponseData.class, version(ApiKeys.FETCH, 0, Short.MAX_VALUE), response ->
         {
             final PartitionData data = Wire.only(response);
-            // A member publishes its last sequence just after it has acknowledged the batch.
             final long end = data.highWatermark();
-            return data.errorCode() != 0 || (end > lastBaseOffsets.getOrDefault(topic + "/" + partition, -1L) &&
-                (end == offset || Fields.of(data).containsKey("records[" + (end - 1) + "]")));
+            return data.errorCode() != 0 || end == offset ||
+                Fields.of(data).containsKey("records[" + (end - 1) + "]");
         });
         // Kafka returns whole batches, and its clients skip the records before their offset.
         LongStream.range(0, offset).forEach(earlier ->

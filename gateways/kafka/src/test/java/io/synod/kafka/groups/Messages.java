@@ -47,7 +47,8 @@ final class Messages
 
     static <T extends ApiMessage> Request<T> request(final T data, final int version, final Access access)
     {
-        final Session session = new Session(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), reason -> {});
+        final Session session =
+            new Session(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), Runnable::run, reason -> {});
         session.access(access);
         return new Request<>(data, (short)version, "test", session);
     }

@@ -4,6 +4,7 @@ package io.synod.kafka.records;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -49,8 +50,8 @@ class PartitionFetchTest
             final SynodNode node = cluster.node(0);
             final Topic topic = Topics.on(node.logs()).create("t", 2).get();
             // The replica of the empty partition 1 stands in for one that is behind.
-            final Partition partition =
-                new Partition("t", node.logs().find("t/1").get().orElseThrow(), topic.partitionLog(0));
+            final Partition partition = new Partition(
+                "t", node.logs().find("t/1").get().orElseThrow(), topic.partitionLog(0), new AtomicLong());
             final Leaders leaders = new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1)));
             final Fetch.Context context = new Fetch.Context(
                 leaders, new TopicCache(node.logs()), cursors, new MemoryBudget(), () -> {}, text -> {});

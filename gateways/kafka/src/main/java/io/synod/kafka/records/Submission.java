@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
+
+import io.synod.kafka.cluster.Partition;
+
+/**
+ * A batch on its way to a partition.
+ *
+ * @param firstSequence returns the sequence number at which the producer starts, if the log does not know it.
+ * @param isAbandoned   whether the client no longer waits for the batch, so that it must not be started.
+ */
+record Submission(Partition partition, Batch batch, IntSupplier firstSequence, BooleanSupplier isAbandoned)
+{
+    /** Identifies the batch's writer in its partition. All non-idempotent producers share one. */
+    long writerId()
+    {
+        return batch.isIdempotent() ? batch.producerId() : -1;
+    }
+}
