@@ -148,6 +148,12 @@ public final class Catalog
         return failures.get(name);
     }
 
+    /** Returns the entries whose names start with a prefix, in the order of the names. */
+    public List<CatalogEntry> list(final String prefix)
+    {
+        return page(prefix, "", Integer.MAX_VALUE);
+    }
+
     synchronized List<CatalogEntry> page(final String prefix, final String after, final int limit)
     {
         final boolean isFirst = after.compareTo(prefix) < 0;

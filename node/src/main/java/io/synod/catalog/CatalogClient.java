@@ -229,6 +229,12 @@ public final class CatalogClient
         return link.query(CatalogCodec.encode(query), Consistency.LINEARIZABLE).thenApply(CatalogCodec::decodeAnswer);
     }
 
+    /** Returns a revision that includes every change that completed before this call. */
+    public CompletableFuture<Long> revision()
+    {
+        return ask(new Request.Dropped(List.of())).thenApply(Answer::revision);
+    }
+
     /** Finds out whether all members are known to run release 0.2.0 or later. */
     public CompletableFuture<Boolean> isUpgraded()
     {

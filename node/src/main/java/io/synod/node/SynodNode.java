@@ -33,6 +33,7 @@ import io.synod.http.MemberPages;
 import io.synod.http.MetricVisitor;
 import io.synod.logs.LocalReplica;
 import io.synod.logs.NamedReplica;
+import io.synod.logs.agent.LocalCatalog;
 import io.synod.logs.agent.NodeCatalog;
 import io.synod.member.metrics.Metric;
 import io.synod.options.Option;
@@ -43,6 +44,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.runtime.JvmFlags;
 import io.synod.runtime.LibraryVersions;
+import io.synod.server.ClientLimits;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.KeyFileState;
 import io.synod.transport.aeron.ListenAddress;
@@ -62,7 +64,7 @@ public final class SynodNode extends MainLog
     private final NodeConfig config;
     private final ListenAddress listen;
     /** The options currently in effect. */
-    private NodeSetup setup;
+    private volatile NodeSetup setup;
     private final NodeProcess process;
     /** Null without the option {@code http}. */
     private final MemberPages pages;
@@ -312,6 +314,20 @@ public final class SynodNode extends MainLog
         final NamedReplica log = hostsNamedLogs() ? process.replicaManager().log(logId) : null;
         return log == null || log.fault() != null || log.isRemoved() ?
             Optional.empty() : Optional.of(LocalReplica.of(log.metrics()));
+    }
+
+    /** Returns this member's copy of the catalog of named logs. */
+    @Internal
+    public LocalCatalog localCatalog()
+    {
+        return new LocalCatalog(() -> catalog == null ? null : catalog.catalog(), logs);
+    }
+
+    /** Returns the current values of the {@code clients.*} options. */
+    @Internal
+    public ClientLimits clientLimits()
+    {
+        return setup.live().clients();
     }
 
     /** Returns how many times this member's journal has been opened, including this time. */

@@ -27,7 +27,7 @@ public record ClientLimits(Map<String, Long> commands, Map<String, Long> bytes)
     }
 
     /** A client's limit; 0 for unlimited. Members and clients without credentials have no name, and so no limit. */
-    static long limitOf(final String client, final Map<String, Long> limits)
+    public static long limitOf(final String client, final Map<String, Long> limits)
     {
         return client.isEmpty() ? 0 : limits.getOrDefault(client, limits.getOrDefault(OTHERS, 0L));
     }

@@ -68,6 +68,18 @@ public final class ClusterLogs implements NamedLogs
         return catalog.list(prefix);
     }
 
+    /** Returns a revision of the catalog that includes every change that completed before this call. */
+    public CompletableFuture<Long> catalogRevision()
+    {
+        return catalog.revision();
+    }
+
+    /** Describes the logs of these entries, without asking the catalog. */
+    public CompletableFuture<List<LogDescription>> describeListed(final List<CatalogEntry> entries)
+    {
+        return new LogDescriber(connector, connection).describeListed(entries);
+    }
+
     /** Opens the log of a catalog entry without another lookup, and without caching it. */
     public OrderedLog openListed(final CatalogEntry entry)
     {

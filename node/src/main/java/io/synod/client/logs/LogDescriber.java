@@ -78,6 +78,11 @@ final class LogDescriber
         return describe(catalog -> catalog.list(prefix));
     }
 
+    CompletableFuture<List<LogDescription>> describeListed(final List<CatalogEntry> entries)
+    {
+        return askNodes().thenComposeAsync(asked -> askLogs(new Listing(entries, false)));
+    }
+
     private CompletableFuture<List<LogDescription>> describe(
         final Function<CatalogClient, CompletableFuture<List<CatalogEntry>>> lookup)
     {

@@ -68,7 +68,7 @@ public final class NodeCatalog implements AutoCloseable
     }
 
     /** This node's copy of the catalog, which may be out of date. */
-    Catalog catalog()
+    public Catalog catalog()
     {
         return agent.catalog();
     }
