@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 import io.synod.protocol.MemberSet;
@@ -26,7 +28,13 @@ final class Planner
     private final Zones zones;
     private final List<CatalogEntry> entries;
     private final int[] replicas = new int[Long.SIZE];
+    /**
+     * The wanted leaders on each node, without logs of one replica. Those have no choice of leader, and counting them
+     * would move other logs' leaders back and forth while they are created.
+     */
     private final int[] leaders = new int[Long.SIZE];
+    /** The wanted replicas on each node, for each family: the logs whose names differ only after the last '/'. */
+    private final Map<String, int[]> families = new HashMap<>();
 
     /**
      * @param nodes     log 0's membership.
@@ -43,7 +51,7 @@ final class Planner
         available = eligible & following & entries.get(0).actual().voters();
         located = available & zones.known();
         running = eligible & heard;
-        entries.subList(1, entries.size()).forEach(entry -> count(entry.wanted(), 1));
+        entries.subList(1, entries.size()).forEach(entry -> count(entry, entry.wanted(), 1));
     }
 
     /** Adds at most {@code limit} placements: first those that are needed, and then those that even out the load. */
@@ -178,13 +186,30 @@ final class Planner
             final long staying = MemberSet.without(voters, from);
             final long targets = zones.below(zones.countInZone(from, voters), others, staying);
             final int to = least(replicas, 1, pinnedOr(targets, entry), entry);
-            if (to != MemberSet.NOBODY && (MemberSet.contains(pinned(entry), to) || replicas[from] - replicas[to] > 1))
+            if (to != MemberSet.NOBODY && (MemberSet.contains(pinned(entry), to) || evensOut(entry, from, to)))
             {
                 return MemberSet.with(staying, to);
             }
             left = MemberSet.without(left, from);
         }
         return voters;
+    }
+
+    /**
+     * Whether a move evens out the load without crowding the log's family, such as a topic's partitions, onto one node.
+     * A node that has more replicas than another has more of some family, so a move remains.
+     */
+    private boolean evensOut(final CatalogEntry entry, final int from, final int to)
+    {
+        final int[] family = familyOf(entry);
+        return replicas[from] - replicas[to] > 1 && (family == null || family[from] > family[to]);
+    }
+
+    /** Returns null if the log's name has no '/'. */
+    private int[] familyOf(final CatalogEntry entry)
+    {
+        final int end = entry.name().lastIndexOf('/');
+        return end < 0 ? null : families.computeIfAbsent(entry.name().substring(0, end), name -> new int[Long.SIZE]);
     }
 
     private void place(final CatalogEntry entry, final long voters, final List<Update> updates)
@@ -206,7 +231,7 @@ final class Planner
     }
 
     /** Returns the node that the log's options name as its leader, as a set. */
-    private static long pinned(final CatalogEntry entry)
+    static long pinned(final CatalogEntry entry)
     {
         final OptionalInt leader = entry.options().leader();
         return leader.isPresent() ? MemberSet.of(leader.getAsInt()) : MemberSet.EMPTY;
@@ -219,18 +244,23 @@ final class Planner
 
     private void change(final CatalogEntry entry, final Placement placement, final List<Update> updates)
     {
-        count(entry.wanted(), -1);
-        count(placement, 1);
+        count(entry, entry.wanted(), -1);
+        count(entry, placement, 1);
         updates.add(new Update.Place(entry.id(), entry.revision(), placement));
     }
 
-    private void count(final Placement placement, final int step)
+    private void count(final CatalogEntry entry, final Placement placement, final int step)
     {
+        final int[] family = familyOf(entry);
         final long voters = placement.voters();
         for (int node = MemberSet.first(voters); node != MemberSet.NOBODY; node = MemberSet.next(voters, node))
         {
             replicas[node] += step;
-            leaders[node] += node == placement.leader() ? step : 0;
+            leaders[node] += node == placement.leader() && MemberSet.size(voters) > 1 ? step : 0;
+            if (family != null)
+            {
+                family[node] += step;
+            }
         }
     }
 

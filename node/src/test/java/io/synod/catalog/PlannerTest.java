@@ -328,4 +328,42 @@ final class PlannerTest
         catalog = new Catalog();
         assertDoesNotThrow(() -> machine().restore(new ByteArrayInputStream(bytes)));
     }
+
+    private void createTopic(final String name, final int partitions, final int replicas)
+    {
+        settle();
+        IntStream.range(0, partitions).forEach(
+            i -> client.create(name + "/" + i, DEFAULTS.withReplicas(replicas), false).join());
+    }
+
+    @Test
+    void aNewNodeGetsItsShareOfEachTopic()
+    {
+        nodes = 0b111;
+        createTopic("orders", 24, 3);
+        createTopic("cache", 12, 1);
+        createTopic("scratch", 12, 1);
+
+        nodes = 0b1111;
+        settle();
+
+        assertEquals(List.of(24L, 24L, 24L, 24L), perNode(Placement::voters));
+        for (final String topic : List.of("cache/", "scratch/"))
+        {
+            assertEquals(3, logs().stream()
+                .filter(log -> log.name().startsWith(topic) && log.wanted().voters() == 0b1000).count(), topic);
+        }
+    }
+
+    @Test
+    void creatingLogsOfOneReplicaMovesNoOtherLeader()
+    {
+        nodes = 0b111;
+        createTopic("orders", 4, 3);
+        placed.clear();
+
+        IntStream.range(0, 100).forEach(i -> createTopic("single" + i, 1, 1));
+
+        assertEquals(List.of(), placed.stream().filter(placement -> MemberSet.size(placement.voters()) > 1).toList());
+    }
 }
