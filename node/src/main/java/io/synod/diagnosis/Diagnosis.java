@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MemberStatus;
 
 /** Finds a cluster's problems for {@code synod doctor}, from two rounds of status requests. It does no I/O. */
@@ -17,6 +18,8 @@ public final class Diagnosis
     private final ReportedMembers members;
     private final MemberLists lists;
     private final Probes probes;
+    /** The voters that run with an empty data directory, and so cannot vote. */
+    private final long emptied;
 
     private Diagnosis(final List<MemberAnswer> before, final List<MemberAnswer> now, final Probes probes)
     {
@@ -25,6 +28,7 @@ public final class Diagnosis
         this.now = now;
         members = new ReportedMembers(now);
         lists = new MemberLists(now);
+        emptied = members.emptied(probes.waiting());
     }
 
     /**
@@ -76,7 +80,7 @@ public final class Diagnosis
     /** Whether too few members are reachable to change the membership, or to recover a single log. */
     private boolean lacksMajority()
     {
-        return members.present() < members.quorum() && !members.isLedByOneNotAsked();
+        return members.presentWithout(emptied) < members.quorum() && !members.isLedByOneNotAsked();
     }
 
     private Symptom refused()
@@ -130,6 +134,10 @@ public final class Diagnosis
         final int answering = members.answering();
         final int present = members.present();
         final String found = "there is no leader";
+        if (emptied != MemberSet.EMPTY && lacksMajority())
+        {
+            return noLeaderWithEmptied(found);
+        }
         if (present < quorum)
         {
             return new Symptom(found,
@@ -152,6 +160,20 @@ public final class Diagnosis
             "run this again; if it persists, check the links listed below, and look for stalled disks");
     }
 
+    private Symptom noLeaderWithEmptied(final String found)
+    {
+        final int intact = members.size() - MemberSet.size(emptied);
+        final String cause = ReportedMembers.named(emptied, " runs", " run") + " with an empty data directory, and " +
+            "cannot vote. Only a majority can admit such a member, and a majority is " + members.quorum();
+        return intact < members.quorum() ?
+            new Symptom(found, cause + ": nothing can be appended, but decided commands can still be read",
+                "if the old data directories still exist, restart those members with them. Otherwise stop all " +
+                    "members, keep the survivors' directories, and build a new cluster with 'synod recover'") :
+            new Symptom(found, cause,
+                "start the stopped members with their existing data directories. If those are lost too, build a new " +
+                    "cluster from the survivors with 'synod recover'");
+    }
+
     private static long campaignsOf(final List<MemberAnswer> answers)
     {
         return answers.stream().filter(answer -> answer.status() != null)
@@ -165,6 +187,13 @@ public final class Diagnosis
             return;
         }
         final String who = "member " + answer.address().memberId() + " at " + answer.address().endpoint();
+        if (MemberSet.contains(emptied, answer.address().memberId()) && lacksMajority())
+        {
+            symptoms.add(new Symptom(who + " has an empty data directory, and is waiting for admission",
+                "neither --auto-replace nor 'synod member replace' works without a leader",
+                "first restore a majority, as described above"));
+            return;
+        }
         final Symptom probed = probes.of(answer, who, "start it with its existing data directory. If that is lost, " +
             (lacksMajority() ? "it can be replaced only while a majority of the members runs" :
             "start it with --join and an empty directory, and run " + replace(answer)));

@@ -88,6 +88,17 @@ public record Probes(String clusterName, Map<Integer, Probe.Result> results, Set
         return stalledIds.contains(answer.address().memberId());
     }
 
+    /** The members of this cluster that reply, but have no membership yet: their data directories are empty. */
+    long waiting()
+    {
+        return results.entrySet().stream()
+            .filter(result -> result.getValue().reply() != null)
+            .filter(result -> result.getValue().reply().isOf(clusterName) &&
+                result.getValue().reply().memberId() == result.getKey() &&
+                result.getValue().reply().notMet() != MemberSet.EMPTY)
+            .mapToLong(result -> MemberSet.of(result.getKey())).reduce(MemberSet.EMPTY, (a, b) -> a | b);
+    }
+
     public boolean areAnyAnswered()
     {
         return results.values().stream().anyMatch(result -> result.reach() == Probe.Reach.ANSWERED);

@@ -78,12 +78,29 @@ final class ReportedMembers
     /** The number of running voters. That includes a voter that was not asked, if another member hears from it. */
     int present()
     {
-        return MemberSet.size((reached | heard & ~asked) & voters);
+        return presentWithout(MemberSet.EMPTY);
     }
 
     int answering()
     {
         return MemberSet.size((answering | heard & ~asked) & voters);
+    }
+
+    /**
+     * Returns the voters among these members, if the cluster has had a leader. A voter that has no membership then has
+     * lost its data directory, or has never run. Before the first election, it is merely waiting for the others.
+     */
+    long emptied(final long withoutMembership)
+    {
+        final boolean hasHistory = answers.stream()
+            .anyMatch(answer -> answer.status() != null && answer.status().acceptedThrough > 0);
+        return hasHistory ? withoutMembership & voters : MemberSet.EMPTY;
+    }
+
+    /** The number of running voters other than these. */
+    int presentWithout(final long others)
+    {
+        return MemberSet.size((reached | heard & ~asked) & voters & ~others);
     }
 
     /** Whether a node was asked, but is not a member of the cluster. */
@@ -129,7 +146,7 @@ final class ReportedMembers
         }
     }
 
-    private static String named(final long bits, final String one, final String many)
+    static String named(final long bits, final String one, final String many)
     {
         final String ids = MemberSet.toString(bits);
         return MemberSet.size(bits) == 1 ? "member " + ids + one : "members " + ids + many;

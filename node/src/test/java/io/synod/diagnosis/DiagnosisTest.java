@@ -37,6 +37,32 @@ final class DiagnosisTest
     }
 
     @Test
+    void advisesRecoveryOnlyIfTheMembersWithDataCannotBeAMajority()
+    {
+        final MemberStatus survivor = status(FOLLOWER);
+        survivor.acceptedThrough = 5;
+        final List<Answer> twoEmpty = List.of(answer(0, survivor), silent(1), silent(2));
+        final Probes both = new Probes("synod", Map.of(1, waiting(1), 2, waiting(2)), Set.of());
+
+        final List<Symptom> lost = Diagnosis.of(twoEmpty, twoEmpty, both);
+        assertTrue(lost.get(0).toString().matches(".*members 1, 2 run with an empty .*stop all .*'synod recover'.*"),
+            lost.toString());
+        assertTrue(lost.stream().noneMatch(symptom -> symptom.toString().contains("synod member replace 1")));
+
+        final List<Answer> oneEmpty = List.of(answer(0, survivor), silent(1), dead(2));
+        final Probes one = new Probes("synod", Map.of(1, waiting(1)), Set.of());
+        assertTrue(Diagnosis.of(oneEmpty, oneEmpty, one).get(0).toString().contains("start the stopped members"));
+
+        survivor.acceptedThrough = 0;
+        assertTrue(Diagnosis.of(twoEmpty, twoEmpty, both).get(0).means().contains("for the first election"));
+    }
+
+    private static Probe.Result waiting(final int memberId)
+    {
+        return new Probe.Result(Probe.Reach.ANSWERED, new Probe.Reply(memberId, "synod", 0b001, null));
+    }
+
+    @Test
     void saysWhyNobodyLeads()
     {
         final List<Answer> alone = List.of(answer(0, status(CANDIDATE)), dead(1), dead(2));
