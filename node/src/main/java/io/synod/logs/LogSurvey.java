@@ -219,7 +219,7 @@ public final class LogSurvey implements Runnable
         if (log.fault() != null)
         {
             return log.isRemoved() ? null :
-                new LogNote(LogNote.Kind.STOPPED, name, String.valueOf(log.fault().getMessage()), 0);
+                new LogNote(LogNote.Kind.STOPPED, name, StoppedReplica.cause(log.fault(), log.isDamaged()), 0);
         }
         final String stall = log.stall(nowNs);
         if (stall != null)

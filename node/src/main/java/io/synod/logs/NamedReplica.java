@@ -258,9 +258,7 @@ public final class NamedReplica
                 !takesPart() && error instanceof ConfigException;
             if (!isRemoved() && !isLateFounder)
             {
-                context.reports().accept(new IllegalStateException("this member's replica of log " + plan.name() +
-                    (isDamaged() ? " is damaged, and will be replaced once the other replicas have a leader: " :
-                    " has stopped until the member restarts: ") + error.getMessage(), error));
+                context.reports().accept(StoppedReplica.report(plan.name(), error, isDamaged()));
             }
             close();
         }

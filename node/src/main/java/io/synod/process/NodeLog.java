@@ -14,6 +14,7 @@ import io.synod.member.metrics.Alarms;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
 import io.synod.runtime.FlightEvents;
@@ -266,6 +267,10 @@ final class NodeLog
         {
             write(Level.INFO, "stopped cleanly");
         }
+        else if (fault instanceof ConfigException end && end.prospect() == ConfigException.Prospect.REMOVED)
+        {
+            write(Level.INFO, "stopped: " + fault.getMessage());
+        }
         else
         {
             calls.add(() -> log(Level.ERROR, "stopped after a fault", fault));
@@ -307,6 +312,12 @@ final class NodeLog
         void check(final long nowNs)
         {
             final long count = metrics.get(metric);
+            if (metric == Metric.REFUSED_DATAGRAMS && count != loggedCount && refusedFrom.get() == null)
+            {
+                // Peers have only used sessions from before this member's restart, which says nothing about keys.
+                loggedCount = count;
+                reportedNs = nowNs - INTERVAL_NS;
+            }
             if (count != loggedCount && (loggedCount == 0 || nowNs - reportedNs >= INTERVAL_NS))
             {
                 write(Level.WARNING, "rejects " + what + ", " + (count - loggedCount) +

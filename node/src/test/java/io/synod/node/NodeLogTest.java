@@ -29,6 +29,7 @@ import io.synod.transport.aeron.Probe;
 import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberChange;
+import io.synod.transport.client.MemberOrder;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 import io.synod.transport.keys.Party;
@@ -250,6 +251,20 @@ final class NodeLogTest
         }
         assertEquals(List.of(), lines.all);
         assertEquals(1, lines.thrown.size());
+    }
+
+    @Test
+    void aRemovalIsNoError() throws Exception
+    {
+        try (TestCluster cluster = new TestCluster(directory, 2, null);
+            ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
+        {
+            final int removed = 1 - cluster.leader();
+            admin.change(new MemberOrder(MemberChange.REMOVE, removed), Duration.ofNanos(TestCluster.DEADLINE_NS));
+            lines.await("INFO member " + removed + ": stopped: members: member " + removed + " was removed");
+            assertEquals(List.of(), lines.thrown);
+            assertEquals(List.of(), lines.all.stream().filter(line -> line.contains("error:")).toList());
+        }
     }
 
     @Test

@@ -34,6 +34,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.journal.JournalInspection;
 import io.synod.member.membership.ChecksummedText;
+import io.synod.node.NodeReport;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.Store;
@@ -132,6 +133,10 @@ final class LogRepairTest
         damaged.forEach(name -> Processes.await(name + " is set aside", () -> Files.exists(aside(paths.get(name)))));
         damaged.forEach(name -> awaitLive(name, 3));
         assertTrue(Files.exists(logsOf(2).resolve("1.old")));
+        final List<String> reports = NodeReport.read(logsOf(2).getParent()).errors().stream()
+            .map(error -> error.text()).filter(text -> text.contains("is damaged, and will be replaced")).toList();
+        assertTrue(reports.size() >= damaged.size(), reports.toString());
+        reports.forEach(text -> assertFalse(text.matches("(?is).*replace the member.*"), text));
         Processes.awaitOutput(1, "newer release", "doctor", "--members", members);
         Processes.awaitOutput(1, "also throws", "doctor", "--members", members);
         Stream.of("plan", "newer", "throws").forEach(name -> assertFalse(Files.exists(aside(paths.get(name))), name));

@@ -287,8 +287,8 @@ final class Server
             final NodeConfig config = options.member().config();
             final String command = commandLine.getCommandSpec().qualifiedName();
             final PrintWriter err = commandLine.getErr();
-            err.println(
-                command + ": member " + config.memberId() + " stopped after a fault: " + Mistakes.messageOf(fault()));
+            err.println(command + ": member " + config.memberId() +
+                (exitCode == Exit.REMOVED ? " stopped: " : " stopped after a fault: ") + Mistakes.messageOf(fault()));
             if (exitCode == Exit.FAULT)
             {
                 err.println(command + ": for the stack trace, run: synod status --dir " + config.dataDirectory());

@@ -76,7 +76,7 @@ public final class Sessions
     private final byte[] out = new byte[MAX_LENGTH];
     private final UnknownSecrets unknownSecrets = new UnknownSecrets();
     private long refused;
-    /** The source of the last rejected datagram; null if there is none. */
+    /** See {@link #refusedFrom()}. */
     private InetSocketAddress refusedFrom;
     private long checkedNs;
 
@@ -285,6 +285,13 @@ public final class Sessions
         return null;
     }
 
+    /** Peers use their old sessions for a moment after this process restarts, so the sender is not a suspect. */
+    private Session refuseUnknownSession()
+    {
+        refused++;
+        return null;
+    }
+
     private Session openSealed(
         final ByteBuffer datagram, final InetSocketAddress from, final int length, final long nowNs)
     {
@@ -293,7 +300,7 @@ public final class Sessions
         final int opened = session == null ? Aead.NOT_AUTHENTIC : session.open(in, length, out, nowNs);
         if (opened == Aead.NOT_AUTHENTIC)
         {
-            return refuse(from);
+            return session == null ? refuseUnknownSession() : refuse(from);
         }
         if (confirmed == null)
         {
@@ -465,7 +472,7 @@ public final class Sessions
         return refused;
     }
 
-    /** Returns the source of the last rejected datagram, or null if there is none. */
+    /** Returns the source of the last rejected datagram, except those of unknown sessions; null if there is none. */
     public synchronized InetSocketAddress refusedFrom()
     {
         return refusedFrom;

@@ -196,6 +196,22 @@ final class SessionsTest
     }
 
     @Test
+    void aPeerThatStillUsesItsSessionAfterARestartIsNoSuspect()
+    {
+        assertNull(seal(other, member, "first"));
+        assertNull(open(other.take(), other, member));
+        assertNull(open(member.take(), member, other));
+        final Side restarted = new Side(1, cluster);
+
+        assertNull(open(seal(other, member, "old session"), other, restarted));
+
+        assertEquals(1, restarted.sessions.refused());
+        assertNull(restarted.sessions.refusedFrom());
+        assertNull(open(ByteBuffer.wrap(new byte[40]), client, restarted));
+        assertEquals(client.address, restarted.sessions.refusedFrom());
+    }
+
+    @Test
     void aClientCannotTakeAnothersName()
     {
         final Side liar = new Side(4, new Keys(Party.MEMBER, cluster.forClient(BILLING).secrets));
