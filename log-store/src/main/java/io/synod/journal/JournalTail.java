@@ -4,7 +4,8 @@ package io.synod.journal;
 /**
  * Tracks where the writer appends the next record, and rolls over to the next segment. Until the next segment has been
  * preallocated, the end of the current segment is a reserve that entries may not use. The reserve is for promises and
- * marks (records that have only a ballot or a slot), so that a member with a full disk can still vote.
+ * marks (records that have only a ballot or a slot), so that a member with a full disk can still vote. Most entries
+ * also leave the space before it, the change reserve, so that the membership can still change.
  */
 final class JournalTail
 {
@@ -16,6 +17,10 @@ final class JournalTail
      * because a member with a full disk needs one to truncate its log.
      */
     private static final int SNAPSHOT_PART = 4;
+
+    /** The change reserve is enough for about ten moves of a replica, and at most a quarter of a growing file. */
+    private static final int CHANGE_RESERVE_LENGTH = 16 << 10;
+    private static final int CHANGE_RESERVE_PART = 4;
 
     final Paddings paddings = new Paddings();
     private final SegmentView segments;
@@ -75,7 +80,7 @@ final class JournalTail
         {
             return true;
         }
-        final int needed = recordLength + reserveLength;
+        final int needed = recordLength + reserveLength + changeReserve(recordLength);
         if (position + needed > files.filledLimit())
         {
             return false;
@@ -88,10 +93,28 @@ final class JournalTail
         return false;
     }
 
-    /** Returns whether an entry's record fits without using the reserve, after rolling over if necessary. */
+    /** Returns whether an entry's record fits without using either reserve, after rolling over if necessary. */
     boolean ensureSpaceForEntry(final int recordLength)
     {
+        return ensureSpace(recordLength, reserveLength + changeReserve(recordLength));
+    }
+
+    /** Like {@link #ensureSpaceForEntry}, but may use the change reserve. */
+    boolean ensureSpaceForChange(final int recordLength)
+    {
         return ensureSpace(recordLength, reserveLength);
+    }
+
+    /** The longest entries leave less, because they must fit into an empty segment. Tiny segments have no reserve. */
+    private int changeReserve(final int recordLength)
+    {
+        if (segment.length < CHANGE_RESERVE_PART * CHANGE_RESERVE_LENGTH)
+        {
+            return 0;
+        }
+        final long filePart = (files.filledLimit() - segment.basePosition) / CHANGE_RESERVE_PART;
+        final int spare = segment.length - SegmentDescriptor.HEADER_LENGTH - reserveLength - recordLength;
+        return (int)Math.max(0, Math.min(Math.min(CHANGE_RESERVE_LENGTH, filePart), spare));
     }
 
     boolean ensureSpaceForPromise(final int recordLength)
@@ -99,11 +122,12 @@ final class JournalTail
         return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);
     }
 
-    /** Returns whether even a record without a body would use the reserve. */
+    /** Returns whether even a record without a body would use a reserve. */
     boolean isNearlyFull()
     {
         final long limit = Math.min(files.filledLimit(), segment.limit());
-        final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength > limit;
+        final boolean isInReserve = position + RecordDescriptor.HEADER_LENGTH + reserveLength +
+            changeReserve(RecordDescriptor.HEADER_LENGTH) > limit;
         return isInReserve && segments.at(segment.limit()) == null && !files.isGrownByWriter();
     }
 

@@ -133,14 +133,27 @@ public final class MappedJournal extends IndexedRecords implements Journal
     @Override
     public int openBody(final int maxLength)
     {
+        return openBody(maxLength, false);
+    }
+
+    @Override
+    public int openBodyInReserve(final int maxLength)
+    {
+        return openBody(maxLength, true);
+    }
+
+    private int openBody(final int maxLength, final boolean mayUseReserve)
+    {
         recordBuffer.abandon();
         final int limit = JournalTail.maxBodyLength(tail.segment().length);
         Verify.that(maxLength <= limit, "a segment holds a batch: JournalConfig.checkHolds", maxLength, limit);
-        if (!tail.ensureSpaceForEntry(RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + maxLength)))
-        {
-            return NO_SPACE;
-        }
-        return recordBuffer.open(maxLength);
+        return ensureSpace(maxLength, mayUseReserve) ? recordBuffer.open(maxLength) : NO_SPACE;
+    }
+
+    private boolean ensureSpace(final int bodyLength, final boolean mayUseReserve)
+    {
+        final int length = RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + bodyLength);
+        return mayUseReserve ? tail.ensureSpaceForChange(length) : tail.ensureSpaceForEntry(length);
     }
 
     @Override
@@ -174,7 +187,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public long appendReAccept(final long ballot, final long chainFrom, final long recoveryEnd, final long slot)
     {
         recordBuffer.abandon();
-        if (!tail.ensureSpaceForEntry(RecordDescriptor.HEADER_LENGTH))
+        if (!tail.ensureSpaceForChange(RecordDescriptor.HEADER_LENGTH))
         {
             return FULL;
         }
@@ -248,8 +261,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     {
         raiseFormatFor(entry);
         recordBuffer.abandon();
-        final int length = RecordDescriptor.alignedLength(RecordDescriptor.HEADER_LENGTH + entry.length());
-        if (!tail.ensureSpaceForEntry(length))
+        if (!ensureSpace(entry.length(), Journal.mayUseReserve(entry, recoveryEnd)))
         {
             return FULL;
         }

@@ -122,7 +122,7 @@ class SmallJournalTest
         append(journal, 1, 100);
         storage.fillUp();
 
-        assertEquals(MappedJournal.FULL, Journals.append(journal, Journals.entry(2, 3, 20_000)));
+        assertEquals(MappedJournal.FULL, Journals.append(journal, Journals.entry(2, 3, 16_000)));
         Journals.settle(journal);
         assertTrue(journal.syncer().isOutOfSpace());
         assertFalse(journal.prepareSpace(1 << 20));
@@ -132,7 +132,7 @@ class SmallJournalTest
         journal.syncer().doWork(Long.MAX_VALUE / 2);
         assertFalse(journal.syncer().isOutOfSpace());
         assertTrue(journal.prepareSpace(1 << 20));
-        append(journal, 2, 20_000);
+        append(journal, 2, 16_000);
         assertEquals(32 << 10, storage.filledLength(FIRST));
     }
 

@@ -301,6 +301,10 @@ public final class CatalogAgent
         {
             replicas.alter(entry);
         }
+        if (replica != null && replica.isLeader())
+        {
+            mover.leaveStranded(entry, catalog.zones(), liveness.steady() & ~catalog.draining(), updates);
+        }
         final boolean isMoving = replica != null && (replica.isLeader() ?
             mover.move(entry, replica, catalog.zones(), liveness.steady(), updates, nowNs) : !entry.isSettled());
         return isUnsafe || isKeeping || isMoving;

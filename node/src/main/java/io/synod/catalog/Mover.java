@@ -84,6 +84,36 @@ final class Mover
     }
 
     /**
+     * Changes a blocked move, so that it gives up a replica that cannot catch up on its full disk instead of a complete
+     * one. The log would reject the planned removal, because it would leave that replica behind. The planner evens out
+     * the load afterwards. {@code usable} are the nodes that may keep their replicas.
+     */
+    void leaveStranded(final CatalogEntry entry, final Zones zones, final long usable, final List<Update> updates)
+    {
+        final Attempt last = changes.get(entry.id());
+        if (last == null || last.goal() != entry.revision() || last.count() <= MAX_DOUBLINGS)
+        {
+            return;
+        }
+        final Placement wanted = entry.wanted();
+        final long stranded = replicas.stranded(entry.id());
+        final int from = MemberSet.first(stranded & wanted.voters() & ~Planner.pinned(entry));
+        if (from == MemberSet.NOBODY || entry.id() == Catalog.ID)
+        {
+            return;
+        }
+        final long staying = MemberSet.without(wanted.voters(), from);
+        final long complete = entry.actual().voters() & ~wanted.voters() & ~stranded & ~entry.absent() & usable;
+        final int to = MemberSet.first(zones.below(zones.countInZone(from, wanted.voters()), complete, staying));
+        if (to != MemberSet.NOBODY)
+        {
+            final int leader = wanted.leader() == from ? to : wanted.leader();
+            updates.add(new Update.Place(
+                entry.id(), entry.revision(), new Placement(MemberSet.with(staying, to), MemberSet.EMPTY, leader)));
+        }
+    }
+
+    /**
      * Returns the node that should lead now, which is either this node or one of {@code candidates}. The wanted leader
      * is the first choice. Failing that, another node is chosen only if it has a better priority than this node.
      */

@@ -70,6 +70,12 @@ public interface Replicas
         return null;
     }
 
+    /** Returns the voters of a log that this node is moving which cannot catch up, because their disks are full. */
+    default long stranded(final int id)
+    {
+        return 0;
+    }
+
     /** Opens a replica that creates its log together with all other founders. An existing directory is kept. */
     void found(CatalogEntry entry, long founders);
 

@@ -121,6 +121,7 @@ public final class ReplicaManager
             threads.writeAhead = directories.openWriteAhead(node.journal().segmentLength());
             threads.reserves = new DiskReserves(
                 root, NamedConfig.journal(node.journal(), node.replica().limits(), LogPlan.CATALOG).segmentLength());
+            nodes().control().freeSpace = this::freeSpaceForFile;
             for (final int id : directories.ids())
             {
                 startStored(id);
@@ -200,10 +201,17 @@ public final class ReplicaManager
         return isCurrent ? startReplica(plan, preparation).opened().copy() : open(plan, preparation);
     }
 
+    /** Frees the space for a short file, such as a plan or a membership, if the disk is full. */
+    private void freeSpaceForFile()
+    {
+        threads.reserves.freeSpaceToTruncate(PLAN_LENGTH);
+    }
+
     private NamedReplica startReplica(final LogPlan plan, final FileWork preparation)
     {
         final Function<NamedReplica, ReplicatedStateMachine> factory = Objects.requireNonNull(machines, "not started");
         final NamedReplica log = new NamedReplica(plan, context, threads, router);
+        log.metrics().control().freeSpace = this::freeSpaceForFile;
         logs.put(plan.id(), log);
         countReplicas();
         threads.disk.execute(() ->
@@ -235,7 +243,7 @@ public final class ReplicaManager
             try
             {
                 log.alter(newOptions, options);
-                threads.reserves.freeSpaceToTruncate(PLAN_LENGTH);
+                freeSpaceForFile();
                 directories.write(log.plan());
             }
             catch (final IOException | StorageFault ex)

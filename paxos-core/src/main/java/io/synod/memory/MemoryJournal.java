@@ -35,6 +35,7 @@ public final class MemoryJournal implements Journal
     private final Set<MemoryRecord> damaged = Collections.newSetFromMap(new IdentityHashMap<>());
     private MemoryRecord last;
     private long lengthLimit = Long.MAX_VALUE;
+    private long entryLimit = Long.MAX_VALUE;
     private long firstSlotKept = Slot.FIRST;
 
     public MemoryJournal()
@@ -70,14 +71,26 @@ public final class MemoryJournal implements Journal
         lengthLimit = newLengthLimit;
     }
 
+    /** Like {@link #lengthLimit}, but keeps the rest as a {@linkplain Journal#mayUseReserve reserve}. */
+    public void entryLimit(final long newEntryLimit)
+    {
+        entryLimit = newEntryLimit;
+    }
+
     @Override
     public boolean prepareSpace(final int maxLength)
     {
-        return !isFull(maxLength);
+        return !isFull(maxLength) && !isInReserve(maxLength);
     }
 
     @Override
     public int openBody(final int maxLength)
+    {
+        return isInReserve(maxLength) ? NO_SPACE : openBodyInReserve(maxLength);
+    }
+
+    @Override
+    public int openBodyInReserve(final int maxLength)
     {
         if (isFull(maxLength))
         {
@@ -105,7 +118,7 @@ public final class MemoryJournal implements Journal
     @Override
     public long appendAccept(final long chainFrom, final long recoveryEnd, final Entry entry)
     {
-        return isFull(entry.length()) ? FULL : add(
+        return isFull(entry, recoveryEnd) ? FULL : add(
             MemoryRecord.ofEntry(MemoryRecord.Type.ACCEPT, entry, chainFrom, recoveryEnd, tailPosition()));
     }
 
@@ -118,7 +131,7 @@ public final class MemoryJournal implements Journal
     @Override
     public long appendDecidedEntry(final Entry entry)
     {
-        return isFull(entry.length()) ? FULL : add(
+        return isFull(entry, Slot.NONE) ? FULL : add(
             MemoryRecord.ofEntry(MemoryRecord.Type.DECIDED_ENTRY, entry, 0, 0, tailPosition()));
     }
 
@@ -300,6 +313,16 @@ public final class MemoryJournal implements Journal
     public MemoryRecord at(final long slot)
     {
         return slot < firstSlotKept || slot > effective.size() ? null : effective.get((int)slot - 1);
+    }
+
+    private boolean isFull(final Entry entry, final long recoveryEnd)
+    {
+        return isFull(entry.length()) || isInReserve(entry.length()) && !Journal.mayUseReserve(entry, recoveryEnd);
+    }
+
+    private boolean isInReserve(final int bodyLength)
+    {
+        return tailPosition() + MemoryRecord.HEADER_LENGTH + bodyLength > entryLimit;
     }
 
     private boolean isFull(final int bodyLength)

@@ -4,6 +4,7 @@ package io.synod.port;
 import org.agrona.MutableDirectBuffer;
 
 import io.synod.protocol.Entry;
+import io.synod.protocol.EntryKind;
 
 /**
  * A member's persistent state: an append-only sequence of records, and an index from slots to records. Only the replica
@@ -32,6 +33,22 @@ public interface Journal extends JournalRecords
      * offset in {@link #bodyBuffer()}, or {@link #NO_SPACE}.
      */
     int openBody(int maxLength);
+
+    /** Like {@link #openBody}, for an entry that {@linkplain #mayUseReserve may use the reserve}. */
+    default int openBodyInReserve(final int maxLength)
+    {
+        return openBody(maxLength);
+    }
+
+    /**
+     * Whether an entry may use the space that a full journal keeps for changing the membership. That is true of the
+     * membership entry itself, and of the entry without commands that a new leader must decide first.
+     */
+    static boolean mayUseReserve(final Entry entry, final long recoveryEnd)
+    {
+        return entry.kind() == EntryKind.MEMBERSHIP ||
+            entry.kind() == EntryKind.NO_OP && entry.slot() <= recoveryEnd + 1;
+    }
 
     /**
      * Returns the length to pass to {@link #openBody} for a batch whose first command occupies {@code firstLength}
@@ -81,8 +98,8 @@ public interface Journal extends JournalRecords
     boolean isStateDue();
 
     /**
-     * Whether only the space reserved for promises and snapshots is left. The replica then skips optional calls of
-     * {@link #appendDecidedMark}.
+     * Whether only the space reserved for membership changes, promises and snapshots is left. The replica then skips
+     * optional calls of {@link #appendDecidedMark}.
      */
     default boolean isNearlyFull()
     {

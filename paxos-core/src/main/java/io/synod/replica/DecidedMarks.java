@@ -85,7 +85,7 @@ final class DecidedMarks
         final boolean isDue = unmarked >= intervalSlots || isMembershipUnmarked() ||
             step.nowNs() - idleNs >= INTERVAL_NS;
         final boolean isWanted = isDue || journal.isStateDue() && acceptor.describe(state);
-        return isWanted && !journal.isNearlyFull() ? mark() : 0;
+        return isWanted && !journal.isNearlyFull() || isMembershipUnmarked() ? mark() : 0;
     }
 
     private boolean isMembershipUnmarked()

@@ -2,6 +2,7 @@
 package io.synod.replica;
 
 import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
 import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.role.Acceptor;
@@ -183,6 +184,18 @@ public final class ReplicaView extends ReplicaPart
     public long acceptedThroughOf(final int peer)
     {
         return links.acceptedThrough(peer);
+    }
+
+    /** The voters that lack decided slots and have no space for them, according to their last heartbeats. */
+    public long stranded()
+    {
+        long stranded = MemberSet.EMPTY;
+        final long full = links.withoutSpace() & group.voters();
+        for (int peer = MemberSet.first(full); peer != MemberSet.NOBODY; peer = MemberSet.next(full, peer))
+        {
+            stranded |= links.decidedThrough(peer) < log.decidedThrough() ? MemberSet.of(peer) : MemberSet.EMPTY;
+        }
+        return stranded;
     }
 
     /** The last slot up to which a peer has all decided entries, according to its last heartbeat. */

@@ -232,6 +232,17 @@ public final class Proposer
         return entry;
     }
 
+    /** Like {@link #makeEmpty}, for a ballot's first new entry, which may use the journal's reserve. */
+    public Entry makeFirst(final long slot, final byte kind, final long timeNs)
+    {
+        if (journal.openBodyInReserve(0) == Journal.NO_SPACE)
+        {
+            return null;
+        }
+        chainSessions.onEntry(make(slot, kind, timeNs).noBody());
+        return entry;
+    }
+
     /** For the owner's meaning, see {@link SessionTable#ownerOf}. */
     public Entry makeOpen(final long slot, final long owner, final long timeNs)
     {
@@ -297,7 +308,7 @@ public final class Proposer
     public Entry makeMembership(
         final long slot, final DirectBuffer buffer, final int offset, final int length, final long timeNs)
     {
-        final int at = journal.openBody(length);
+        final int at = journal.openBodyInReserve(length);
         if (at == Journal.NO_SPACE)
         {
             return null;

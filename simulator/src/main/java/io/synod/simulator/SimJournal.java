@@ -80,6 +80,12 @@ final class SimJournal implements Journal
     }
 
     @Override
+    public int openBodyInReserve(final int maxLength)
+    {
+        return mapped.openBodyInReserve(maxLength);
+    }
+
+    @Override
     public MutableDirectBuffer bodyBuffer()
     {
         return mapped.bodyBuffer();

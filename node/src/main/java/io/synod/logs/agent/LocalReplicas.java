@@ -137,6 +137,13 @@ final class LocalReplicas implements Replicas, Salvage
     }
 
     @Override
+    public long stranded(final int id)
+    {
+        final NamedReplica log = manager.log(id);
+        return log == null ? MemberSet.EMPTY : log.metrics().control().stranded;
+    }
+
+    @Override
     public String refusalOfReplica(final boolean isNewLog)
     {
         return manager.heap().refusalOfReplica(isNewLog);

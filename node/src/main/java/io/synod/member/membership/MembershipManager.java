@@ -209,6 +209,7 @@ public final class MembershipManager implements Admissions, HelloInbox
         {
             return;
         }
+        control.stranded = view.stranded();
         if (order.change() == null)
         {
             propose(table(), MemberSet.NOBODY);
@@ -263,6 +264,7 @@ public final class MembershipManager implements Admissions, HelloInbox
             return;
         }
         writableNs = nowNs + REWRITE_NS;
+        control.freeSpace.run();
         reports.accept(new IOException("the file 'membership' cannot be written now, and will be retried: " +
             refused, refused));
     }

@@ -21,6 +21,10 @@ public final class MemberControl
     public volatile Membership durable;
     public volatile IntPredicate removable = memberId -> true;
     public volatile boolean leadsFirst;
+    /** The voters that could not catch up for lack of space, when this replica last got an order as the leader. */
+    public volatile long stranded;
+    /** Frees disk space for the file {@code membership}, if the node has a reserve. May block. */
+    public volatile Runnable freeSpace = () -> {};
     public volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
 
     /** Returns the membership that the replica would restart with; null until it participates. */

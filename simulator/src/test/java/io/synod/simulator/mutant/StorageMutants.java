@@ -152,7 +152,7 @@ final class StorageMutants
             "            mark.bootId() != storage.bootId())",
             "            mark.bootId() == 0)"),
         Mutant.of("The reserve for promises is used up by entries", "full disk", "journal/JournalTail.java",
-            "return ensureSpace(recordLength, reserveLength);",
+            "return ensureSpace(recordLength, reserveLength + changeReserve(recordLength));",
             "return ensureSpace(recordLength, 0);"),
         Mutant.of("A record lies where the first segment may lack blocks", "full disk", "journal/JournalTail.java",
             "if (neededLimit > files.filledLimit() && !files.grow(neededLimit))",
