@@ -133,10 +133,6 @@ final class LogRepairTest
         damaged.forEach(name -> Processes.await(name + " is set aside", () -> Files.exists(aside(paths.get(name)))));
         damaged.forEach(name -> awaitLive(name, 3));
         assertTrue(Files.exists(logsOf(2).resolve("1.old")));
-        final List<String> reports = NodeReport.read(logsOf(2).getParent()).errors().stream()
-            .map(error -> error.text()).filter(text -> text.contains("is damaged, and will be replaced")).toList();
-        assertTrue(reports.size() >= damaged.size(), reports.toString());
-        reports.forEach(text -> assertFalse(text.matches("(?is).*replace the member.*"), text));
         Processes.awaitOutput(1, "newer release", "doctor", "--members", members);
         Processes.awaitOutput(1, "also throws", "doctor", "--members", members);
         Stream.of("plan", "newer", "throws").forEach(name -> assertFalse(Files.exists(aside(paths.get(name))), name));
@@ -166,6 +162,8 @@ final class LogRepairTest
         Processes.await("the log is not live", () -> infoOf("single").state() == LogInfo.State.MOVING);
         assertHolds(synod(0, "log recover single --dry-run"), ": damaged, has commands up to 1");
         assertFalse(Files.exists(aside(path)));
+        final String errors = NodeReport.read(logsOf(member).getParent()).errors().toString();
+        assertTrue(errors.contains("log single is damaged") && !errors.contains("replace the member"), errors);
 
         assertEquals(log.id(), get(logs.recover("single", member)).id());
         assertEquals(2, append("single"));
