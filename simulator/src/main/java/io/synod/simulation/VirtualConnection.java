@@ -157,6 +157,12 @@ final class VirtualConnection implements OrderedLog
     }
 
     @Override
+    public String logName()
+    {
+        return log.info.name();
+    }
+
+    @Override
     public CompletableFuture<Long> endSequence()
     {
         final CompletableFuture<Long> end = new CompletableFuture<>();

@@ -10,6 +10,7 @@ import java.util.function.BiFunction;
 import io.synod.Appender;
 import io.synod.CommandHandler;
 import io.synod.Consistency;
+import io.synod.Dependent;
 import io.synod.LogProducer;
 import io.synod.OrderedLog;
 import io.synod.ProducerOptions;
@@ -51,6 +52,18 @@ public final class MachineLog implements OrderedLog
     public int logId()
     {
         return log.logId();
+    }
+
+    @Override
+    public String logName()
+    {
+        return log.logName();
+    }
+
+    @Override
+    public Runnable closeFirst(final Dependent dependent)
+    {
+        return log.closeFirst(dependent);
     }
 
     @Override

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machines;
 
+import java.lang.reflect.Method;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import bank.Bank;
 import bank.Requests;
@@ -23,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.AckHandler;
 import io.synod.Acknowledged;
 import io.synod.Appender;
+import io.synod.Codec;
 import io.synod.Consistency;
+import io.synod.Dependent;
+import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.Querier;
 import io.synod.Subscription;
@@ -164,5 +170,46 @@ class MachineLogTest
             () -> nobody.submit(new byte[1]).get(SECONDS, TimeUnit.SECONDS));
         assertInstanceOf(IllegalStateException.class, refusal.getCause());
         assertTrue(refusal.getCause().getMessage().contains("no state machine is named 'nobody'"));
+    }
+
+    /** A default method that is not forwarded still compiles, but describes the main log or does nothing. */
+    @Test
+    void aViewForwardsEveryMethodThatIsNotBuiltOnTheOthers()
+    {
+        final List<String> inherited = Stream.of(MachineLog.class.getMethods())
+            .filter(Method::isDefault)
+            .filter(method -> !List.of(method.getParameterTypes()).contains(Codec.class))
+            .map(method -> method.getName() + '/' + method.getParameterCount()).sorted().toList();
+
+        assertEquals(List.of("awaitLeader/2", "listen/2", "listen/3", "openProducer/1", "subscribe/2", "subscribe/2"),
+            inherited);
+    }
+
+    @Test
+    void aViewHasItsLogsNameAndClosesDependentsWithItsNode() throws Exception
+    {
+        final AtomicBoolean isClosed = new AtomicBoolean();
+        try (SynodNode node = SynodNode.builder(0, FreePorts.members(1), directory).namedLogs().start())
+        {
+            node.logs().create("orders", LogOptions.defaults()).get(SECONDS, TimeUnit.SECONDS);
+            final OrderedLog view = MachineLog.of(node.log("orders"), "bank");
+
+            assertEquals("orders", view.logName());
+            view.closeFirst(new Dependent()
+            {
+                @Override
+                public void beginClose()
+                {
+                    isClosed.set(true);
+                }
+
+                @Override
+                public void finishClose(final long deadlineNs)
+                {
+                    // Nothing is running.
+                }
+            });
+        }
+        assertTrue(isClosed.get());
     }
 }
