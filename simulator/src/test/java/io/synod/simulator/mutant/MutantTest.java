@@ -2,7 +2,6 @@
 package io.synod.simulator.mutant;
 
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Assumptions;
@@ -27,14 +26,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * The test of the simulator itself: it must find each mistake of {@link Mutants}, {@link RetentionMutants},
  * {@link FullDiskMutants}, {@link MembershipMutants}, {@link ReadMutants} and {@link ReplyMutants}, and soon. All of
- * them with {@code -Dsynod.long=true}, which a change of protocol or simulator takes; else every sixteenth, in short
- * form none.
+ * them with {@code -Dsynod.long=true}, which a change of protocol or simulator takes; else a {@link MutantSample}, in
+ * short form none.
  */
 @Tag("once")
 @Tag("slow")
 class MutantTest
 {
-    private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 16;
+    static final List<Mutant> ALL = Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL,
+        MembershipMutants.ALL, ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL,
+        StartMutants.ALL, WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, ProducerMutants.ALL,
+        List.of(FullDiskMutants.GREEDY_PROMISES)).flatMap(List::stream).toList();
+
+    private static final int STEP = 16;
     private static final int MEDIAN_LIMIT = 50;
     /** A run has few changes of members, and a mistake shows only if something else goes wrong meanwhile. */
     private static final int MEMBERSHIP_MEDIAN_LIMIT = 100;
@@ -167,28 +171,24 @@ class MutantTest
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
         throws InterruptedException
     {
-        final List<Mutant> mutants = IntStream.range(0, all.size())
-            .filter(i -> i % STEP == 0)
-            .mapToObj(all::get)
-            .toList();
+        final List<Mutant> mutants = MutantSample.of(all, STEP);
+        Assumptions.assumeFalse(mutants.isEmpty(), "all of them are too slow for a sample");
 
         final MutantTrial trial = MutantTrial.run(runner, mutants, WORST_LIMIT);
 
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors(), "the simulator is too weak for these, or they are no mistakes");
         final int median = trial.medianSeeds();
-        assertTrue(median <= medianLimit, "median of seeds=" + median + " must be <= " + medianLimit);
+        // The median of a sample of one or two says nothing.
+        assertTrue(!MutantSample.IS_ALL || median <= medianLimit,
+            "median of seeds=" + median + " must be <= " + medianLimit);
     }
 
     /** A build runs few of them, and would not notice. */
     @Test
     void everyMutantCompiles()
     {
-        assertAll(Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL, MembershipMutants.ALL,
-            ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL, StartMutants.ALL,
-            WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, ProducerMutants.ALL,
-            List.of(FullDiskMutants.GREEDY_PROMISES))
-            .flatMap(List::stream)
+        assertAll(ALL.stream()
             .map(mutant -> () -> assertDoesNotThrow(() -> runner.compile(mutant), mutant.name())));
     }
 

@@ -2,7 +2,7 @@
 package io.synod.simulator.mutant;
 
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -20,8 +20,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class StorageMutantTest
 {
-    /** All are tried with {@code -Dsynod.long=true}, else each so many-th. */
-    private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 4;
+    static final List<Mutant> ALL =
+        Stream.of(StorageMutants.ALL, WriteAheadMutants.ALL, WriteAheadMutants.GROWING).flatMap(List::stream).toList();
+
+    /** A {@link MutantSample} has one mutant in this many. */
+    private static final int STEP = 4;
     private static final int MEDIAN_LIMIT = 50;
     /** A run takes less than a millisecond. */
     private static final int WORST_LIMIT = 20_000;
@@ -47,14 +50,12 @@ class StorageMutantTest
     {
         final MutantRunner runner = new MutantRunner(DiskTorture.class);
 
-        List.of(StorageMutants.ALL, WriteAheadMutants.ALL, WriteAheadMutants.GROWING)
-            .forEach(mutants -> mutants.forEach(runner::compile));
+        ALL.forEach(runner::compile);
     }
 
     private static void assertFound(final List<Mutant> all, final Class<?> torture) throws InterruptedException
     {
-        final List<Mutant> mutants =
-            IntStream.range(0, all.size()).filter(i -> i % STEP == 0).mapToObj(all::get).toList();
+        final List<Mutant> mutants = MutantSample.of(all, STEP);
         final MutantRunner runner = new MutantRunner(torture, Replayed.class);
         // Otherwise a class that the mutants' loader cannot find would kill them all.
         assertNull(runner.run(null, 1, 1).failure());
@@ -63,6 +64,7 @@ class StorageMutantTest
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors(), "the torture is too weak for these, or they are no mistakes");
         final int median = trial.medianSeeds();
-        assertTrue(median <= MEDIAN_LIMIT, "median of seeds=" + median + " must be <= " + MEDIAN_LIMIT);
+        assertTrue(!MutantSample.IS_ALL || median <= MEDIAN_LIMIT,
+            "median of seeds=" + median + " must be <= " + MEDIAN_LIMIT);
     }
 }

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+final class MutantSampleTest
+{
+    private static List<Mutant> mutants(final int count)
+    {
+        return IntStream.range(0, count).mapToObj(i -> Mutant.of("bug " + i, "rule", "A.java", "a", "b")).toList();
+    }
+
+    private static Stream<List<Mutant>> samplesOf(final List<Mutant> all)
+    {
+        return IntStream.range(0, 200).mapToObj(commit -> MutantSample.of(all, 16, Integer.toHexString(commit)));
+    }
+
+    @Test
+    void commitsTogetherTryEveryMutantAndEachTriesItsShare()
+    {
+        assertEquals(Set.copyOf(mutants(48)), samplesOf(mutants(48)).flatMap(List::stream).collect(Collectors.toSet()));
+        assertEquals(List.of(3), samplesOf(mutants(48)).map(List::size).distinct().toList());
+        assertEquals(List.of(1), samplesOf(mutants(5)).map(List::size).distinct().toList());
+    }
+
+    @Test
+    void slowMutantsAndThoseOfOneSeedAreLeftOut()
+    {
+        final List<Mutant> all = List.of(
+            Mutant.of(MutantSample.SLOW.get(0), "rule", "A.java", "a", "b"), mutants(1).get(0).shownBy(77));
+
+        assertEquals(List.of(), samplesOf(all).flatMap(List::stream).toList());
+    }
+
+    @Test
+    void theListOfSlowMutantsNamesOnlyExistingOnes()
+    {
+        final Set<String> names = Stream.concat(MutantTest.ALL.stream(), StorageMutantTest.ALL.stream())
+            .map(Mutant::name).collect(Collectors.toSet());
+
+        assertEquals(List.of(), MutantSample.SLOW.stream().filter(name -> !names.contains(name)).toList());
+    }
+}
