@@ -3,6 +3,7 @@ package io.synod.spring;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,9 +16,15 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.agrona.LangUtil;
+import org.springframework.aop.PointcutAdvisor;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.synod.Codec;
@@ -77,9 +84,28 @@ final class ListenerMethod
         codec = codecs.of(value, this);
 
         bean = beans.getBean(beanName);
+        source.require(!isAsync(beans, bean, declared, type),
+            "must not be @Async: its records would count as handled before the method has run, and its exceptions " +
+            "would bypass the error policy. Remove @Async; a topic's listener can use concurrency instead");
         // Use the proxy's method, so that @Transactional and other advice apply.
         method = AopUtils.selectInvocableMethod(declared, bean.getClass());
         ReflectionUtils.makeAccessible(method);
+    }
+
+    /** Whether Spring would run the method on another thread. Without {@code @EnableAsync}, it does not. */
+    private static boolean isAsync(
+        final ConfigurableListableBeanFactory beans, final Object bean, final Method method, final Class<?> type)
+    {
+        if (beans.containsBean(TaskManagementConfigUtils.ASYNC_EXECUTION_ASPECT_BEAN_NAME) &&
+            (AnnotatedElementUtils.hasAnnotation(method, Async.class) ||
+            AnnotatedElementUtils.hasAnnotation(type, Async.class)))
+        {
+            return true;
+        }
+        return bean instanceof Advised proxy && Arrays.stream(proxy.getAdvisors()).anyMatch(advisor ->
+            advisor.getAdvice() instanceof AsyncExecutionInterceptor && advisor instanceof PointcutAdvisor matching &&
+            matching.getPointcut().getClassFilter().matches(type) &&
+            matching.getPointcut().getMethodMatcher().matches(method, type));
     }
 
     /** Identifies the listener in health details and metrics. */

@@ -13,9 +13,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.io.support.SpringFactoriesLoader;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 
 import io.synod.Message;
 import io.synod.protocol.ConfigException;
@@ -125,6 +128,51 @@ class StartupErrorsTest
         }
     }
 
+    @EnableAsync
+    static final class WithAsync
+    {
+    }
+
+    @Import(WithAsync.class)
+    static class AsyncMethod
+    {
+        @Async
+        @SynodListener(topic = "orders", group = "billing")
+        void on(final String text)
+        {
+        }
+    }
+
+    @Async
+    @Import(WithAsync.class)
+    static class AsyncClass
+    {
+        @SynodListener
+        void on(final String text)
+        {
+        }
+    }
+
+    /** Passes the check for {@code @Async}, and fails a later one. */
+    @Import(WithAsync.class)
+    static class OtherMethodIsAsync
+    {
+        @SynodListener(name = "same")
+        void first(final String text)
+        {
+        }
+
+        @SynodListener(name = "same")
+        void second(final String text)
+        {
+        }
+
+        @Async
+        void notifyOthers()
+        {
+        }
+    }
+
     private static Throwable failureOf(final Class<?> beans, final String arguments)
     {
         final SpringApplicationBuilder application = new SpringApplicationBuilder(Starter.class, beans)
@@ -150,6 +198,9 @@ class StartupErrorsTest
             arguments(MessageOfATopic.class, "", "must take a TopicRecord if it reads a topic"),
             arguments(Attributes.class, "--threads=many", "needs a positive number for concurrency"),
             arguments(Attributes.class, "", "needs a bean named 'errors' of type ErrorPolicy"),
+            arguments(AsyncMethod.class, "", "AsyncMethod.on must not be @Async"),
+            arguments(AsyncClass.class, "", "AsyncClass.on must not be @Async"),
+            arguments(OtherMethodIsAsync.class, "", "are both named 'same'"),
             arguments(Prototype.class, "", "Prototype.on must belong to a singleton bean"),
             arguments(Named.class, "--second=first", "are both named 'first'"),
             arguments(Named.class, "--second=", "Named.second has no value for its name ${second}"),
