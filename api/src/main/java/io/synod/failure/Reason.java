@@ -79,7 +79,10 @@ public enum Reason
     PRODUCER_EXPIRED,
 
     /** A producer has skipped a command number, or an atomic append mixes duplicates with new commands. */
-    OUT_OF_ORDER;
+    OUT_OF_ORDER,
+
+    /** A command is damaged on disk, and no reachable member has an intact copy. */
+    DAMAGED;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

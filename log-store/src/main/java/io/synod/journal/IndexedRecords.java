@@ -108,7 +108,7 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
         for (long above = lastSlot(); above > last; above = slots.lastSlotBelow(above))
         {
             final long position = slots.positionOfAny(above);
-            if (position != 0 && ballotAt(position) < ballot)
+            if (position != 0 && hasHeader(above) && ballotAt(position) < ballot)
             {
                 slots.clear(above);
             }
@@ -158,6 +158,12 @@ abstract class IndexedRecords implements JournalRecords, AutoCloseable
     public long lastSlot()
     {
         return slots.lastSlot();
+    }
+
+    /** Whether the header of a slot's record is intact. If it is not, the entry's ballot is unknown. */
+    boolean hasHeader(final long slot)
+    {
+        return true;
     }
 
     boolean fill(final long slot, final long position, final Entry into)

@@ -16,24 +16,52 @@ public final class JournalReader implements AutoCloseable
 {
     private final SegmentView segments;
     private final SlotIndex index;
+    private final RecordVerifier verifier;
+    private final DamageReports reports;
     private final Consumer<JournalReader> onClose;
 
-    JournalReader(final SegmentView segments, final SlotIndex index, final Consumer<JournalReader> onClose)
+    JournalReader(
+        final SegmentView segments,
+        final SlotIndex index,
+        final RecordVerifier verifier,
+        final DamageReports reports,
+        final Consumer<JournalReader> onClose)
     {
         this.segments = segments;
         this.index = index;
+        this.verifier = verifier;
+        this.reports = reports;
         this.onClose = onClose;
     }
 
     /**
      * Reads the entry of a slot that the writer knows to be decided. The body is not copied, and is valid until the
      * next call. Returns false if the journal has no entry for the slot, if the entry is damaged, or if the slot is
-     * truncated.
+     * truncated. The entry's checksum is verified, and damage is reported to the writer, which has it repaired.
      */
     public boolean read(final long slot, final Entry into)
     {
         final long position = index.position(slot);
-        return position != 0 && RecordReader.fill(segments, slot, position, into);
+        return position != 0 && (verifier.read(slot, position, into) || report(slot));
+    }
+
+    /** Like {@link #read}, without the body. This succeeds even if the body is damaged. */
+    public boolean readHeader(final long slot, final Entry into)
+    {
+        final long position = index.positionOfAny(slot);
+        return position != 0 && (verifier.readHeader(slot, position, into) || !index.isFaulty(slot) && report(slot));
+    }
+
+    /** Whether a slot's entry is damaged, and no member has an intact copy. */
+    public boolean isLost(final long slot)
+    {
+        return index.isFaulty(slot) && reports.isNoCopy;
+    }
+
+    private boolean report(final long slot)
+    {
+        reports.onSlot(slot);
+        return false;
     }
 
     /** Returns the first slot that is not truncated, at least 1. It may increase between calls. */

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-
-import org.agrona.CloseHelper;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.collections.LongHashSet;
-
 import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
@@ -18,6 +11,14 @@ import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
+import org.agrona.CloseHelper;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A member's write-ahead log, stored in memory-mapped segment files ({@code docs/internals/journal.md}). One thread,
@@ -49,11 +50,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final SegmentView.Opener opener;
     private final Set<JournalReader> readers = ConcurrentHashMap.newKeySet();
     private final LongHashSet damagedBodies;
+    private final DamagedRecords damage;
     private final TruncationPoints truncationPoints;
     private final RecordEncoder encoder;
     private final RecordBuffer recordBuffer;
     private final EntryChecksum entryChecksum = new EntryChecksum();
     private final Entry scratch = new Entry();
+    private final Watermark tailMark = new Watermark();
     private final JournalTail tail;
     private final Syncer syncer;
     private final boolean isSmall;
@@ -75,10 +78,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final Durability durability = config.durability();
         this.opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
+        damage = new DamagedRecords(this, directory.incarnation(), damagedBodies);
         this.truncationPoints = new TruncationPoints(files.segmentLength());
         encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
-        final Watermark tailMark = new Watermark();
         tailMark.setRelease(tailPosition);
         isSmall = directory.storage().isSmall();
         final boolean isHeaderLast = durability == Durability.WRITTEN;
@@ -425,6 +428,34 @@ public final class MappedJournal extends IndexedRecords implements Journal
 
     // Reading.
 
+    @Override
+    public boolean read(final long slot, final Entry into)
+    {
+        final long position = slots.position(slot);
+        return position == 0 || damage.isTrusted(position) ?
+            fill(slot, position, into) : damage.read(slot, position, into);
+    }
+
+    @Override
+    public boolean readHeader(final long slot, final Entry into)
+    {
+        final long position = slots.positionOfAny(slot);
+        return position >= damage.trustedFrom() && !isFaulty(slot) || position == 0 ?
+            super.readHeader(slot, into) : damage.readHeader(slot, position, into);
+    }
+
+    @Override
+    boolean hasHeader(final long slot)
+    {
+        return readHeader(slot, scratch);
+    }
+
+    @Override
+    public DamagedRecords repairs()
+    {
+        return damage;
+    }
+
     /** Whether the body of a slot's {@linkplain IndexedRecords staged} record is damaged. */
     public boolean isStagedFaulty(final long slot)
     {
@@ -452,10 +483,22 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Creates a reader that can alternate between this many positions in the log without remapping segments. */
     public JournalReader newReader(final int readPositions)
     {
-        final JournalReader reader = new JournalReader(
-            new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * readPositions), slots, readers::remove);
+        final SegmentView view = new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * readPositions);
+        final JournalReader reader = new JournalReader(view, slots,
+            new RecordVerifier(view, incarnation(), SystemNanoClock.INSTANCE), damage.reports, readers::remove);
         readers.add(reader);
         return reader;
+    }
+
+    /**
+     * Verifies all records, as they are on disk, and reports any damage to the writer. Blocks until it is done. Any
+     * thread may call this, even while the journal is being closed, but only one at a time.
+     *
+     * @throws IOException if a file cannot be opened for a reason other than damage.
+     */
+    public void scan(final ScanInput input) throws IOException
+    {
+        new JournalScan(files, incarnation(), damage.reports, input).run(tailMark.getAcquire());
     }
 
     /** Returns the position up to which the member may acknowledge records. Never decreases. Writer thread only. */

@@ -26,6 +26,12 @@ final class RecordEncoder
 
     RecordEncoder entry(final Entry entry)
     {
+        putEntry(header, entry);
+        return this;
+    }
+
+    static void putEntry(final UnsafeBuffer header, final Entry entry)
+    {
         header.putByte(RecordDescriptor.ENTRY_KIND_OFFSET, entry.kind());
         header.putLong(RecordDescriptor.BALLOT_OFFSET, entry.ballot(), LITTLE_ENDIAN);
         header.putLong(RecordDescriptor.SLOT_OFFSET, entry.slot(), LITTLE_ENDIAN);
@@ -35,7 +41,6 @@ final class RecordEncoder
         header.putInt(RecordDescriptor.EPOCH_OFFSET, entry.epoch(), LITTLE_ENDIAN);
         header.putInt(RecordDescriptor.COMMAND_COUNT_OFFSET, entry.commandCount(), LITTLE_ENDIAN);
         header.putInt(RecordDescriptor.CHECKSUM_OFFSET, entry.checksum(), LITTLE_ENDIAN);
-        return this;
     }
 
     /** Sets the fields of a record that has only a ballot or a slot. */

@@ -26,10 +26,7 @@ final class RecordReader
             return false;
         }
         final int offset = segment.offset(position);
-        if (RecordDescriptor.slot(segment.buffer, offset) != slot)
-        {
-            throw otherSlot(slot, position, RecordDescriptor.slot(segment.buffer, offset));
-        }
+        requireSlot(segment, slot, position);
         final long bodyPosition = RecordDescriptor.bodyPosition(segment.buffer, offset);
         fill(segment, position, into);
         if (bodyPosition == position)
@@ -42,15 +39,19 @@ final class RecordReader
         {
             return false;
         }
-        fillBody(withBody, bodyPosition, into);
+        fillBody(withBody.buffer, withBody.offset(bodyPosition), into);
         return true;
     }
 
     /** Reads an entry from a record that contains its body. */
     static void fill(final Segment segment, final long position, final Entry into)
     {
-        final UnsafeBuffer buffer = segment.buffer;
-        final int offset = segment.offset(position);
+        fill(segment.buffer, segment.offset(position), into);
+    }
+
+    /** Reads an entry from a record that contains its body, and begins at an offset in a buffer. */
+    static void fill(final UnsafeBuffer buffer, final int offset, final Entry into)
+    {
         into.slot(RecordDescriptor.slot(buffer, offset))
             .ballot(RecordDescriptor.ballot(buffer, offset))
             .originBallot(RecordDescriptor.originBallot(buffer, offset))
@@ -60,7 +61,16 @@ final class RecordReader
             .commandCount(buffer.getInt(offset + RecordDescriptor.COMMAND_COUNT_OFFSET, LITTLE_ENDIAN))
             .checksum(buffer.getInt(offset + RecordDescriptor.CHECKSUM_OFFSET, LITTLE_ENDIAN))
             .kind(buffer.getByte(offset + RecordDescriptor.ENTRY_KIND_OFFSET));
-        fillBody(segment, position, into);
+        fillBody(buffer, offset, into);
+    }
+
+    static void requireSlot(final Segment segment, final long slot, final long position)
+    {
+        final int offset = segment.offset(position);
+        if (RecordDescriptor.slot(segment.buffer, offset) != slot)
+        {
+            throw otherSlot(slot, position, RecordDescriptor.slot(segment.buffer, offset));
+        }
     }
 
     private static StorageFault otherSlot(final long slot, final long position, final long found)
@@ -70,10 +80,9 @@ final class RecordReader
             "check the disk and restart the member.");
     }
 
-    private static void fillBody(final Segment segment, final long position, final Entry into)
+    private static void fillBody(final UnsafeBuffer buffer, final int offset, final Entry into)
     {
-        final int offset = segment.offset(position);
-        into.body(segment.buffer, offset + RecordDescriptor.HEADER_LENGTH,
-            RecordDescriptor.length(segment.buffer, offset) - RecordDescriptor.HEADER_LENGTH);
+        into.body(buffer, offset + RecordDescriptor.HEADER_LENGTH,
+            RecordDescriptor.length(buffer, offset) - RecordDescriptor.HEADER_LENGTH);
     }
 }

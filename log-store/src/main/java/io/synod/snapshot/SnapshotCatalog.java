@@ -21,6 +21,7 @@ final class SnapshotCatalog
 
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     private volatile List<SnapshotInfo> valid = List.of();
+    private volatile SnapshotDamage lastDamage;
 
     /** Reads each file's header and trailer. If {@code isForced}, also syncs it, in case an earlier run did not. */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
@@ -81,6 +82,11 @@ final class SnapshotCatalog
         return valid;
     }
 
+    SnapshotDamage lastDamage()
+    {
+        return lastDamage;
+    }
+
     /** Sorted by name. */
     List<SnapshotDamage> damaged()
     {
@@ -109,6 +115,7 @@ final class SnapshotCatalog
         {
             remove(damage.file());
             damaged.put(damage.file(), damage);
+            lastDamage = damage;
         }
     }
 }

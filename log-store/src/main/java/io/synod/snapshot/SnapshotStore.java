@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.snapshot;
 
+import io.synod.journal.ScanInput;
+import io.synod.journal.StorageFault;
+import io.synod.snapshot.SnapshotStorage.SnapshotFile;
+
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
-
-import io.synod.journal.StorageFault;
-import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 /**
  * Manages a member's snapshot files. A snapshot is listed only once it is complete and durable. Thread-safe: one thread
@@ -197,6 +199,67 @@ public final class SnapshotStore implements AutoCloseable
         {
             reader.verify();
         }
+    }
+
+    /**
+     * Like {@link #verify}, for the background scan. The snapshot may be deleted or replaced meanwhile, which is not
+     * damage. Damage is not thrown, but shows in {@link #lastDamage}.
+     *
+     * @throws IOException if the file cannot be opened for a reason other than damage.
+     */
+    public void scan(final SnapshotInfo info, final ScanInput input) throws IOException
+    {
+        final String name = SnapshotNames.complete(info.head().slot());
+        try
+        {
+            input.open(name, info.length());
+        }
+        catch (final NoSuchFileException missing)
+        {
+            onDamage(info, new SnapshotDamage(name, 0, "is missing.", missing));
+            return;
+        }
+        final SnapshotCheck check = new SnapshotCheck(name, info);
+        long offset = 0;
+        try
+        {
+            while (offset < info.length())
+            {
+                final int length = (int)Math.min(SnapshotFormat.MAX_PIECE_LENGTH, info.length() - offset);
+                check.accept(input.read(offset, length), 0, length);
+                offset += length;
+            }
+        }
+        catch (final IOException failure)
+        {
+            onDamage(info, failure instanceof SnapshotDamage damage ? damage :
+                new SnapshotDamage(name, offset, "cannot be read: " + failure, failure));
+        }
+    }
+
+    /**
+     * Deletes the damaged snapshots that a valid one makes unnecessary, so that no startup lists them again.
+     *
+     * @throws IOException if a file cannot be deleted.
+     */
+    public synchronized void deleteDamaged() throws IOException
+    {
+        final List<SnapshotInfo> complete = catalog.valid();
+        for (final SnapshotDamage damage : catalog.damaged())
+        {
+            final String name = damage.file();
+            if (!isClosed && !complete.isEmpty() && SnapshotNames.slotOf(name) < complete.get(0).head().slot())
+            {
+                storage.delete(name);
+                catalog.remove(name);
+            }
+        }
+    }
+
+    /** The damage that was last found in a listed snapshot; null if there was none. Does not block. */
+    public SnapshotDamage lastDamage()
+    {
+        return catalog.lastDamage();
     }
 
     /**

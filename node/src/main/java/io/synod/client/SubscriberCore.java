@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
-
 import io.synod.CommandHandler;
 import io.synod.annotation.Internal;
+import io.synod.protocol.MemberSet;
 import io.synod.transport.client.BatchCursor;
 import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SubscriptionCredit;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
 
 /**
- * A client's subscription, which reads the log from one member. If that member is silent, lags or has truncated the
+ * A client's subscription, which reads the log from one member. If that member is silent, lags or cannot read the
  * next command, the subscription continues at the same position on another member. Each Subscribe message starts a new
  * <i>attempt</i>, which has a new id. Single-threaded, with no sockets and no clock.
  */
@@ -21,6 +21,9 @@ import io.synod.transport.client.SubscriptionCredit;
 public final class SubscriberCore extends MemberCore implements CommandsInbox
 {
     private static final int TIMEOUTS_BEHIND = 2;
+
+    /** How long members get to repair the next command before {@link #isDamaged} reports it. */
+    private static final long REPAIR_WAIT_NS = 5_000_000_000L;
 
     private final Truncations truncations;
     private final CommandHandler handler;
@@ -40,6 +43,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private long byteLimit;
     /** The lowest sequence that any member still has, if all members have truncated the next command; otherwise 0. */
     private long firstSequence;
+    /** The members that have reported a damaged copy of the command {@link #damagedSequence}, and since when. */
+    private long damagedAt;
+    private long damagedSequence;
+    private long damagedSinceNs;
+
     /** A member that still serves an earlier attempt, and must be sent an Unsubscribe message. */
     private int unwantedAt = Members.NOBODY;
     private long unwantedId;
@@ -131,6 +139,30 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return firstSequence;
     }
 
+    /**
+     * Whether the next command has been damaged or truncated for some time on all members that serve this client. The
+     * subscription keeps trying, because a member with an intact copy may return.
+     */
+    public boolean isDamaged()
+    {
+        return damagedAt != MemberSet.EMPTY && damagedSequence == nextSequence &&
+            nowNs - damagedSinceNs >= REPAIR_WAIT_NS &&
+            members.nextServing(Members.NOBODY, MemberSet.EMPTY) != Members.NOBODY &&
+            members.nextServing(Members.NOBODY, damagedAt | truncations.membersWithout(nextSequence) |
+            members.behind(nextSequence)) == Members.NOBODY;
+    }
+
+    private void onDamaged(final int memberId)
+    {
+        if (damagedSequence != nextSequence)
+        {
+            damagedSequence = nextSequence;
+            damagedSinceNs = nowNs;
+            damagedAt = MemberSet.EMPTY;
+        }
+        damagedAt = MemberSet.with(damagedAt, memberId);
+    }
+
     private boolean isStale()
     {
         final boolean isBehind = members.decidedSequence() >= nextSequence &&
@@ -189,6 +221,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             return true;
         }
         heardNs = nowNs;
+        damagedAt = MemberSet.without(damagedAt, memberId);
         if (part.firstSequence() > nextSequence)
         {
             // Commands were lost in transit, so subscribe again from the next one.
@@ -276,6 +309,14 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             if (refusal == Refusals.TRUNCATED)
             {
                 truncations.onTruncated(memberId, next, nowNs);
+            }
+            if (refusal == Refusals.DAMAGED)
+            {
+                onDamaged(memberId);
+            }
+            else if (refusal == Refusals.NONE)
+            {
+                damagedAt = MemberSet.without(damagedAt, memberId);
             }
             if (refusal != Refusals.NONE || next > nextSequence)
             {

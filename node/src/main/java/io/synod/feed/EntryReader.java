@@ -14,6 +14,18 @@ public interface EntryReader
      */
     boolean read(long slot, Entry into);
 
+    /** Like {@link #read}, but may leave out the body, and then succeeds even if the body is damaged. */
+    default boolean readHeader(final long slot, final Entry into)
+    {
+        return read(slot, into);
+    }
+
+    /** Whether an entry is damaged and no member has an intact copy. Other damaged entries are being repaired. */
+    default boolean isLost(final long slot)
+    {
+        return false;
+    }
+
     /** The first slot that was not truncated. It never decreases. Any thread may call this. */
     default long firstSlotKept()
     {

@@ -69,7 +69,7 @@ final class Feed
             }
         }
         // Send no heartbeat while out of credit, so a client whose Credit message was lost times out and resubscribes.
-        if (sent == 0 && spent < byteLimit && !isTruncated() && isHeartbeatDue(nowNs, heartbeatNs) &&
+        if (sent == 0 && spent < byteLimit && !hasEnded() && isHeartbeatDue(nowNs, heartbeatNs) &&
             outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.NONE))
         {
             reportedNs = nowNs;
@@ -90,14 +90,17 @@ final class Feed
             nowNs - reportedNs >= heartbeatNs;
     }
 
-    boolean isTruncated()
+    /** Whether this member cannot send the next command, because it is truncated or damaged. */
+    boolean hasEnded()
     {
-        return cursor.isTruncated();
+        return cursor.isTruncated() || cursor.isDamaged();
     }
 
-    /** Notifies the client that the subscription has ended, and where the log starts. */
-    boolean sendTruncated()
+    /** Notifies the client that the subscription has ended. After a truncation, also says where the log starts. */
+    boolean sendEnd()
     {
-        return outbox.sendFeedState(subscriptionId, cursor.firstSequence(), Refusals.TRUNCATED);
+        return cursor.isTruncated() ?
+            outbox.sendFeedState(subscriptionId, cursor.firstSequence(), Refusals.TRUNCATED) :
+            outbox.sendFeedState(subscriptionId, cursor.nextSequence(), Refusals.DAMAGED);
     }
 }

@@ -37,7 +37,7 @@ public final class FeedTable
         private final long connectionId;
         private final CommandsOutbox outbox;
         private final List<Feed> feeds = new ArrayList<>(1);
-        private long truncatedReportedNs = LONG_AGO;
+        private long endReportedNs = LONG_AGO;
 
         private ClientFeeds(final long connectionId, final CommandsOutbox outbox)
         {
@@ -162,7 +162,7 @@ public final class FeedTable
             {
                 final Feed feed = client.feeds.get(k);
                 sent += feed.work(decidedThrough, PARTS_PER_TURN, nowNs, heartbeatNs);
-                if (feed.isTruncated() && reportTruncated(client, feed, nowNs))
+                if (feed.hasEnded() && reportEnd(client, feed, nowNs))
                 {
                     client.feeds.remove(k);
                     feedCount--;
@@ -178,16 +178,16 @@ public final class FeedTable
     }
 
     /**
-     * Notifies a client that a subscription ends because its next command is truncated. Repeats are rate-limited,
-     * because clients of older releases resubscribe immediately.
+     * Notifies a client that a subscription ends because its next command is truncated or damaged. Repeats are
+     * rate-limited, because clients of older releases resubscribe immediately.
      */
-    private boolean reportTruncated(final ClientFeeds client, final Feed feed, final long nowNs)
+    private boolean reportEnd(final ClientFeeds client, final Feed feed, final long nowNs)
     {
-        if (nowNs - client.truncatedReportedNs < heartbeatNs || !feed.sendTruncated())
+        if (nowNs - client.endReportedNs < heartbeatNs || !feed.sendEnd())
         {
             return false;
         }
-        client.truncatedReportedNs = nowNs;
+        client.endReportedNs = nowNs;
         return true;
     }
 

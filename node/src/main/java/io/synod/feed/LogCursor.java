@@ -18,6 +18,10 @@ public final class LogCursor
     /** No command before this one can be read; 1 until the cursor meets a truncated one. */
     private long firstSequence = 1;
 
+    /** The sequence that follows the entry in {@link #nextSlot}, once that entry has been read. */
+    private long entryLimit = Long.MAX_VALUE;
+    private boolean isDamaged;
+
     public LogCursor(final EntryReader reader)
     {
         this.reader = reader;
@@ -28,6 +32,8 @@ public final class LogCursor
     {
         nextSequence = sequence;
         nextSlot = Slot.NONE;
+        entryLimit = Long.MAX_VALUE;
+        isDamaged = false;
     }
 
     /** Sequence of the next command; at least 1. */
@@ -39,10 +45,12 @@ public final class LogCursor
     /**
      * Reads the entry that contains {@link #nextSequence()}, without moving the cursor. The entry may begin with
      * earlier commands. {@code decidedThrough} must never decrease. Returns false if the command is not available yet,
-     * or if it {@link #isTruncated}.
+     * or if it {@link #isTruncated} or {@link #isDamaged}.
      */
     public boolean read(final long decidedThrough, final Entry into)
     {
+        isDamaged = false;
+        entryLimit = Long.MAX_VALUE;
         if (nextSlot == Slot.NONE)
         {
             nextSlot = locate(decidedThrough);
@@ -53,8 +61,13 @@ public final class LogCursor
             {
                 if (nextSlot >= reader.firstSlotKept())
                 {
-                    // The entry is damaged, and the member will fetch it from a peer.
-                    return false;
+                    // The entry is damaged, and the member will fetch it from a peer. Wait only if it is needed.
+                    final long located = locate(decidedThrough);
+                    isDamaged = located <= nextSlot && nextSlot >= reader.firstSlotKept();
+                    if (isDamaged)
+                    {
+                        return false;
+                    }
                 }
                 nextSlot = locate(decidedThrough);
             }
@@ -66,6 +79,7 @@ public final class LogCursor
             }
             else if (into.nextSequence() > nextSequence)
             {
+                entryLimit = into.nextSequence();
                 return true;
             }
             else
@@ -83,6 +97,18 @@ public final class LogCursor
         return firstSequence > nextSequence;
     }
 
+    /** Whether the last {@link #read} stopped at a damaged entry, which may contain the next command. */
+    public boolean isDamaged()
+    {
+        return isDamaged;
+    }
+
+    /** Whether the cursor {@link #isDamaged}, and no member has an intact copy of the entry. */
+    public boolean isLost()
+    {
+        return isDamaged && reader.isLost(nextSlot);
+    }
+
     /** Sequence of the first command that can be read, if the last {@link #read} found that it {@link #isTruncated}. */
     public long firstSequence()
     {
@@ -93,6 +119,12 @@ public final class LogCursor
     public void moveTo(final long sequence)
     {
         nextSequence = sequence;
+        if (sequence >= entryLimit)
+        {
+            // Leave the entry now, so that it is not read and verified again.
+            entryLimit = Long.MAX_VALUE;
+            nextSlot++;
+        }
     }
 
     /**
@@ -106,9 +138,14 @@ public final class LogCursor
         while (from < limit)
         {
             final long middle = from + limit >>> 1;
-            if (reader.read(middle, probe) && probe.nextSequence() <= nextSequence)
+            final long probed = probeFrom(middle, limit);
+            if (probed < limit && probe.nextSequence() <= nextSequence)
             {
-                from = middle + 1;
+                from = probed + 1;
+            }
+            else if (probed > middle && probed < limit && probe.firstSequence() <= nextSequence)
+            {
+                return probed;
             }
             else
             {
@@ -116,5 +153,16 @@ public final class LogCursor
             }
         }
         return from;
+    }
+
+    /** Reads the first intact header in {@code [fromSlot, slotLimit)}, and returns its slot, or else the limit. */
+    private long probeFrom(final long fromSlot, final long slotLimit)
+    {
+        long slot = fromSlot;
+        while (slot < slotLimit && !reader.readHeader(slot, probe))
+        {
+            slot = Math.max(slot + 1, reader.firstSlotKept());
+        }
+        return Math.min(slot, slotLimit);
     }
 }

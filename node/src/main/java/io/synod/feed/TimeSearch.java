@@ -28,7 +28,7 @@ public final class TimeSearch
         while (from < limit)
         {
             final long middle = from + limit >>> 1;
-            final boolean isRead = reader.read(middle, probe);
+            final boolean isRead = reader.readHeader(middle, probe);
             if (isRead && probe.timeNs() < timeNs)
             {
                 sequence = probe.nextSequence();

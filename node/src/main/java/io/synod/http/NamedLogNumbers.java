@@ -24,7 +24,7 @@ final class NamedLogNumbers
 {
     private static final List<Metric> OF_EACH = List.of(Metric.ROLE, Metric.LEADER_BALLOT, Metric.DECIDED_SEQUENCE,
         Metric.APPLIED_SEQUENCE, Metric.FIRST_SEQUENCE, Metric.COMMANDS, Metric.SUBSCRIPTIONS, Metric.JOURNAL_BYTES,
-        Metric.SNAPSHOT_BYTES, Metric.CAMPAIGNS);
+        Metric.SNAPSHOT_BYTES, Metric.CAMPAIGNS, Metric.DAMAGE_FOUND);
 
     private NamedLogNumbers()
     {
@@ -54,7 +54,16 @@ final class NamedLogNumbers
             manager.threads().appliers().detachedThreads(), out);
         out.begin(COUNTER, "synod_named_errors_total", "Errors in named logs that did not stop a replica.");
         out.add(Map.of(), manager.threads().errors());
+        visitDamage(manager.logs(), out);
         visitProblems(status, manager.nodes().placement(), out);
+    }
+
+    private static void visitDamage(final List<NamedReplica> logs, final MetricVisitor out)
+    {
+        gauge("synod_named_unrepaired_damage", "Damaged entries and files of named logs that are not repaired yet.",
+            logs.stream().mapToLong(log -> log.metrics().get(Metric.UNREPAIRED_DAMAGE)).sum(), out);
+        gauge("synod_named_damage_timestamp_seconds", "When damage was last found in a named log; 0 for never.",
+            logs.stream().mapToLong(log -> log.metrics().get(Metric.DAMAGE_TIME)).max().orElse(0) / 1000, out);
     }
 
     private static void visitProblems(

@@ -48,7 +48,7 @@ public final class LogSurvey implements Runnable
 
     /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
-        EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL);
+        EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL, AlarmKind.DAMAGED_DATA);
 
     /** The prefix of a property key that marks a log as part of a topic. */
     private static final String TOPIC_PROPERTY = "topic.";

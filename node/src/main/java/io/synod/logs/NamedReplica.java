@@ -1,18 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentTerminationException;
-
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
@@ -24,6 +12,7 @@ import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
+import io.synod.journal.UncachedInput;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
@@ -38,6 +27,18 @@ import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.Role;
 import io.synod.server.LogScope;
 import io.synod.transport.client.MemberOrder;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * This node's replica of a named log. A fault closes only this replica. Its directory is kept, and the node opens it
@@ -101,6 +102,7 @@ public final class NamedReplica
         journal = Member.openJournal(config, threads.reserves, plan.id() == LogPlan.CATALOG);
         journal.shareForces(threads.writeAhead, replica::wake);
         journal.syncer().onNeeded(syncer::wake);
+        journal.repairs().onReport(replica::wake);
         member = new Member(config, journal, metrics,
             new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
             plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.isUpgraded()));
@@ -315,6 +317,15 @@ public final class NamedReplica
     Member member()
     {
         return member;
+    }
+
+    /** Verifies the files of a running replica, and blocks meanwhile; see {@link Member#scan}. */
+    public void scan(final UncachedInput input) throws IOException
+    {
+        if (takesPart() && !ended.isDone() && member.scan(input))
+        {
+            replica.wake();
+        }
     }
 
     /** Hands over leadership. Returns a latch that opens when that is done; null if this replica does not lead. */

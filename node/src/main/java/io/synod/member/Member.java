@@ -1,15 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.SystemNanoClock;
-
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
@@ -26,6 +17,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.journal.Incarnation;
 import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
+import io.synod.journal.UncachedInput;
 import io.synod.machine.SkipList;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
@@ -48,9 +40,19 @@ import io.synod.member.storage.OpenFiles;
 import io.synod.member.storage.SyncerAgent;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
+import io.synod.snapshot.SnapshotInfo;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemNanoClock;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /**
  * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no threads.
@@ -61,6 +63,7 @@ public final class Member implements AutoCloseable
 {
     /** The name of the journal's subdirectory in the data directory. */
     static final String JOURNAL = "journal";
+    static final String SNAPSHOTS = "snapshots";
 
     /** The space reserved for a snapshot of unknown length. */
     private static final int SHORT_SNAPSHOT_LENGTH = 128 << 10;
@@ -204,7 +207,7 @@ public final class Member implements AutoCloseable
 
     JournalEntries entries(final JournalReader reader)
     {
-        return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE));
+        return new JournalEntries(reader, () -> metrics.get(Metric.FIRST_SEQUENCE), false);
     }
 
     /**
@@ -228,7 +231,23 @@ public final class Member implements AutoCloseable
     /** Returns a journal reader for an applier. */
     public JournalEntries newReader()
     {
-        return entries(journal.newReader());
+        return new JournalEntries(journal.newReader(), () -> metrics.get(Metric.FIRST_SEQUENCE), true);
+    }
+
+    /**
+     * Verifies the journal and the snapshots as they are on disk, and blocks meanwhile. The replica thread acts on any
+     * damage. Any thread may call this, even while the member is being closed.
+     *
+     * @return whether a snapshot is damaged, in which case the caller must wake a replica that sleeps.
+     */
+    public boolean scan(final UncachedInput input) throws IOException
+    {
+        journal.scan(input.in(config.directory().resolve(JOURNAL)));
+        for (final SnapshotInfo snapshot : snapshots.store.list())
+        {
+            snapshots.store.scan(snapshot, input.in(config.directory().resolve(SNAPSHOTS)));
+        }
+        return !snapshots.store.damaged().isEmpty();
     }
 
     /** Describes where the state machine is stuck writing a snapshot; null if it is not. Thread-safe. */

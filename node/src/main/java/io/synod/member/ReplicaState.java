@@ -77,6 +77,7 @@ final class ReplicaState
     private final GuardedLimit limit;
     private final RetentionManager retention;
     private final LogReport logReport;
+    private final DamageReport damage;
     private final SnapshotAdapter snapshotAdapter;
     private final AeronResponseLinks links;
     private final DecisionLatencies latencies;
@@ -128,9 +129,19 @@ final class ReplicaState
         retention = snapshots.newRetentionManager(
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
         logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
+        damage = new DamageReport(member, retention, this::wakeReaders);
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null :
             new MachineBridge(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
+    }
+
+    private void wakeReaders()
+    {
+        links.feeder.wake();
+        if (mailbox != null)
+        {
+            mailbox.applier().wake();
+        }
     }
 
     private long ownerOf(final long sessionId)
@@ -209,6 +220,7 @@ final class ReplicaState
         final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
         final int replicaWork = machineWork + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
         final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
+        damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);
         final boolean hasNewlyDecided = replica.decidedThrough() != announcedThrough;
         publishRole();
@@ -263,7 +275,7 @@ final class ReplicaState
     {
         // The order matters. Call retention.restNs(), which reads the applier's progress, before publish(). Call
         // replica.restNs() after publish(), because publish() can make the replica ready to lead.
-        final long retentionNs = retention.restNs();
+        final long retentionNs = Math.min(retention.restNs(), damage.restNs());
         // Publish the metrics before sleeping. Without periodic heartbeats, the loss of a peer causes no work, so
         // work() would not publish it.
         publish();

@@ -1,16 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Properties;
-import java.util.concurrent.TimeUnit;
-
 import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
 import io.synod.member.config.MemberConfig;
 import io.synod.options.OptionValues;
+import io.synod.process.DiskScan;
 import io.synod.process.ProcessConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
@@ -23,6 +19,11 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MachineReplies;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The basic configuration of a node. Prefer {@link SynodNode#builder}, which can set every option.
@@ -278,7 +279,8 @@ public record NodeConfig(
                 setup.readLease().toNanos()),
             clusterName,
             idleMode::newStrategy,
-            DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS));
+            DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS),
+            new DiskScan.Config(setup.get(NodeOptions.SCAN_RATE), setup.get(NodeOptions.SCAN_INTERVAL)));
     }
 
     private static ReplicaConfig toReplicaConfig(

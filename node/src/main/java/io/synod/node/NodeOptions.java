@@ -207,6 +207,13 @@ final class NodeOptions
         "The most log that is kept for lagging named subscriptions.")
         .byDefault(RETENTION.subscriptionBytes()).atLeast("0").reloadable());
 
+    static final Option<Long> SCAN_RATE = member(Option.of("scan.bytesPerSecond", LONG_SIZE,
+        "How fast the background scan reads the journals and snapshots of all logs, to find damage. `0` disables it.")
+        .byDefault(4L << 20).atLeast("0"));
+    static final Option<Long> SCAN_INTERVAL = member(Option.of("scan.interval", DURATION,
+        "The least time between the starts of two passes of the background scan.")
+        .byDefault(3_600_000_000_000L).atLeast("100ms"));
+
     static final Option<DriverMode> DRIVER_MODE = transport(TransportConfig::driverMode, "transport.driverMode",
         OptionType.choice(DriverMode.class),
         "Where Aeron's media driver runs: on the member's thread, on one extra thread, on three, or in another " +

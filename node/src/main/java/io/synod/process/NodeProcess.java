@@ -100,6 +100,7 @@ public final class NodeProcess implements AutoCloseable
     private final FaultRegister faults;
     private final NodeObserver observer;
     private final StallWatch stalls;
+    private final DiskScan scan;
     private NodeLog log;
     /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -142,6 +143,7 @@ public final class NodeProcess implements AutoCloseable
         final DutyCycle cycle = new DutyCycle(
             driver, streams, duty, manager == null ? null : manager.router(), wallClock, "synod-replica-" + memberId);
         stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
+        scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver();
         if (driver.keyFile() != null)
         {
@@ -323,6 +325,7 @@ public final class NodeProcess implements AutoCloseable
             observer.onTick(manager.threads()::check);
         }
         observer.start();
+        scan.start();
     }
 
     public Member member()
@@ -463,7 +466,7 @@ public final class NodeProcess implements AutoCloseable
 
     private void end()
     {
-        Closing.closeAll(this::leave, () -> Closing.closeAll(runners.toArray(new AgentRunner[0])),
+        Closing.closeAll(this::leave, scan, () -> Closing.closeAll(runners.toArray(new AgentRunner[0])),
             this::closeFiles, observer, faults, metricsFile);
     }
 

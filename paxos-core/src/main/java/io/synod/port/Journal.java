@@ -108,4 +108,10 @@ public interface Journal extends JournalRecords
 
     /** Records that a snapshot replaces all slots through {@code slot}, whose entries have at most this ballot. */
     long appendSnapshot(long ballot, long slot);
+
+    /** The damage that this journal finds while the member runs. */
+    default JournalRepairs repairs()
+    {
+        return JournalRepairs.NONE;
+    }
 }

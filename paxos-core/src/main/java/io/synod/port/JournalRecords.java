@@ -42,10 +42,13 @@ public interface JournalRecords
     /** Reads a slot's staged entry, whose body is valid until the next read or append. */
     boolean readStaged(long slot, Entry into);
 
-    /** Reads only the header of a slot's current entry, even if the body is damaged. False if the slot is empty. */
+    /**
+     * Reads only the header of a slot's current entry, even if the body is damaged. False if the slot is empty,
+     * or if the header is damaged too.
+     */
     boolean readHeader(long slot, Entry into);
 
-    /** Whether the body of a slot's current entry is damaged. */
+    /** Whether a slot's current entry is known to be damaged. A failed {@link #read} may have just found that out. */
     boolean isFaulty(long slot);
 
     /** First slot that is not truncated; at least 1. */

@@ -81,6 +81,17 @@ final class Candidate extends ReplicaPart
         return campaign.stage() == Campaign.Stage.RECOVERING && campaign.nextSlot() > campaign.recoveryEnd();
     }
 
+    /** Whether the recovered entries are still intact. Storing all of them may have taken long. */
+    boolean canReadRecovered()
+    {
+        long slot = campaign.fromSlot();
+        while (slot <= campaign.recoveryEnd() && (journal.read(slot, value) || !journal.isFaulty(slot)))
+        {
+            slot++;
+        }
+        return slot > campaign.recoveryEnd();
+    }
+
     boolean hasFailed()
     {
         return campaign.stage() == Campaign.Stage.IDLE;

@@ -323,10 +323,13 @@ final class Leader extends ReplicaPart
         isDecisionDelayed = decided > pipeline.decidedThrough() && lease.checkWaiting(step.nowNs());
         if (decided > pipeline.decidedThrough() && !isDecisionDelayed)
         {
-            pipeline.onDecided(decided, log.learner.advanceTo(decided));
+            final long bytes = log.learner.advanceTo(decided);
+            // The learner stops before a damaged entry.
+            isDecisionDelayed = log.decidedThrough() < decided;
+            pipeline.onDecided(log.decidedThrough(), bytes);
             if (streams.isMembershipNew())
             {
-                streams.start(decided + 1);
+                streams.start(log.decidedThrough() + 1);
             }
         }
     }

@@ -163,6 +163,15 @@ final class LocalLog
         return storeDecided(scratch.ballot(ballot).copyBody());
     }
 
+    /**
+     * Appends a peer's copy of a decided entry whose record here is beyond repair. The lost record's ballot is unknown,
+     * so the copy gets one that is at least as high, and not above the promise. Returns false if the journal is full.
+     */
+    boolean storeAgain(final Entry entry)
+    {
+        return !countIfFull(acceptor.takeDecided(entry.ballot(learner.greatestBallot())));
+    }
+
     private void deferFilled(final long position, final long acknowledgedBefore)
     {
         gate.onFilled(position);

@@ -14,7 +14,7 @@ import io.synod.role.Elector;
  *   FOLLOWER --- the leader is lost ---&gt; CANDIDATE --- all recovered values stored ---&gt; LEADER
  *      ^  ^                                  |                                              |
  *      |  +--- no progress, higher ballot ---+                                              |
- *      +------ no quorum, stalled disk, higher ballot --------------------------------------+
+ *      +------ no quorum, stalled disk, damaged entry, higher ballot -----------------------+
  * </pre>
  */
 final class MemberRole extends ReplicaPart
@@ -22,6 +22,7 @@ final class MemberRole extends ReplicaPart
     private final Follower follower;
     private final Candidate candidate;
     private final Leader leader;
+    private final EntryRepair repair;
     private final DiskWatch diskWatch;
     private Role role = Role.FOLLOWER;
     private RoleCause cause = RoleCause.NONE;
@@ -29,12 +30,18 @@ final class MemberRole extends ReplicaPart
     private boolean isOperatorsChoice;
     private long electedNs;
 
-    MemberRole(final ReplicaPart replica, final Follower follower, final Candidate candidate, final Leader leader)
+    MemberRole(
+        final ReplicaPart replica,
+        final Follower follower,
+        final Candidate candidate,
+        final Leader leader,
+        final EntryRepair repair)
     {
         super(replica);
         this.follower = follower;
         this.candidate = candidate;
         this.leader = leader;
+        this.repair = repair;
         diskWatch = new DiskWatch(config.timing().diskStallLimitNs());
     }
 
@@ -182,7 +189,11 @@ final class MemberRole extends ReplicaPart
     private int workCandidate()
     {
         int workCount = candidate.work();
-        if (candidate.hasWon())
+        if (candidate.hasWon() && !candidate.canReadRecovered())
+        {
+            failCampaign();
+        }
+        else if (candidate.hasWon())
         {
             lead();
             workCount++;
@@ -204,6 +215,12 @@ final class MemberRole extends ReplicaPart
         if (isDiskStalled || elector.adviseLeader(step.nowNs()) == Elector.Advice.STEP_DOWN)
         {
             stepDown(isDiskStalled ? RoleCause.DISK_STALLED : RoleCause.NO_QUORUM);
+            return 1;
+        }
+        if (repair.isAnyDamaged(log.decidedThrough() + 1, leader.pipeline.proposedThrough()))
+        {
+            // This may have been the only copy. The next campaign recovers the value, or proves it undecided.
+            stepDown(RoleCause.DAMAGED_ENTRY);
             return 1;
         }
         return leader.work();

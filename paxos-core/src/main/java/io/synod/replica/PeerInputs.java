@@ -17,6 +17,7 @@ import io.synod.role.FillSource;
 final class PeerInputs extends ReplicaPart implements Inbox
 {
     private final FillSource fillSource;
+    private final EntryRepair repair;
     private final MemberRole memberRole;
     private final Follower follower;
     private final Candidate candidate;
@@ -26,6 +27,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     PeerInputs(
         final ReplicaPart replica,
         final FillSource fillSource,
+        final EntryRepair repair,
         final MemberRole memberRole,
         final Follower follower,
         final Candidate candidate,
@@ -34,6 +36,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     {
         super(replica);
         this.fillSource = fillSource;
+        this.repair = repair;
         this.memberRole = memberRole;
         this.follower = follower;
         this.candidate = candidate;
@@ -194,7 +197,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     public void onFill(final int from, final long decidedThrough, final Entry entry)
     {
         leader.beginInput();
-        if (!ignoresStranger(from))
+        if (!ignoresStranger(from) && !repair.onFill(decidedThrough, entry))
         {
             if (memberRole.role() == Role.CANDIDATE)
             {

@@ -42,6 +42,7 @@ public final class Replica extends ReplicaPart
 
     private final ReplicatedClock replicatedClock = new ReplicatedClock();
     private final FillSource fillSource;
+    private final EntryRepair repair;
     private final Follower follower;
     private final Leader leader;
     private final MemberRole memberRole;
@@ -87,15 +88,16 @@ public final class Replica extends ReplicaPart
     {
         super(config, group, journal, outbox, snapshot);
         fillSource = new FillSource(journal, outbox, config.limits());
+        repair = new EntryRepair(this);
         follower = new Follower(this);
         final Candidate candidate = new Candidate(this);
         leader = new Leader(this, restoredSlot);
-        memberRole = new MemberRole(this, follower, candidate, leader);
+        memberRole = new MemberRole(this, follower, candidate, leader, repair);
         final ReadRounds rounds =
             new ReadRounds(memberId, group, links, lease, config.timing().heartbeatIntervalNs());
         heartbeats = new Heartbeats(this, memberRole, leader, rounds, fillSource);
         reads = new ReplicaReads(memberRole, leader, rounds, lease);
-        peerInputs = new PeerInputs(this, fillSource, memberRole, follower, candidate, leader, heartbeats);
+        peerInputs = new PeerInputs(this, fillSource, repair, memberRole, follower, candidate, leader, heartbeats);
         rest = new IdleDeadline(this, memberRole, leader, heartbeats);
         snapshots = new ReplicaSnapshots(this, memberRole, leader);
     }
@@ -153,7 +155,7 @@ public final class Replica extends ReplicaPart
      */
     public long restNs()
     {
-        return rest.restNs();
+        return Math.min(rest.restNs(), repair.restNs());
     }
 
     /** Called when the journal is durable up to a position, which never decreases. Releases the waiting responses. */
@@ -332,9 +334,11 @@ public final class Replica extends ReplicaPart
         space.watch(nowNs);
         times.work(nowNs);
         step.time(nowNs, replicatedClock.timeNs(nowNs, wallNs, log.learner.lastTimeNs()));
+        final int repairWork = repair.work();
         peerInputs.takePulses();
         elector.reviewDeferral(nowNs);
         int workCount = log.sendDurable();
+        workCount += repairWork;
         workCount += follower.sendGap();
         fillSource.abandonLost(times, nowNs);
         workCount += fillSource.work(log.decidedThrough());

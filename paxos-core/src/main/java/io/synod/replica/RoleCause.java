@@ -26,5 +26,8 @@ public enum RoleCause
     NO_QUORUM,
 
     /** It stepped down because another member campaigns or leads at a higher ballot. */
-    HIGHER_BALLOT
+    HIGHER_BALLOT,
+
+    /** It stepped down because it cannot read one of its undecided entries. */
+    DAMAGED_ENTRY
 }

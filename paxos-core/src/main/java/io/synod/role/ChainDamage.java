@@ -6,8 +6,8 @@ import io.synod.protocol.Slot;
 
 /**
  * Tracks the first damaged entry in an acceptor's chain (the consecutive slots that it has accepted at one ballot).
- * Nothing from that slot on is acknowledged until the entry is replaced. Damage is detected only by the replay at
- * startup.
+ * Nothing from that slot on is acknowledged until the entry is replaced. This covers the damage that the replay finds at
+ * startup. Later damage may follow the acknowledgement anyway, and is repaired without the leader's stream.
  */
 final class ChainDamage
 {

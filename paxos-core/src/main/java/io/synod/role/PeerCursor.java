@@ -189,6 +189,11 @@ public final class PeerCursor
         {
             startStream(decidedThrough + 1, nowNs);
         }
+        if (nextSlot <= decidedThrough && journal.isFaulty(nextSlot))
+        {
+            // The peer fetches the damaged entry from another member, and votes on newer ones meanwhile.
+            startStream(pipeline.decidedThrough() + 1, nowNs);
+        }
         int sent = 0;
         final long slotLimit = Math.min(pipeline.nextSlot(), expectedSlot + (isProbing ? 1 : windowSlots));
         while (nextSlot < slotLimit && sendNext(pipeline, campaign))
@@ -354,7 +359,11 @@ public final class PeerCursor
 
     private boolean sendNext(final Pipeline pipeline, final Campaign campaign)
     {
-        Verify.that(journal.read(nextSlot, scratch), "a leader holds its chain", nextSlot, pipeline.ballot());
+        if (!journal.read(nextSlot, scratch))
+        {
+            Verify.that(journal.isFaulty(nextSlot), "a leader holds its chain", nextSlot, pipeline.ballot());
+            return false;
+        }
         Verify.that(
             scratch.ballot() == pipeline.ballot(), "a leader's chain is at its ballot", scratch.ballot(), nextSlot);
         final long recoveryEnd = pipeline.recoveryEnd();

@@ -87,7 +87,10 @@ public final class PromiseStream
         else if (journal.isFaulty(slot))
         {
             // Report the header of a damaged entry too: the candidate must know at which ballot it was accepted.
-            journal.readHeader(slot, scratch);
+            if (!journal.readHeader(slot, scratch))
+            {
+                scratch.ballot(Ballot.NONE).originBallot(Ballot.NONE).checksum(0);
+            }
             part.add(slot, scratch.ballot(), scratch.originBallot(), scratch.checksum(), EntryKind.FAULTY);
         }
     }

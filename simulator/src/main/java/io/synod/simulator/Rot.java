@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import org.agrona.collections.LongArrayList;
-import org.agrona.concurrent.UnsafeBuffer;
-
 import io.synod.journal.RecordDescriptor;
 import io.synod.journal.memory.BlockStorage;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Simulates bit rot by corrupting journal records on a disk. It damages only records that the journal can prove to have
@@ -19,6 +19,15 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
     private static final int MARK_COPY_LENGTH = 512;
     /** The first format in which the mark file records where the journal begins. */
     private static final int TRUNCATED_FORMAT = 2;
+
+    /** A longer body may have been verified within the last milliseconds, and is then not verified again. */
+    private static final int MAX_DECAYING_LENGTH = 1024;
+
+    /** What happens to a record while its member runs. */
+    enum Harm
+    {
+        BODY, HEADER_BYTE, LENGTH, WHOLE_RECORD
+    }
 
     /**
      * Returns the durable position that is stored in the header of the last durable record. Recovery treats damage
@@ -88,6 +97,52 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
             flip(start + RecordDescriptor.HEADER_LENGTH + random.between(0, bodyLength - 1));
         }
         return false;
+    }
+
+    /**
+     * Damages a record of a running member that ends at or before {@code limit}, without touching a header twice.
+     * Returns false if nothing was changed.
+     */
+    boolean decay(
+        final LongArrayList ends,
+        final MemoryJournal memory,
+        final long limit,
+        final Harm harm,
+        final LongHashSet struckHeaders)
+    {
+        int records = 0;
+        while (records < ends.size() && ends.getLong(records) <= limit)
+        {
+            records++;
+        }
+        if (records == 0)
+        {
+            return false;
+        }
+        final int record = random.between(random.chance(0.6) ? Math.max(0, records - RECENT_RECORDS) : 0, records - 1);
+        final long start = startOf(ends, memory, record);
+        final int bodyLength = bodyLengthOf(memory.records().get(record));
+        if (!isThere(start) || bodyLength > MAX_DECAYING_LENGTH ||
+            (harm == Harm.BODY ? bodyLength == 0 : !struckHeaders.add(start)))
+        {
+            return false;
+        }
+        switch (harm)
+        {
+            case BODY -> flip(start + RecordDescriptor.HEADER_LENGTH + random.between(0, bodyLength - 1));
+            case HEADER_BYTE -> scramble(start + random.between(0, RecordDescriptor.HEADER_LENGTH - 1), 1);
+            case LENGTH -> scramble(start, Integer.BYTES);
+            default -> scramble(start, RecordDescriptor.HEADER_LENGTH + bodyLength);
+        }
+        return true;
+    }
+
+    private void scramble(final long position, final int length)
+    {
+        for (int i = 0; i < length; i++)
+        {
+            storage.flip(nameOf(position), offsetOf(position) + i, random.between(1, 0xFF));
+        }
     }
 
     /** Destroys a header by a bit flip, a lost write or a misdirected write. Returns false if nothing was changed. */

@@ -1,14 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.function.Consumer;
-
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.LongArrayList;
-
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
@@ -21,6 +13,14 @@ import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongHashSet;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
 
 /**
  * One machine's disk, with the production journal on it. A step of the member that writes records is followed by an
@@ -41,7 +41,9 @@ final class SimDisk extends SimPart
     private final JournalConfig config;
     private final LongArrayList ends = new LongArrayList();
     private final Rot rot;
+    private final LongHashSet struckHeaders = new LongHashSet();
     private MappedJournal mapped;
+    private SimJournal journal;
     private MemoryJournal memory = new MemoryJournal();
     private int durableRecords;
     private boolean isForcing;
@@ -110,13 +112,14 @@ final class SimDisk extends SimPart
         }
         memory = MemoryJournal.afterCrash(memory, left, listener);
         final int firstRecord = firstRecord(mapped, ends, memory);
-        return new SimJournal(member.memberId, mapped, memory, firstRecord, member.crashPoint, this::onAppended);
+        journal = new SimJournal(member.memberId, mapped, memory, firstRecord, member.crashPoint, this::onAppended);
+        return journal;
     }
 
     /** Restores a backup onto a new machine. Returns the first slot after the backup. */
     long restore(final DirectBuffer backup, final SnapshotStore snapshots)
     {
-        final SimJournal journal = start(record -> {});
+        start(record -> {});
         final long[] timeNs = {events.nowNs()};
         try
         {
@@ -170,6 +173,28 @@ final class SimDisk extends SimPart
     {
         final long durableMark = rot.durableMark(ends, memory, durableRecords);
         isLost |= rot.strike(ends, memory, durableMark, isHeader);
+    }
+
+    /**
+     * Damages a record of the running member, other than one that the replica thread still trusts. A crash before a
+     * header's repair has reached the disk leaves the member unable to start. Returns false if nothing was changed.
+     */
+    boolean decay(final Rot.Harm harm)
+    {
+        final long limit = Math.min(rot.durableMark(ends, memory, durableRecords), mapped.repairs().trustedFrom());
+        final boolean isStruck = rot.decay(ends, memory, limit, harm, struckHeaders);
+        isLost |= isStruck && harm != Rot.Harm.BODY;
+        if (isStruck)
+        {
+            journal.onDecay();
+        }
+        return isStruck;
+    }
+
+    /** The journal since the last start. */
+    SimJournal journal()
+    {
+        return journal;
     }
 
     /** Whether a record header was destroyed, so that the member must refuse to start. */

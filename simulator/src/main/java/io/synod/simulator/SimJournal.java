@@ -1,21 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
-
-import org.agrona.MutableDirectBuffer;
-
+import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
+import io.synod.port.JournalRepairs;
 import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
 import io.synod.simulator.check.Violation;
+import org.agrona.MutableDirectBuffer;
+
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Runs the production journal on a simulated disk alongside a simple in-memory reference journal, and checks that both
@@ -33,6 +34,9 @@ final class SimJournal implements Journal
     private final Entry expected = new Entry();
     private int replayed;
     private boolean isReplaying;
+
+    /** Null until a record is damaged while the member runs. From then on, each body that is read is compared. */
+    private JournalReader reader;
 
     /**
      * Pairs an opened journal with a reference journal that contains the surviving records. If older records were
@@ -230,11 +234,45 @@ final class SimJournal implements Journal
     public boolean read(final long slot, final Entry into)
     {
         final boolean isRead = mapped.read(slot, into);
+        checkBody(slot, isRead, into);
         if (!mapped.isFaulty(slot))
         {
             compare(slot, isRead, into, memory.read(slot, expected));
         }
         return isRead;
+    }
+
+    void onDecay()
+    {
+        reader = reader == null ? mapped.newReader() : reader;
+    }
+
+    /** Reads a decided entry as a subscriber or an applier does. */
+    boolean readDecided(final long slot, final Entry into)
+    {
+        if (reader == null)
+        {
+            return read(slot, into);
+        }
+        reader.releaseTruncated();
+        final boolean isRead = reader.read(slot, into);
+        checkBody(slot, isRead, into);
+        return isRead;
+    }
+
+    private void checkBody(final long slot, final boolean isRead, final Entry read)
+    {
+        if (isRead && reader != null)
+        {
+            Violation.check(memory.read(slot, expected) && hasSameHead(read, expected) && hasSameBody(read, expected),
+                "D1", "damaged data is read", memberId, slot);
+        }
+    }
+
+    @Override
+    public JournalRepairs repairs()
+    {
+        return mapped.repairs();
     }
 
     @Override
@@ -253,7 +291,10 @@ final class SimJournal implements Journal
     {
         final boolean isThere = mapped.readHeader(slot, into);
         final boolean isExpected = memory.readHeader(slot, expected);
-        compare(slot, isThere, into, isExpected);
+        if (isThere || !mapped.isFaulty(slot))
+        {
+            compare(slot, isThere, into, isExpected);
+        }
         return isThere;
     }
 
@@ -272,8 +313,9 @@ final class SimJournal implements Journal
     @Override
     public long lastSlot()
     {
-        Violation.check(mapped.lastSlot() == memory.lastSlot(), "S2", "the journal ends at another slot",
-            memberId, mapped.lastSlot(), memory.lastSlot());
+        // A void entry is not dropped if its header, and so its ballot, is lost.
+        Violation.check(mapped.lastSlot() == memory.lastSlot() || reader != null && mapped.isFaulty(mapped.lastSlot()),
+            "S2", "the journal ends at another slot", memberId, mapped.lastSlot(), memory.lastSlot());
         return mapped.lastSlot();
     }
 

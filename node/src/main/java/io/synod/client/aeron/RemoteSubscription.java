@@ -103,6 +103,12 @@ public final class RemoteSubscription extends WaitingSubscription
             {
                 throw new LogTruncatedException(core.nextSequence(), core.firstSequence());
             }
+            if (delivered == 0 && core.isDamaged())
+            {
+                throw new SynodException(Reason.DAMAGED, "command " + core.nextSequence() + " is damaged on the disk " +
+                    "of every reachable member that has it. Run 'synod doctor'. A later poll continues here if the " +
+                    "entry has been repaired");
+            }
             if (delivered == 0 && core.isReplaced())
             {
                 throw replaced();
@@ -148,7 +154,7 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.flush();
         }
-        hasNews = connection.hasBlockedCommands() || core.isTruncated() || core.isReplaced();
+        hasNews = connection.hasBlockedCommands() || core.isTruncated() || core.isDamaged() || core.isReplaced();
         if (isServed != core.isServed())
         {
             isServed = core.isServed();
@@ -262,7 +268,8 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.markPolledUntil(nowNs);
             final int workCount = step(nowNs, 0);
-            final boolean hasEnded = core.isTruncated() || core.isReplaced() || connection.hasFailed();
+            final boolean hasEnded =
+                core.isTruncated() || core.isDamaged() || core.isReplaced() || connection.hasFailed();
             return connection.hasBlockedCommands() || hasEnded ? -1 :
                 workCount + (connection.hasNewCommands() ? 1 : 0);
         }

@@ -22,6 +22,10 @@ public final class LocalSubscription extends WaitingSubscription
     /** The longest wait. A reader must wake periodically to unmap truncated files, as truncation does not wake it. */
     private static final long MAX_WAIT_NS = 1_000_000_000L;
 
+    /** How often a reader tries a damaged entry again, and how long it waits for the repair before it fails. */
+    private static final long REPAIR_POLL_NS = 5_000_000L;
+    private static final long REPAIR_WAIT_NS = 10_000_000_000L;
+
     private final EntryReader reader;
     private final LogCursor cursor;
     private final DecidedWaiters waiters;
@@ -32,6 +36,10 @@ public final class LocalSubscription extends WaitingSubscription
     private final BatchCursor commands = new BatchCursor();
     /** The last decided slot at the time of the last poll. */
     private long seenThrough;
+
+    /** The command at which a damaged entry last stopped this subscription, and since when. */
+    private long damagedSequence;
+    private long damagedSinceNs;
 
     public LocalSubscription(
         final EntryReader reader,
@@ -88,14 +96,34 @@ public final class LocalSubscription extends WaitingSubscription
             {
                 throw new LogTruncatedException(cursor.nextSequence(), cursor.firstSequence());
             }
+            if (cursor.isDamaged())
+            {
+                failUnlessRepairIsLikely();
+            }
         }
         return handed;
+    }
+
+    private void failUnlessRepairIsLikely()
+    {
+        final long nowNs = System.nanoTime();
+        if (damagedSequence != cursor.nextSequence())
+        {
+            damagedSequence = cursor.nextSequence();
+            damagedSinceNs = nowNs;
+        }
+        if (cursor.isLost() || nowNs - damagedSinceNs >= REPAIR_WAIT_NS)
+        {
+            throw new SynodException(Reason.DAMAGED, "command " + damagedSequence + " is damaged on this member's " +
+                "disk, and no " + (cursor.isLost() ? "other" : "reachable") + " member has a copy. Run 'synod " +
+                "doctor'. A later poll continues here if the entry has been repaired");
+        }
     }
 
     @Override
     public void await(final long maxNs)
     {
-        waiters.await(waiter, seenThrough, Math.min(maxNs, MAX_WAIT_NS));
+        waiters.await(waiter, seenThrough, Math.min(maxNs, cursor.isDamaged() ? REPAIR_POLL_NS : MAX_WAIT_NS));
     }
 
     @Override

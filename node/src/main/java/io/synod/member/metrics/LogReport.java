@@ -42,9 +42,13 @@ public final class LogReport
         final long firstSlot = journal.firstSlotKept();
         if (firstSlot != publishedFirstSlot)
         {
-            publishedFirstSlot = firstSlot;
-            metrics.set(Metric.FIRST_SEQUENCE, journal.read(firstSlot, entry) && firstSlot <= replica.decidedThrough() ?
-                entry.firstSequence() : replica.decidedSequence() + 1);
+            final boolean isDecided = firstSlot <= replica.decidedThrough();
+            // While the first entry's header is damaged, keep the earlier value. A later one would make readers skip.
+            if (!isDecided || journal.readHeader(firstSlot, entry))
+            {
+                publishedFirstSlot = firstSlot;
+                metrics.set(Metric.FIRST_SEQUENCE, isDecided ? entry.firstSequence() : replica.decidedSequence() + 1);
+            }
         }
         // Publish the position on every call, because another thread deletes the files some time after the truncation.
         metrics.set(Metric.FIRST_POSITION, journal.firstPosition());

@@ -57,7 +57,12 @@ public enum Metric
     KEYS_FINGERPRINT("keysFingerprint: Identifies the contents of the key file in use; 0 without one."),
     UNKNOWN_SECRET("unknownSecret: 1 for each silent peer that seems to use an unknown secret.", Unit.MEMBERS),
     AWAITED_LINKS("awaitedLinks: 1 for each running voter that has had no two-way link since startup.", Unit.MEMBERS),
-    LEADER_DECIDED_THROUGH("leaderDecidedThrough: Last slot that the leader has reported as decided.");
+    LEADER_DECIDED_THROUGH("leaderDecidedThrough: Last slot that the leader has reported as decided."),
+    DAMAGE_FOUND("damageFound: Damaged records and snapshots found since startup.", Unit.TOTAL),
+    DAMAGE_TIME("damageTime: When a damaged record or snapshot was last found, as Unix time.", Unit.TIME),
+    UNREPAIRED_DAMAGE("unrepairedDamage: Damaged entries and files that are not repaired yet."),
+    SCANNED_BYTES("scannedBytes: Bytes of all logs that the background scan has read.", Unit.TOTAL),
+    SCAN_TIME("scanTime: When the background scan last finished a pass over all logs, as Unix time.", Unit.TIME);
 
     /** A metric's unit, with its suffix by Prometheus conventions. */
     public enum Unit

@@ -70,7 +70,14 @@ public enum AlarmKind
     UNKNOWN_SECRET(
         "shares no secret with a peer",
         "members without a common secret cannot communicate",
-        "copy the current key file to every member");
+        "copy the current key file to every member"),
+
+    /** A journal or a snapshot has changed on disk. The alarm outlasts the repair by an hour. */
+    DAMAGED_DATA(
+        "has found damaged data on its disk",
+        "no reader gets that data, and the member repairs it from other members if it can; the disk may be failing",
+        "check 'dmesg' and the disk's health, and replace the disk if damage recurs; this finding ends an hour after " +
+        "the repair, or at a restart");
 
     private static final AlarmKind[] ALL = values();
 

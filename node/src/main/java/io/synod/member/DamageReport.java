@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member;
+
+import io.synod.journal.DamagedRecords;
+import io.synod.member.metrics.Metric;
+import io.synod.replica.Replica;
+import io.synod.retention.RetentionManager;
+import io.synod.snapshot.SnapshotDamage;
+import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.client.AlarmKind;
+import io.synod.transport.client.SnapshotOutcome;
+
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Publishes the damage that is found in a log's files as an alarm, as metrics and in the error log, and has a damaged
+ * snapshot replaced. Runs on the replica thread, and allocates only after damage.
+ */
+final class DamageReport
+{
+    /** How long the alarm outlasts a repair, so that an operator learns that the disk is suspect. */
+    private static final long SUSPECT_NS = TimeUnit.HOURS.toNanos(1);
+    private static final long UPDATE_NS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /** Stands for this class in requests for a snapshot. No client has this connection id. */
+    private static final long NO_CONNECTION = -1;
+
+    private final Member member;
+    private final DamagedRecords records;
+    private final SnapshotStore store;
+    private final RetentionManager retention;
+    private final Runnable wakeReaders;
+    private long examinations;
+    private boolean isNoCopy;
+    private long foundRecords;
+    private long foundSnapshots;
+    private SnapshotDamage snapshotDamage;
+    private String lastFile;
+    private long foundNs;
+    private long updatedNs;
+    private boolean isRaised;
+
+    /** Whether a damaged snapshot has yet to be replaced, the number of the current attempt, and when it is due. */
+    private boolean isSnapshotDue;
+    private long attempt;
+    private long attemptNs;
+
+    /** {@code wakeReaders} wakes the threads that may be waiting for a damaged entry. */
+    DamageReport(final Member member, final RetentionManager retention, final Runnable wakeReaders)
+    {
+        this.member = member;
+        this.retention = retention;
+        this.wakeReaders = wakeReaders;
+        records = member.journal.repairs();
+        store = member.snapshots.store;
+    }
+
+    void work(final long nowNs)
+    {
+        final boolean isExamined = examinations != records.examinations() || isNoCopy != records.isNoCopy();
+        if (isExamined)
+        {
+            examinations = records.examinations();
+            isNoCopy = records.isNoCopy();
+            wakeReaders.run();
+        }
+        final boolean isFound = checkJournal(nowNs) | checkSnapshots(nowNs);
+        if (isFound || (isRaised ? isExamined || nowNs - updatedNs >= UPDATE_NS : records.lostFile() != null))
+        {
+            updatedNs = nowNs;
+            replaceSnapshot(nowNs);
+            publish(nowNs);
+        }
+    }
+
+    /** How long {@link #work} need not be called, as in {@link Replica#restNs}. */
+    long restNs()
+    {
+        return isSnapshotDue ? UPDATE_NS : isRaised ? RETRY_NS : Replica.UNTIL_WOKEN;
+    }
+
+    private boolean checkJournal(final long nowNs)
+    {
+        if (foundRecords == records.found())
+        {
+            return false;
+        }
+        foundRecords = records.found();
+        onFound(Member.JOURNAL + '/' + records.lastFile(), nowNs);
+        return true;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each finding is a new object.
+    private boolean checkSnapshots(final long nowNs)
+    {
+        if (snapshotDamage == store.lastDamage())
+        {
+            return false;
+        }
+        snapshotDamage = store.lastDamage();
+        foundSnapshots++;
+        isSnapshotDue = true;
+        attempt++;
+        attemptNs = nowNs;
+        onFound(Member.SNAPSHOTS + '/' + snapshotDamage.file(), nowNs);
+        return true;
+    }
+
+    private void onFound(final String file, final long nowNs)
+    {
+        if (!file.equals(lastFile) || nowNs - foundNs >= RETRY_NS)
+        {
+            member.snapshots.reports.accept(new IOException(member.config.directory().resolve(file) +
+                " has changed on disk since it was written. Run 'synod doctor', and check the disk"));
+        }
+        lastFile = file;
+        foundNs = nowNs;
+        member.metrics.set(Metric.DAMAGE_FOUND, foundRecords + foundSnapshots);
+        member.metrics.set(Metric.DAMAGE_TIME, System.currentTimeMillis());
+    }
+
+    /** Takes a new snapshot. A member that is still catching up waits, because it may be about to fetch one. */
+    private void replaceSnapshot(final long nowNs)
+    {
+        if (!isSnapshotDue || nowNs - attemptNs < 0 || member.metrics.get(Metric.CAUGHT_UP) == 0)
+        {
+            return;
+        }
+        final SnapshotOutcome outcome = retention.takeSnapshot(NO_CONNECTION, attempt).outcome();
+        if (outcome == SnapshotOutcome.WRITTEN)
+        {
+            isSnapshotDue = false;
+            member.snapshots.writer.execute(this::deleteDamaged);
+        }
+        else if (outcome != SnapshotOutcome.UNDER_WAY && outcome != SnapshotOutcome.BUSY)
+        {
+            attempt++;
+            attemptNs = nowNs + RETRY_NS;
+        }
+    }
+
+    private void deleteDamaged()
+    {
+        try
+        {
+            store.deleteDamaged();
+        }
+        catch (final IOException ex)
+        {
+            member.snapshots.reports.accept(ex);
+        }
+    }
+
+    private void publish(final long nowNs)
+    {
+        final int entries = records.damagedCount();
+        final String cause = causeOf(entries, records.lostFile(), nowNs);
+        member.metrics.set(Metric.UNREPAIRED_DAMAGE,
+            entries + (isSnapshotDue ? 1 : 0) + (entries == 0 && records.lostFile() != null ? 1 : 0));
+        member.metrics.alarms().set(AlarmKind.DAMAGED_DATA, cause);
+        isRaised = cause != null;
+    }
+
+    /** Each text includes the next step, because the alarms of named logs are shown without their kind. */
+    private String causeOf(final int entries, final String lostFile, final long nowNs)
+    {
+        final String damaged = entries + (entries == 1 ? " entry is" : " entries are") + " damaged on disk";
+        if (entries > 0)
+        {
+            return damaged + (isNoCopy ?
+                ", and no other member has a copy: restore a backup, or have readers start after the damage" :
+                ", and waiting for a copy from another member: check the disk, and that all members are running");
+        }
+        if (lostFile != null)
+        {
+            return Member.JOURNAL + '/' + lostFile + " is damaged beyond repair, so this replica cannot start " +
+                "again: check the disk, and " + (member.config.isNamed() ?
+                "restart the member, which then copies the log from the other replicas" : "replace the member");
+        }
+        if (isSnapshotDue)
+        {
+            return Member.SNAPSHOTS + '/' + snapshotDamage.file() + " is damaged on disk, and no new snapshot has " +
+                "replaced it yet: check the disk";
+        }
+        return lastFile == null || nowNs - foundNs >= SUSPECT_NS ? null :
+            lastFile + " was damaged on disk and has been repaired (" + (foundRecords + foundSnapshots) +
+            " found since startup): check the disk";
+    }
+}
