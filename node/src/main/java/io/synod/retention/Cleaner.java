@@ -45,7 +45,7 @@ final class Cleaner extends RetentionPart
         super(parts);
         this.truncation = truncation;
         this.snapshots = snapshots;
-        expiry = new Expiry(parts);
+        expiry = truncation.expiry;
     }
 
     /**

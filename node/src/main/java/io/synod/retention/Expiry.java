@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import io.synod.clock.ExpiryClock;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 import io.synod.protocol.SlotSearch;
@@ -14,6 +15,7 @@ final class Expiry extends RetentionPart
     private final Entry entry = new Entry();
     private final SlotSearch older = new SlotSearch(this::isOlder);
     private final SlotSearch withoutCommands = new SlotSearch(this::addsNoCommand);
+    private ExpiryClock clock = ExpiryClock.UNCHECKED;
     private long searchedTimeNs;
     private long searchedSequence;
 
@@ -26,20 +28,37 @@ final class Expiry extends RetentionPart
         super(parts);
     }
 
+    void clock(final ExpiryClock newClock)
+    {
+        clock = newClock;
+    }
+
+    /** The time by which the age of commands is measured. */
+    long timeNs()
+    {
+        return clock.expiryTimeNs(replica.timeNs(), findOldest() ? oldestTimeNs : 0);
+    }
+
     /** The age of the oldest decided command; negative if there is none. */
     long oldestAgeNs()
+    {
+        return findOldest() ? Math.max(0, timeNs() - oldestTimeNs) : -1;
+    }
+
+    /** Updates {@link #oldestTimeNs}. Returns false if there is no decided command. */
+    private boolean findOldest()
     {
         if (knownFirstSlot != log.firstSlotKept())
         {
             final long slot = emptyThrough() + 1;
             if (slot > replica.decidedThrough() || !log.readHeader(slot, entry))
             {
-                return -1;
+                return false;
             }
             knownFirstSlot = log.firstSlotKept();
             oldestTimeNs = entry.timeNs();
         }
-        return Math.max(0, replica.timeNs() - oldestTimeNs);
+        return true;
     }
 
     /** The last decided slot before the oldest command. */
@@ -52,7 +71,7 @@ final class Expiry extends RetentionPart
     /** The last decided slot before the first command that is younger than {@code ageNs}. */
     long expiredThrough(final long ageNs)
     {
-        searchedTimeNs = replica.timeNs() - ageNs;
+        searchedTimeNs = timeNs() - ageNs;
         final long slot = older.last(log.firstSlotKept(), replica.decidedThrough());
         return log.readHeader(slot, entry) ? lastBefore(entry.nextSequence()) : emptyThrough();
     }

@@ -6,6 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 import io.synod.annotation.Internal;
+import io.synod.clock.ExpiryClock;
 import io.synod.replica.Replica;
 import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotStore;
@@ -80,6 +81,12 @@ public final class RetentionManager extends RetentionPart
     public void share(final SnapshotThrottle throttle)
     {
         cover.share(throttle);
+    }
+
+    /** Sets the clock by which commands expire. */
+    public void expireBy(final ExpiryClock clock)
+    {
+        truncation.expiry.clock(clock);
     }
 
     /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */

@@ -13,12 +13,12 @@ final class Truncation extends RetentionPart
         boolean apply(long throughSlot, long neededPosition);
     }
 
+    final Expiry expiry;
     private final ReleasedCommands released;
     private RetentionConfig config;
     private long maxBytes = RetentionConfig.ALL;
     private final Cut removal;
     private final Cut query;
-    private final Expiry expiry;
     private final SlotSearch before = new SlotSearch(this::endsBeforeSearched);
     private long searchedPosition;
 
@@ -146,7 +146,7 @@ final class Truncation extends RetentionPart
     private long neededPosition()
     {
         final long byAge = config.ageNs() == RetentionConfig.ALL ?
-            Long.MAX_VALUE : log.positionFrom(replica.timeNs() - config.ageNs());
+            Long.MAX_VALUE : log.positionFrom(expiry.timeNs() - config.ageNs());
         return Math.min(positionForBytes(), byAge);
     }
 

@@ -10,6 +10,6 @@
  *                                                          BackupSender ------/
  * </pre>
  *
- * May import: machine, feed, io.synod's interfaces, io.synod.snapshot, io.synod.backup, transport, and the core.
+ * May import: clock, machine, feed, io.synod's interfaces, io.synod.snapshot, io.synod.backup, transport, and the core.
  */
 package io.synod.retention;

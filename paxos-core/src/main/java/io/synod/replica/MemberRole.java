@@ -29,6 +29,8 @@ final class MemberRole extends ReplicaPart
     /** Whether an operator asked for the last campaign. */
     private boolean isOperatorsChoice;
     private long electedNs;
+    /** See {@link Replica#timeSettled}. */
+    boolean isTimeSettled = true;
 
     MemberRole(
         final ReplicaPart replica,
@@ -67,13 +69,13 @@ final class MemberRole extends ReplicaPart
     }
 
     /**
-     * Starts a campaign. Returns false if this member is not a follower, if its journal is full, or if its log has not
-     * reached the entry that established its membership. In the last case a campaign would be unsafe: that membership's
-     * quorums might not know what earlier memberships decided.
+     * Starts a campaign. Returns false if this member is not a follower, if its time is not settled, if its journal is
+     * full, or if its log has not reached the entry that established its membership. In the last case a campaign would
+     * be unsafe: that membership's quorums might not know what earlier memberships decided.
      */
     boolean campaign(final RoleCause newCause)
     {
-        if (role != Role.FOLLOWER || !log.hasReachedMembership() || !candidate.start())
+        if (role != Role.FOLLOWER || !isTimeSettled || !log.hasReachedMembership() || !candidate.start())
         {
             return false;
         }

@@ -130,6 +130,15 @@ public final class Replica extends ReplicaPart
     }
 
     /**
+     * Sets whether the wall clock passed to {@link #doWork} may become replicated time; initially true. While it is
+     * false, this member does not campaign, because a new leader stamps an entry at once. It still votes.
+     */
+    public void timeSettled(final boolean isSettled)
+    {
+        memberRole.isTimeSettled = isSettled;
+    }
+
+    /**
      * Makes the leader check a voter's demotion to learner as strictly as its removal. Use it if the node may shut down
      * the log's learners before this log has decided their removal.
      */

@@ -121,6 +121,12 @@ public final class ReplicaView extends ReplicaPart
         return log.gate.durablePosition();
     }
 
+    /** The replicated time of the last decided entry. */
+    public long decidedTimeNs()
+    {
+        return log.learner.lastTimeNs();
+    }
+
     public Membership membership()
     {
         return group.membership();

@@ -1,0 +1,195 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.clock;
+
+import java.util.concurrent.TimeUnit;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class ClusterClockTest
+{
+    private static final long MS = 1_000_000L;
+    private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
+    private static final long MONTH_NS = 30 * DAY_NS;
+    /** The error of the readings in these tests. */
+    private static final long ERROR_MS = 20;
+
+    @Test
+    void aSingleMemberFollowsItsClock()
+    {
+        final ClockNodes nodes = new ClockNodes(1);
+        nodes.runMs(1000);
+
+        nodes.node(0).wrongByNs = MONTH_NS;
+        nodes.runMs(5);
+
+        assertEquals(nodes.trueNs() + MONTH_NS, nodes.node(0).replica.timeNs());
+        assertEquals(0, nodes.node(0).clock.skewNs());
+    }
+
+    @Test
+    void clocksThatAgreeAreUsedAsTheyAreAndDelayNoElection()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(1).wrongByNs = 100 * MS;
+        nodes.node(2).isPaused = true;
+
+        nodes.runMs(1000);
+
+        assertNotEquals(Ballot.NONE, nodes.node(0).replica.leaderBallot());
+        assertEquals(nodes.trueNs(), nodes.node(0).replica.timeNs());
+        assertEquals(nodes.trueNs() + 100 * MS, nodes.node(1).replica.timeNs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = { 2, 4 })
+    void anEvenSplitKeepsTheAgreedTime(final int count)
+    {
+        final ClockNodes nodes = new ClockNodes(count);
+        nodes.runMs(1000);
+
+        for (int id = 0; id < count / 2; id++)
+        {
+            nodes.node(id).wrongByNs = -MONTH_NS;
+        }
+        nodes.runMs(20_000);
+
+        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+        assertEquals(-MONTH_NS / MS, nodes.node(0).clock.skewNs() / MS, ERROR_MS);
+        assertEquals(0, nodes.node(count - 1).clock.skewNs() / MS, ERROR_MS);
+    }
+
+    @Test
+    void aClockThatCreepsAwayDoesNotDragTheTimeAlong()
+    {
+        final ClockNodes nodes = new ClockNodes(2);
+        nodes.runMs(1000);
+
+        for (int i = 0; i < 100; i++)
+        {
+            nodes.node(0).wrongByNs += 50 * MS;
+            nodes.runMs(1000);
+        }
+
+        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = { Long.MIN_VALUE / 2, Long.MAX_VALUE / 2 })
+    void aClockBefore1970OrFarInTheFutureIsOutvoted(final long wrongByNs)
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(0).wrongByNs = wrongByNs;
+
+        nodes.runMs(1000);
+
+        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+        assertEquals(Long.signum(wrongByNs), Long.signum(nodes.node(0).clock.skewNs()));
+    }
+
+    @Test
+    void aMajorityIsBelievedAndItsCorrectionLeavesTheLogAhead()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(0).wrongByNs = MONTH_NS;
+        nodes.node(1).wrongByNs = MONTH_NS;
+        nodes.runMs(2000);
+        assertEquals(MONTH_NS / MS, nodes.node(2).errorMs(), ERROR_MS);
+
+        nodes.node(0).wrongByNs = 0;
+        nodes.runMs(2000);
+
+        assertEquals(0, nodes.node(1).errorMs(), ERROR_MS);
+        assertEquals(MONTH_NS / MS, nodes.node(1).clock.logLeadNs() / MS, 4000);
+    }
+
+    @Test
+    void readingsThatWaitedForAPausedNodeDoNotSetItsTimeBack()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.runMs(1000);
+        nodes.node(0).isPaused = true;
+        nodes.runMs(1000);
+        nodes.node(1).isPaused = true;
+        nodes.node(2).isPaused = true;
+        nodes.runMs(60_000);
+
+        nodes.node(0).isPaused = false;
+        nodes.runMs(100);
+
+        assertEquals(0, nodes.node(0).errorMs());
+        assertEquals(0, nodes.node(0).clock.skewNs() / MS, ERROR_MS);
+    }
+
+    @Test
+    void aDisputeNamesTheOtherMemberAndExpiresByTheEarlierClock()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(0).wrongByNs = MONTH_NS;
+        nodes.node(2).isPaused = true;
+        nodes.runMs(7000);
+        final ClusterClock clock = nodes.node(0).clock;
+
+        assertNotEquals(Ballot.NONE, nodes.node(0).replica.leaderBallot());
+        assertEquals(1, clock.disputedMember());
+        assertEquals(0, nodes.node(1).clock.disputedMember());
+        assertEquals(nodes.trueNs() / MS, clock.expiryTimeNs(nodes.trueNs() + MONTH_NS, 1) / MS, ERROR_MS);
+
+        nodes.node(2).isPaused = false;
+        nodes.runMs(1000);
+
+        assertEquals(MemberSet.NOBODY, clock.disputedMember());
+    }
+
+    @Test
+    void aNodeThatHasNeverMetAMajorityLetsNothingExpire()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(1).isPaused = true;
+        nodes.node(2).isPaused = true;
+
+        nodes.runMs(10_000);
+
+        assertEquals(0, nodes.node(0).clock.expiryTimeNs(nodes.trueNs(), 1));
+    }
+
+    @Test
+    void theFirstUpgradedMemberUsesItsOwnClockAndSendsNoReadings()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(1).isOld = true;
+        nodes.node(2).isOld = true;
+
+        nodes.runMs(1000);
+
+        assertEquals(nodes.trueNs(), nodes.node(0).replica.timeNs());
+        assertEquals(nodes.trueNs(), nodes.node(0).clock.expiryTimeNs(nodes.trueNs(), 1));
+        assertEquals(0, nodes.node(1).unknownFrames);
+        assertTrue(nodes.node(0).replica.campaign());
+    }
+
+    @Test
+    void aLogThatAnOldLeaderHasMovedAheadExpiresNeitherEarlyNorNever()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(2).isOld = true;
+        nodes.node(2).wrongByNs = MONTH_NS;
+        nodes.runMs(1000);
+        nodes.node(2).replica.campaign();
+        nodes.runMs(1000);
+        final ClusterClock clock = nodes.node(0).clock;
+        final long replicatedNs = nodes.node(0).replica.timeNs();
+
+        assertTrue(replicatedNs > nodes.trueNs() + MONTH_NS - DAY_NS);
+        assertEquals(nodes.trueNs(), clock.expiryTimeNs(replicatedNs, nodes.trueNs() - DAY_NS));
+        assertEquals(replicatedNs, clock.expiryTimeNs(replicatedNs, replicatedNs - DAY_NS));
+    }
+}
