@@ -27,6 +27,7 @@ import io.synod.kafka.groups.GroupApis;
 import io.synod.kafka.net.KafkaServer;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.kafka.protocol.Throttle;
 import io.synod.kafka.records.FetchApi;
 import io.synod.kafka.records.ListOffsetsApi;
 import io.synod.kafka.records.ProduceApi;
@@ -59,15 +60,19 @@ public final class KafkaGateway implements AutoCloseable
         final MemoryBudget responseMemory = new MemoryBudget();
         final CurrentTls tls = config.tls().map(files -> new CurrentTls(files, UnaryOperator.identity())).orElse(null);
         final Authenticator authenticator = new Authenticator(node::currentKeys, config.anonymousGrants());
-        server = new KafkaServer(
-            config.address(), config.maxConnections(), apis, responseMemory, tls, authenticator::onConnect);
+        final Throttle throttle = new Throttle(node::clientLimits);
+        server = new KafkaServer(config.address(), config.maxConnections(), apis, responseMemory, tls, session ->
+        {
+            session.throttle(throttle);
+            authenticator.onConnect(session);
+        });
         try
         {
             own(authenticator).addTo(apis);
             parts.push(node.addMetrics(server.traffic()::visit)::run);
             brokers = own(new Brokers(logs, brokerOf(node, config, server.port())));
             final Leaders leaders = new Leaders(node, brokers);
-            final TopicCache topics = new TopicCache(logs);
+            final TopicCache topics = new TopicCache(logs, node.localCatalog());
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(name, config.defaultPartitions()) : null).addTo(apis);
             final int maxRecordBytes = node.config().limits().maxCommandLength();
@@ -78,7 +83,7 @@ public final class KafkaGateway implements AutoCloseable
             final TopicPolicy policy = new TopicPolicy(
                 config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
             new TopicsApi(node, brokers, topics, policy).addTo(apis);
-            new ConfigsApi(node, brokers, topics, policy).addTo(apis);
+            new ConfigsApi(node, brokers, topics, policy, listenerOf(node, config)).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
             own(new GroupApis(logs, brokers, leaders)).addTo(apis);
             brokers.start();
@@ -112,6 +117,12 @@ public final class KafkaGateway implements AutoCloseable
     {
         parts.push(part);
         return part;
+    }
+
+    private String listenerOf(final SynodNode node, final KafkaGatewayConfig config)
+    {
+        return (node.currentKeys().isPresent() ? "SASL_" : "") + (config.tls().isPresent() ? "SSL" : "PLAINTEXT") +
+            "://" + bootstrapServers();
     }
 
     private static void warnIfExposed(final SynodNode node, final KafkaGatewayConfig config)

@@ -22,6 +22,7 @@ import io.synod.support.Names;
  * offsets/GROUP/PARTITION/at    the offset as a LogPosition, followed by "+" if it may be ahead of the partition
  * offsets/GROUP/PARTITION/errors  the {@link PartitionErrors}, if there have been any
  * offsets/GROUP/PARTITION/metadata  a sequence, a space, and the text that a Kafka client has committed with it
+ * offsets/GROUP/PARTITION/kafka  the {@link KafkaNote}; valid only if it has the same revision as the offset
  * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
  * live/GROUP/kafka              the {@link KafkaMembers}; leased by their coordinator. Keeps native consumers out
@@ -78,6 +79,11 @@ public record GroupKeys(String group)
         return offset(partition) + "/metadata";
     }
 
+    public String kafkaNote(final int partition)
+    {
+        return offset(partition) + "/kafka";
+    }
+
     public String kafkaMembers()
     {
         return LIVE + group + "/kafka";
@@ -124,10 +130,16 @@ public record GroupKeys(String group)
             Op.put(metadata(partition), (sequence + " " + text).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The operation that stores a note. It must be in the same transaction as the offset. */
+    public Op putNote(final int partition, final KafkaNote note)
+    {
+        return Op.put(kafkaNote(partition), ascii(note.encode()));
+    }
+
     public Op deleteOffset(final int partition)
     {
         return Txn.of(Op.delete(offset(partition)), Op.delete(position(partition)), Op.delete(errors(partition)),
-            Op.delete(metadata(partition)));
+            Op.delete(metadata(partition)), Op.delete(kafkaNote(partition)));
     }
 
     public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)

@@ -109,6 +109,13 @@ public final class StoredGroups
         return key != null && key.text().startsWith(prefix) ? key.text().substring(prefix.length()) : "";
     }
 
+    /** What a Kafka gateway has stored with an offset. */
+    public KafkaNote kafkaNote(final Entry entry)
+    {
+        final KeyValue key = stored.get(entry.keys.kafkaNote(entry.partition));
+        return key != null && key.revision() == entry.revision ? KafkaNote.decode(key.text()) : KafkaNote.NONE;
+    }
+
     /**
      * The errors of a group in a partition. Ignores a stored failure if its record lies before the offset, because
      * release 0.1.0 moves an offset without clearing the failure.

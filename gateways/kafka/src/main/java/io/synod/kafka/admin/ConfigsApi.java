@@ -46,9 +46,14 @@ public final class ConfigsApi
     private final Brokers brokers;
     private final TopicCache cache;
     private final TopicPolicy policy;
+    private final String listener;
 
-    public ConfigsApi(final SynodNode node, final Brokers brokers, final TopicCache cache, final TopicPolicy policy)
+    /** {@code listener} is the advertised address, in the form of Kafka's {@code advertised.listeners}. */
+    public ConfigsApi(
+        final SynodNode node, final Brokers brokers, final TopicCache cache, final TopicPolicy policy,
+        final String listener)
     {
+        this.listener = listener;
         this.node = node;
         this.brokers = brokers;
         this.cache = cache;
@@ -136,6 +141,7 @@ public final class ConfigsApi
             throw Errors.INVALID_REQUEST.exception("this is broker " + id + ", and not '" + name + "'");
         }
         return name.isEmpty() ? List.of() : List.of(
+            fixed("advertised.listeners", ConfigDef.Type.LIST, listener),
             fixed("auto.create.topics.enable", ConfigDef.Type.BOOLEAN, policy.createsTopics()),
             fixed("broker.id", ConfigDef.Type.INT, id),
             fixed("default.replication.factor", ConfigDef.Type.INT, LogOptions.DEFAULT_REPLICAS),

@@ -1,15 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.cluster;
 
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
-import io.synod.LogDescription;
 import io.synod.LogInfo;
+import io.synod.catalog.CatalogEntry;
 import io.synod.logs.LocalReplica;
 import io.synod.node.SynodNode;
 
@@ -22,15 +19,15 @@ public final class Leaders
     /** The broker id that is returned for a log without a leader. */
     public static final int NONE = -1;
 
-    private static final long DESCRIBE_SECONDS = 10;
-
     private final SynodNode node;
     private final Brokers brokers;
+    private final RemoteLeaders remote;
 
     public Leaders(final SynodNode node, final Brokers brokers)
     {
         this.node = node;
         this.brokers = brokers;
+        remote = new RemoteLeaders(node.localCatalog(), member -> brokers.all().containsKey(member));
     }
 
     /** This member's replica of a log; empty if it has none. */
@@ -50,23 +47,20 @@ public final class Leaders
     /** The id of the broker that serves a log, or {@link #NONE}. */
     public CompletableFuture<Integer> brokerOf(final LogInfo log)
     {
-        return brokersOf(log.name(), List.of(log)).thenApply(ids -> ids.get(0));
+        final LogInfo current = node.localCatalog().entry(log.id()).map(CatalogEntry::info).orElse(log);
+        return prepare(List.of(current)).thenApply(prepared -> knownBrokerOf(current));
     }
 
-    /** Like {@link #brokerOf}, for logs with one prefix. Asks other members only if a log has no replica here. */
-    CompletableFuture<List<Integer>> brokersOf(final String prefix, final List<LogInfo> logs)
+    /** Call this before {@link #knownBrokerOf}. The future is usually complete already. */
+    CompletableFuture<Void> prepare(final List<LogInfo> logs)
     {
-        final CompletableFuture<List<LogDescription>> described =
-            logs.stream().allMatch(log -> localReplica(log).isPresent()) ?
-            CompletableFuture.completedFuture(List.of()) : node.logs().describeAll(prefix)
-            .completeOnTimeout(List.of(), DESCRIBE_SECONDS, TimeUnit.SECONDS);
-        return described.thenApply(descriptions ->
-        {
-            final Map<Integer, Integer> remote = new HashMap<>();
-            descriptions.forEach(log -> log.leader().ifPresent(leader -> remote.put(log.info().id(), leader.member())));
-            return logs.stream().map(log -> brokerOf(log, localReplica(log).map(LocalReplica::leaderMemberId)
-                .orElseGet(() -> remote.getOrDefault(log.id(), NONE)))).toList();
-        });
+        return remote.prepare(logs.stream().filter(log -> localReplica(log).isEmpty()).toList());
+    }
+
+    /** Like {@link #brokerOf(LogInfo)}, from memory. */
+    int knownBrokerOf(final LogInfo log)
+    {
+        return brokerOf(log, localReplica(log).map(LocalReplica::leaderMemberId).orElseGet(() -> remote.leaderOf(log)));
     }
 
     private int brokerOf(final LogInfo log, final int leader)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.cluster;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -56,10 +57,11 @@ public final class MetadataApi
     public void addTo(final Apis apis)
     {
         apis.add(ApiKeys.METADATA, 0, MAX_VERSION, MetadataRequestData.class, this::metadata);
-        apis.add(ApiKeys.DESCRIBE_CLUSTER, 0, 0, DescribeClusterRequestData.class, request -> describeCluster());
+        apis.add(ApiKeys.DESCRIBE_CLUSTER, 0, 0, DescribeClusterRequestData.class, this::describeCluster);
     }
 
-    private CompletableFuture<DescribeClusterResponseData> describeCluster()
+    private CompletableFuture<DescribeClusterResponseData> describeCluster(
+        final Request<DescribeClusterRequestData> request)
     {
         return brokers.store().thenApply(store ->
         {
@@ -67,21 +69,38 @@ public final class MetadataApi
                 .setClusterId(store.clusterId().toString()).setControllerId(brokers.self().id());
             brokers.all().values().forEach(broker -> response.brokers().add(
                 new DescribeClusterBroker().setBrokerId(broker.id()).setHost(broker.host()).setPort(broker.port())));
-            return response;
+            return request.data().includeClusterAuthorizedOperations() ?
+                response.setClusterAuthorizedOperations(AuthorizedOperations.onCluster(request.session().access())) :
+                response;
         });
     }
 
     private CompletableFuture<MetadataResponseData> metadata(final Request<MetadataRequestData> request)
     {
-        return brokers.store().thenCompose(store -> topicsOf(request, store.clusterId()).thenApply(described ->
+        return brokers.store().thenCombine(topics.sync().exceptionally(ex -> null), (store, synced) -> store)
+            .thenComposeAsync(store -> request.session().closed().isDone() ?
+            CompletableFuture.completedFuture(null) : metadata(request, store), request.session().executor());
+    }
+
+    private CompletableFuture<MetadataResponseData> metadata(
+        final Request<MetadataRequestData> request, final GatewayStore store)
+    {
+        return topicsOf(request, store.clusterId()).thenApply(described ->
         {
             final MetadataResponseData response = new MetadataResponseData()
                 .setClusterId(store.clusterId().toString()).setControllerId(brokers.self().id());
             brokers.all().values().forEach(broker -> response.brokers().add(
                 new MetadataResponseBroker().setNodeId(broker.id()).setHost(broker.host()).setPort(broker.port())));
             response.topics().addAll(described);
-            return response;
-        }));
+            final Access access = request.session().access();
+            if (request.data().includeTopicAuthorizedOperations())
+            {
+                described.stream().filter(topic -> topic.errorCode() == 0).forEach(topic ->
+                    topic.setTopicAuthorizedOperations(AuthorizedOperations.onTopic(access, topic.name())));
+            }
+            return request.data().includeClusterAuthorizedOperations() ?
+                response.setClusterAuthorizedOperations(AuthorizedOperations.onCluster(access)) : response;
+        });
     }
 
     private CompletableFuture<List<MetadataResponseTopic>> topicsOf(
@@ -90,8 +109,9 @@ public final class MetadataApi
         final List<MetadataRequestTopic> asked = request.data().topics();
         if (asked == null || (asked.isEmpty() && request.version() == 0))
         {
-            return visible(request).thenCompose(
-                all -> Futures.all(all.stream().map(topic -> describe(topic, clusterId)).toList()));
+            final List<KafkaTopic> all = visible(request);
+            return leaders.prepare(all.stream().flatMap(topic -> topic.partitions().stream()).toList())
+                .thenApply(prepared -> all.stream().map(topic -> describeKnown(topic, clusterId)).toList());
         }
         if (asked.size() > MAX_TOPICS)
         {
@@ -99,8 +119,10 @@ public final class MetadataApi
         }
         if (asked.stream().anyMatch(topic -> !topic.topicId().equals(Uuid.ZERO_UUID)))
         {
-            return visible(request).thenCompose(all -> Futures.all(asked.stream().map(MetadataRequestTopic::topicId)
-                .distinct().map(id -> describe(id, all, clusterId)).toList()));
+            final Map<Uuid, KafkaTopic> byId = new HashMap<>();
+            visible(request).forEach(topic -> byId.put(topic.id(clusterId), topic));
+            return Futures.all(asked.stream().map(MetadataRequestTopic::topicId).distinct()
+                .map(id -> describe(id, byId.get(id), clusterId)).toList());
         }
         return Futures.all(asked.stream().map(MetadataRequestTopic::name).distinct()
             .map(name -> Futures.attempt(() -> find(request, name)).thenCompose(topic -> describe(topic, clusterId))
@@ -115,10 +137,10 @@ public final class MetadataApi
             Errors.LEADER_NOT_AVAILABLE : error;
     }
 
-    private CompletableFuture<List<KafkaTopic>> visible(final Request<?> request)
+    private List<KafkaTopic> visible(final Request<?> request)
     {
-        return topics.listAll().thenApply(
-            all -> all.stream().filter(topic -> request.session().access().mayDescribe(topic.name())).toList());
+        return topics.listCopy().stream()
+            .filter(topic -> request.session().access().mayDescribe(topic.name())).toList();
     }
 
     private CompletableFuture<KafkaTopic> find(final Request<MetadataRequestData> request, final String kafkaName)
@@ -137,29 +159,33 @@ public final class MetadataApi
             .orTimeout(CREATION_SECONDS, TimeUnit.SECONDS) : CompletableFuture.failedFuture(ex));
     }
 
+    /** {@code topic} is null if no topic has the id. */
     private CompletableFuture<MetadataResponseTopic> describe(
-        final Uuid id, final List<KafkaTopic> all, final Uuid clusterId)
+        final Uuid id, final KafkaTopic topic, final Uuid clusterId)
     {
-        return all.stream().filter(topic -> topic.id(clusterId).equals(id)).findFirst()
-            .map(topic -> describe(topic, clusterId))
-            .orElseGet(() -> CompletableFuture.completedFuture(new MetadataResponseTopic().setName(null).setTopicId(id)
-            .setErrorCode(Errors.UNKNOWN_TOPIC_ID.code())));
+        return topic != null ? describe(topic, clusterId) : CompletableFuture.completedFuture(
+            new MetadataResponseTopic().setName(null).setTopicId(id).setErrorCode(Errors.UNKNOWN_TOPIC_ID.code()));
     }
 
     private CompletableFuture<MetadataResponseTopic> describe(final KafkaTopic topic, final Uuid clusterId)
     {
-        return leaders.brokersOf(topic.name() + "/", topic.partitions()).thenApply(ids -> new MetadataResponseTopic()
-            .setName(TopicNames.toKafka(topic.name()).orElseThrow()).setTopicId(topic.id(clusterId))
-            .setPartitions(IntStream.range(0, ids.size())
-            .mapToObj(index -> describe(index, topic.partitions().get(index), ids.get(index))).toList()));
+        return leaders.prepare(topic.partitions()).thenApply(prepared -> describeKnown(topic, clusterId));
+    }
+
+    private MetadataResponseTopic describeKnown(final KafkaTopic topic, final Uuid clusterId)
+    {
+        return new MetadataResponseTopic().setName(TopicNames.toKafka(topic.name()).orElseThrow())
+            .setTopicId(topic.id(clusterId)).setPartitions(IntStream.range(0, topic.partitions().size())
+            .mapToObj(index -> describe(index, topic.partitions().get(index))).toList());
     }
 
     /**
      * Describes a partition. Only replicas whose member runs a gateway are listed as in sync, because clients expect
      * every in-sync replica to be a broker.
      */
-    private MetadataResponsePartition describe(final int index, final LogInfo log, final int broker)
+    private MetadataResponsePartition describe(final int index, final LogInfo log)
     {
+        final int broker = leaders.knownBrokerOf(log);
         final Map<Boolean, List<Integer>> byGateway =
             log.replicas().stream().collect(Collectors.partitioningBy(brokers.all()::containsKey));
         return new MetadataResponsePartition().setPartitionIndex(index).setLeaderId(broker).setLeaderEpoch(-1)

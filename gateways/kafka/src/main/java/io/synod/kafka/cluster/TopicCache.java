@@ -17,38 +17,45 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.catalog.CatalogEntry;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.logs.agent.LocalCatalog;
 import io.synod.topics.Topics;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
 /**
- * Looks topics up in the catalog, and remembers them for Produce and Fetch. Nothing expires by time: a topic is looked
- * up again for each Metadata request, and after an error that suggests it has changed. Thread-safe.
+ * Looks topics up in the catalog, and remembers them for Produce and Fetch. Nothing expires by time: a topic is read
+ * from the member's copy of the catalog for each Metadata request, and is looked up again after an error that suggests
+ * it has changed. Thread-safe.
  */
 public final class TopicCache
 {
-    /**
-     * How long {@link #refresh} waits for the catalog. During a failover, clients need the partitions' new leaders more
-     * urgently than a current list of partitions.
-     */
-    private static final long FALLBACK_MS = 200;
     private static final long LOOKUP_SECONDS = 10;
 
     private record Entry(KafkaTopic topic, Map<Integer, Partition> open)
     {
     }
 
+    private record Listing(long revision, List<KafkaTopic> topics)
+    {
+    }
+
     private final NamedLogs logs;
+    private final LocalCatalog catalog;
+    private final CatalogSync sync;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
     /** The {@link Partition#acknowledgedEnd} of each open log. It outlasts a change of the log's topic. */
     private final Map<OrderedLog, AtomicLong> ends = Collections.synchronizedMap(new WeakHashMap<>());
+    private volatile Listing listing = new Listing(-1, List.of());
 
-    public TopicCache(final NamedLogs logs)
+    public TopicCache(final NamedLogs logs, final LocalCatalog catalog)
     {
         this.logs = logs;
+        this.catalog = catalog;
+        sync = new CatalogSync(catalog);
     }
 
     /**
@@ -65,20 +72,49 @@ public final class TopicCache
             .thenApply(this::remember).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Like {@link #lookUp}, but returns the cached topic if the catalog is slow. */
+    /** Waits until the member's copy of the catalog is current. If the catalog is slow, it waits only briefly. */
+    CompletableFuture<Void> sync()
+    {
+        return sync.recent();
+    }
+
+    /** Like {@link #lookUp}, but uses the member's copy of the catalog if that has the topic. */
     CompletableFuture<KafkaTopic> refresh(final String name)
     {
-        final Entry known = entries.get(name);
-        return known == null ? lookUp(name) :
-            lookUp(name).copy().completeOnTimeout(known.topic, FALLBACK_MS, TimeUnit.MILLISECONDS);
+        final TopicLogs names = new TopicLogs(name);
+        final TopicParts parts = new TopicParts(names, copied(names.prefix()));
+        return KafkaTopic.of(parts).isPresent() && sync.isUsable() ?
+            CompletableFuture.completedFuture(remember(parts)) : lookUpOnce(name);
     }
 
     /** Lists the topics whose logs all exist and whose names are valid in Kafka. */
     public CompletableFuture<List<KafkaTopic>> listAll()
     {
-        return logs.list("").thenApply(all -> TopicParts.allIn(all).stream()
-            .filter(parts -> TopicNames.toKafka(parts.names().topic()).isPresent())
-            .flatMap(parts -> KafkaTopic.of(parts).stream()).toList()).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
+        return sync().thenApply(synced -> listCopy());
+    }
+
+    /** Like {@link #listAll}, for a caller that has called {@link #sync}. */
+    List<KafkaTopic> listCopy()
+    {
+        final long revision = catalog.revision();
+        Listing known = listing;
+        if (known.revision != revision)
+        {
+            known = new Listing(revision, TopicParts.allIn(copied("")).stream()
+                .filter(parts -> TopicNames.toKafka(parts.names().topic()).isPresent())
+                .flatMap(parts -> KafkaTopic.of(parts).stream()).toList());
+            listing = known;
+        }
+        if (!sync.isUsable())
+        {
+            throw Errors.LEADER_NOT_AVAILABLE.exception("this member's catalog is being reopened");
+        }
+        return known.topics;
+    }
+
+    private List<LogInfo> copied(final String prefix)
+    {
+        return catalog.list(prefix).stream().map(CatalogEntry::info).toList();
     }
 
     private CompletableFuture<TopicParts> list(final String name)
@@ -182,7 +218,7 @@ public final class TopicCache
             final Entry known = entries.get(partition.topic());
             if (known != null && known.open.values().remove(partition))
             {
-                // Keep the cached entry during the lookup, because refresh() falls back on it.
+                // Keep the cached entry during the lookup, so that the topic's other partitions stay usable.
                 final Future<?> unused = lookUpOnce(partition.topic());
             }
         }

@@ -55,7 +55,7 @@ final class ActiveCoordinator
         {
             final Future<?> unused = announcements.update(group);
         });
-        repeat(Duration.ofMillis(200), members::expire);
+        repeat(MemberRequests.EXPIRY_INTERVAL, members::expire);
         repeat(Duration.ofSeconds(1), announcements::repair);
         // Check whether another gateway has taken over. Heartbeats write nothing, so they would not reveal that.
         repeatAsync(Duration.ofSeconds(1), term::confirm);

@@ -55,7 +55,8 @@ record Descriptions(GroupTable table, Term term)
         final DescribedGroup described = new DescribedGroup().setGroupId(id);
         try
         {
-            GroupAccess.check(request, id);
+            final GroupAccess access = GroupAccess.check(request, id);
+            table.find(id).ifPresent(access::checkMembers);
             final Group group = table.find(id).orElse(null);
             if (group == null && request.version() >= DESCRIBE_WITH_NOT_FOUND)
             {

@@ -71,7 +71,7 @@ record FindCoordinatorApi(Brokers brokers, Leaders leaders)
                 "the client needs a grant consume=TOPIC:" + GroupNames.toSynod(key));
         }
         return broker.map(found -> new Coordinator().setKey(key).setNodeId(found.id()).setHost(found.host())
-            .setPort(found.port())).orElseGet(() -> failure(key, Errors.COORDINATOR_NOT_AVAILABLE,
+            .setPort(found.port()).setErrorMessage(null)).orElseGet(() -> failure(key, Errors.COORDINATOR_NOT_AVAILABLE,
             "the log '" + GatewayStore.LOG_NAME + "' has no leader"));
     }
 

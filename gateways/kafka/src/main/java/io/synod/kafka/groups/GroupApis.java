@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.ListGroupsResponseData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
+import org.apache.kafka.common.message.OffsetFetchResponseData;
 import org.apache.kafka.common.message.SyncGroupRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
@@ -23,6 +24,7 @@ import io.synod.NamedLogs;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Disconnect;
 import io.synod.kafka.protocol.Request;
 
 /** Serves the requests for consumer groups and their offsets. */
@@ -60,8 +62,7 @@ public final class GroupApis implements AutoCloseable
             request -> coordinator.serve(active -> active.members.leave(request)));
         apis.add(ApiKeys.OFFSET_COMMIT, 2, 9, OffsetCommitRequestData.class,
             request -> coordinator.serve(active -> active.commits.commit(request)));
-        apis.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class,
-            request -> coordinator.serve(active -> active.fetches.fetch(request)));
+        apis.add(ApiKeys.OFFSET_FETCH, 1, 9, OffsetFetchRequestData.class, this::fetchOffsets);
         apis.add(ApiKeys.LIST_GROUPS, 0, 5, ListGroupsRequestData.class, this::list);
         apis.add(ApiKeys.DESCRIBE_GROUPS, 0, 6, DescribeGroupsRequestData.class,
             request -> coordinator.serve(active -> active.descriptions.describe(request)));
@@ -69,6 +70,24 @@ public final class GroupApis implements AutoCloseable
             request -> coordinator.serve(active -> active.deletions.deleteGroups(request)));
         apis.add(ApiKeys.OFFSET_DELETE, 0, 0, OffsetDeleteRequestData.class,
             request -> coordinator.serve(active -> active.deletions.deleteOffsets(request)));
+    }
+
+    /**
+     * Serves OffsetFetch with the errors that all clients retry. Older Java clients throw on {@code
+     * COORDINATOR_NOT_AVAILABLE}. librdkafka retries neither that nor {@code NOT_COORDINATOR}, and would never start
+     * its partitions, but it does retry on a new connection.
+     */
+    private CompletableFuture<OffsetFetchResponseData> fetchOffsets(final Request<OffsetFetchRequestData> request)
+    {
+        return coordinator.serve(active -> active.fetches.fetch(request)).exceptionally(ex ->
+        {
+            final Errors error = OffsetFetches.errorOf(ex);
+            if (error == Errors.NOT_COORDINATOR && !request.session().isJavaClient())
+            {
+                throw new Disconnect("it has asked for offsets, and this gateway is not the coordinator");
+            }
+            throw error.exception();
+        });
     }
 
     /**

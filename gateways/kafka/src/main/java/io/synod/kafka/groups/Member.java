@@ -59,6 +59,11 @@ final class Member
         return join == null && sync == null && nowNs - deadlineNs >= 0;
     }
 
+    long sessionLeftNs(final long nowNs)
+    {
+        return deadlineNs - nowNs;
+    }
+
     boolean hasJoined()
     {
         return join != null;

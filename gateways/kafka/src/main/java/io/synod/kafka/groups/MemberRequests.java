@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.HeartbeatRequestData;
@@ -23,6 +25,8 @@ import io.synod.topics.format.GroupKeys;
 /** Passes members' requests to their {@link Group}, and delays each response until the group's state is stored. */
 record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcements announcements)
 {
+    static final Duration EXPIRY_INTERVAL = Duration.ofMillis(200);
+
     private static final int JOIN_WITH_ISSUED_ID = 4;
     private static final int JOIN_WITH_SKIP_ASSIGNMENT = 9;
     private static final int LEAVE_IN_BATCHES = 3;
@@ -67,6 +71,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
             }
             final Group group =
                 data.memberId().isEmpty() ? table.findOrCreate(data.groupId()) : existing(data.groupId());
+            access.checkMembers(group);
             try
             {
                 return whenStored(group, join(request, group, profile));
@@ -136,7 +141,8 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     CompletableFuture<LeaveGroupResponseData> leave(final Request<LeaveGroupRequestData> request)
     {
         final LeaveGroupRequestData data = request.data();
-        check(request, data.groupId());
+        final GroupAccess access = check(request, data.groupId());
+        table.find(data.groupId()).ifPresent(access::checkMembers);
         final LeaveGroupResponseData response = new LeaveGroupResponseData();
         if (request.version() < LEAVE_IN_BATCHES)
         {
@@ -169,15 +175,35 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
         return table.onChanged(group).thenCompose(stored -> announcements.update(group));
     }
 
-    /** Removes the members whose session or rebalance timeout has expired. */
+    /**
+     * Removes the members whose session or rebalance timeout has expired. If a session ends before the next periodic
+     * call, its group is checked again at that time.
+     */
     void expire()
     {
         for (final Group group : table.all())
         {
-            if (group.roster.size() > 0 && group.expire(term.nowNs()))
-            {
-                final Future<?> unused = publish(group);
-            }
+            expire(group);
+            final long nowNs = term.nowNs();
+            group.roster.stream().mapToLong(member -> member.sessionLeftNs(nowNs))
+                .filter(leftNs -> leftNs > 0 && leftNs < EXPIRY_INTERVAL.toNanos()).forEach(leftNs ->
+                {
+                    final Future<?> unused = term.orEnd(CompletableFuture.runAsync(() -> expire(group),
+                        task -> schedule(task, leftNs)));
+                });
+        }
+    }
+
+    private void schedule(final Runnable task, final long delayNs)
+    {
+        final Future<?> unused = term.context.executor().schedule(task, delayNs, TimeUnit.NANOSECONDS);
+    }
+
+    private void expire(final Group group)
+    {
+        if (!term.isOver() && group.roster.size() > 0 && group.expire(term.nowNs()))
+        {
+            final Future<?> unused = publish(group);
         }
     }
 }

@@ -13,6 +13,7 @@ import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 import io.synod.LogPosition;
 import io.synod.kafka.protocol.Futures;
@@ -21,12 +22,13 @@ import io.synod.kafka.protocol.Request;
 import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.KafkaNote;
 
 /** Serves OffsetCommit. The offsets are stored where a native Synod consumer group of that name keeps its own. */
 record OffsetCommits(GroupTable table, TopicStores stores, Term term)
 {
     /** An upper bound for the encoded size of the store operations for one offset. */
-    private static final int OFFSET_BYTES = 512;
+    private static final int OFFSET_BYTES = 640;
 
     /** Offsets of one topic that fit into one {@link TopicStore#write}, and their parts of the response. */
     private static final class Chunk
@@ -134,16 +136,23 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
     }
 
     /**
-     * The operations that store an offset, or delete it if it is negative. The stored offset has no log id, because a
-     * Kafka client does not know which log it has read.
+     * The operations that store an offset, or delete it if it is negative. The exception is -2, with which KafkaJS
+     * resets a group to the beginning. The stored offset has no log id, because a Kafka client does not know which log
+     * it has read.
      */
     private static List<Op> stepsOf(final GroupKeys keys, final OffsetCommitRequestPartition offset)
     {
         final int partition = offset.partitionIndex();
-        final long sequence = offset.committedOffset() + 1;
-        return sequence <= 0 ? List.of(keys.deleteOffset(partition)) :
-            List.of(keys.putOffset(partition, GroupOffset.of(LogPosition.UNKNOWN_LOG, sequence)),
-            keys.putMetadata(partition, sequence, metadataOf(offset)));
+        final boolean isUnresolved = offset.committedOffset() == ListOffsetsRequest.EARLIEST_TIMESTAMP;
+        if (offset.committedOffset() < 0 && !isUnresolved)
+        {
+            return List.of(keys.deleteOffset(partition));
+        }
+        final long sequence = isUnresolved ? GroupKeys.BEGINNING : offset.committedOffset() + 1;
+        final KafkaNote note = new KafkaNote(0, -1, isUnresolved);
+        final Op put = keys.putOffset(partition, GroupOffset.of(LogPosition.UNKNOWN_LOG, sequence));
+        final Op text = keys.putMetadata(partition, sequence, metadataOf(offset));
+        return note.equals(KafkaNote.NONE) ? List.of(put, text) : List.of(put, text, keys.putNote(partition, note));
     }
 
     /**

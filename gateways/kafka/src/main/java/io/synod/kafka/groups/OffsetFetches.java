@@ -22,6 +22,7 @@ import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchRespon
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseTopics;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 import io.synod.LogInfo;
 import io.synod.LogPosition;
@@ -65,8 +66,15 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
         data.groups().forEach(each -> groups.putIfAbsent(each.groupId(), each));
         return Futures.all(groups.values().stream().map(each ->
             Futures.attempt(() -> fetch(request, each.groupId(), each.topics())).handle((topics, ex) ->
-            new OffsetFetchResponseGroup().setGroupId(each.groupId()).setErrorCode(KafkaErrors.of(ex).code())
+            new OffsetFetchResponseGroup().setGroupId(each.groupId()).setErrorCode(errorOf(ex).code())
             .setTopics(ex == null ? topics : List.of()))).toList()).thenApply(new OffsetFetchResponseData()::setGroups);
+    }
+
+    /** Replaces the error for an unavailable store with one that all clients retry. */
+    static Errors errorOf(final Throwable failure)
+    {
+        final Errors error = KafkaErrors.of(failure);
+        return error == Errors.COORDINATOR_NOT_AVAILABLE ? Errors.COORDINATOR_LOAD_IN_PROGRESS : error;
     }
 
     private static OffsetFetchResponseData unbatched(final List<OffsetFetchResponseTopics> topics)
@@ -144,12 +152,13 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
         return listed.thenCompose(logs ->
         {
             final Map<String, Integer> ids = logs.stream().collect(Collectors.toMap(LogInfo::name, LogInfo::id));
-            final Predicate<StoredGroups.Entry> isAtStart = entry ->
+            final Predicate<StoredGroups.Entry> isAtStart = entry -> !stored.kafkaNote(entry).isUnresolved() &&
                 isAtStart(entry.offset(), ids.getOrDefault(names.partition(entry.partition()), entry.offset().logId()));
             final CompletableFuture<Map<String, Long>> starts = entries.stream().anyMatch(isAtStart) ?
                 term.call(() -> term.context.firstSequences(names.prefix())) :
                 CompletableFuture.completedFuture(Map.of());
             return starts.thenApply(first -> entries.stream().map(entry -> offset(entry.partition(),
+                stored.kafkaNote(entry).isUnresolved() ? ListOffsetsRequest.EARLIEST_TIMESTAMP :
                 (isAtStart.test(entry) ? startOf(names.partition(entry.partition()), first) :
                 entry.offset().sequence()) - 1, stored.metadata(entry))).toList());
         }).exceptionallyCompose(ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));

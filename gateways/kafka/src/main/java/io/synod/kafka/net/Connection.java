@@ -31,6 +31,8 @@ import io.synod.kafka.protocol.Traffic;
 final class Connection extends ChannelInboundHandlerAdapter
 {
     private static final int MAX_IN_FLIGHT = 16;
+    /** A throttled connection checks this often whether the limits have changed. */
+    private static final long MAX_THROTTLE_NS = TimeUnit.SECONDS.toNanos(1);
     /** Idle connections are closed after this long, as in Kafka. Kafka's clients close them a little earlier. */
     private static final long IDLE_NS = TimeUnit.MINUTES.toNanos(10);
 
@@ -50,6 +52,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     private long writeNs;
     private int unsent;
     private boolean awaitsClient;
+    private boolean awaitsThrottle;
     private boolean isAdvancing;
     private boolean hasFailed;
 
@@ -184,7 +187,8 @@ final class Connection extends ChannelInboundHandlerAdapter
 
     private boolean startNext()
     {
-        final ByteBuffer frame = hasFailed ? null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
+        final ByteBuffer frame =
+            hasFailed || isThrottled() ? null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
         if (frame == null || (channel.isActive() && !channel.isWritable()))
         {
             return false;
@@ -204,6 +208,22 @@ final class Connection extends ChannelInboundHandlerAdapter
             final Future<?> unused = done.whenCompleteAsync((response, ex) -> advance(), channel.eventLoop());
         }
         return true;
+    }
+
+    /** Delays a Produce request before it takes memory, so that a throttled client does not delay others. */
+    private boolean isThrottled()
+    {
+        final long delayNs = frames.isBeforeProduce() ? session.produceDelayNs() : 0;
+        if (delayNs > 0 && !awaitsThrottle)
+        {
+            awaitsThrottle = true;
+            final Future<?> unused = channel.eventLoop().schedule(() ->
+            {
+                awaitsThrottle = false;
+                advance();
+            }, Math.min(delayNs, MAX_THROTTLE_NS), TimeUnit.NANOSECONDS);
+        }
+        return delayNs > 0;
     }
 
     private void awaitInput()

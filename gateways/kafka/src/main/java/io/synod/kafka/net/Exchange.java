@@ -23,11 +23,13 @@ import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 
 import io.synod.kafka.protocol.Apis;
+import io.synod.kafka.protocol.Disconnect;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.protocol.Traffic;
+import io.synod.support.Causes;
 
 /** One request of a connection, from parsing to its serialized response. */
 final class Exchange
@@ -122,6 +124,10 @@ final class Exchange
 
     private static ApiMessage errorResponse(final AbstractRequest request, final Throwable failure)
     {
+        if (Causes.unwrapAll(failure) instanceof Disconnect)
+        {
+            throw new CompletionException(failure);
+        }
         if (request instanceof MetadataRequest metadata && metadata.isAllTopics())
         {
             // The client would mistake an error response for "no topics". Close the connection, so that it retries.

@@ -77,8 +77,7 @@ final class FrameReader
             return false;
         }
         final int length = input.getInt(input.readerIndex());
-        final boolean isProduce = input.getShort(input.readerIndex() + Integer.BYTES) == ApiKeys.PRODUCE.id;
-        final int limit = !isAdmitted ? SMALL_LENGTH : isProduce ? MAX_PRODUCE_LENGTH : MAX_OTHER_LENGTH;
+        final int limit = !isAdmitted ? SMALL_LENGTH : isBeforeProduce() ? MAX_PRODUCE_LENGTH : MAX_OTHER_LENGTH;
         if (length < MIN_LENGTH || length > limit)
         {
             throw new InvalidRequestException("a request has " + length + " bytes, and the limit is " + limit +
@@ -114,6 +113,13 @@ final class FrameReader
         final int length = Math.min(frame.remaining(), bytes.readableBytes());
         bytes.readBytes(frame.array(), frame.position(), length);
         frame.position(frame.position() + length);
+    }
+
+    /** Whether the next request is a Produce request, and has no memory yet. */
+    boolean isBeforeProduce()
+    {
+        return frame == null && input.readableBytes() >= Integer.BYTES + Short.BYTES &&
+            input.getShort(input.readerIndex() + Integer.BYTES) == ApiKeys.PRODUCE.id;
     }
 
     /** Removes the request that {@link #peek} returned. The caller releases its memory. */

@@ -20,6 +20,8 @@ public final class Session
     private volatile Access access = Access.NONE;
     private volatile boolean sendsBareTokens;
     private volatile String software = "";
+    private volatile String clientName = "";
+    private volatile Throttle throttle = Throttle.NONE;
 
     /** {@code closer} closes the connection, and logs the reason that it is given. */
     public Session(final InetSocketAddress remote, final Executor executor, final Consumer<String> closer)
@@ -50,6 +52,29 @@ public final class Session
     public boolean isJavaClient()
     {
         return software.equals("apache-kafka-java");
+    }
+
+    /** Sets the name in the client's credentials, to which rate limits apply. */
+    public void clientName(final String name)
+    {
+        clientName = name;
+    }
+
+    public void throttle(final Throttle shared)
+    {
+        throttle = shared;
+    }
+
+    /** Counts a batch toward the client's rate limits. */
+    public void onProduced(final int records, final long bytes)
+    {
+        throttle.charge(clientName, records, bytes);
+    }
+
+    /** Returns how long the rate limits delay the next Produce request; 0 if they do not. */
+    public long produceDelayNs()
+    {
+        return Math.max(0, throttle.delayNs(clientName));
     }
 
     public Access access()

@@ -100,7 +100,7 @@ final class BatchWriter
             if (ex != null && KafkaErrors.reasonOf(ex) == Reason.SESSION_LIMIT && !isStale(Long.MAX_VALUE))
             {
                 // The sessions of ended writers close in the background.
-                CompletableFuture.delayedExecutor(SESSION_RETRY_MS, TimeUnit.MILLISECONDS)
+                CompletableFuture.delayedExecutor(SESSION_RETRY_MS, TimeUnit.MILLISECONDS, Runnable::run)
                     .execute(() -> open(opener, isIdempotent, isServedHere));
             }
             else if (ex != null)

@@ -3,6 +3,7 @@ package io.synod.kafka.records;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -25,11 +26,11 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 
-/** Serves ListOffsets on any gateway: a partition's start, its end, or the first record at or after a given time. */
+/** Serves ListOffsets on any gateway: a partition's start or end, or a record that is chosen by its timestamp. */
 public final class ListOffsetsApi implements AutoCloseable
 {
-    /** Later versions add searches for the highest timestamp, and for tiered storage. */
-    private static final int MAX_VERSION = 6;
+    private static final int MAX_VERSION = 10;
+    private static final int LAST_WITH_TWO_SPECIALS = 6;
     private static final long LEADER_SECONDS = 5;
 
     private final NamedLogs logs;
@@ -64,16 +65,27 @@ public final class ListOffsetsApi implements AutoCloseable
             new ListOffsetsPartitionResponse().setPartitionIndex(asked.partitionIndex());
         return Futures.attempt(() ->
         {
+            checkVersion(asked.timestamp(), request.version());
             final String name = TopicNames.toSynod(kafkaName);
             if (!request.session().access().mayDescribe(name))
             {
                 throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
             }
             return topics.partition(name, asked.partitionIndex());
-        }).thenCompose(partition -> find(partition, asked.timestamp()).whenComplete((found, ex) ->
+        }).thenCompose(partition -> find(request, partition, asked.timestamp()).whenComplete((found, ex) ->
             topics.onFailure(partition, ex))).handle((found, ex) -> ex == null ?
             response.setOffset(found.offset()).setTimestamp(found.timestampMs()) :
             response.setErrorCode(errorOf(ex).code()));
+    }
+
+    /** The versions 7, 8 and 9 each add one special timestamp: -3, -4 and -5. */
+    private static void checkVersion(final long timestampMs, final short version)
+    {
+        if (timestampMs < Math.max(ListOffsetsRequest.LATEST_TIERED_TIMESTAMP,
+            ListOffsetsRequest.EARLIEST_TIMESTAMP - Math.max(0, version - LAST_WITH_TWO_SPECIALS)))
+        {
+            throw Errors.UNSUPPORTED_VERSION.exception();
+        }
     }
 
     /** Maps a timeout to {@code LEADER_NOT_AVAILABLE}, after which clients retry. */
@@ -84,16 +96,31 @@ public final class ListOffsetsApi implements AutoCloseable
     }
 
     /** Finds the offset for a timestamp. Always asks for the partition's end first, to detect a dropped partition. */
-    private CompletableFuture<TimeSearch.Found> find(final Partition partition, final long timestampMs)
+    private CompletableFuture<TimeSearch.Found> find(
+        final Request<?> request, final Partition partition, final long timestampMs)
     {
-        if (timestampMs < ListOffsetsRequest.EARLIEST_TIMESTAMP)
-        {
-            return CompletableFuture.failedFuture(Errors.UNSUPPORTED_VERSION.exception());
-        }
         return Futures.attempt(partition.log()::endSequence).orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .thenCompose(end -> timestampMs >= 0 ? search.find(partition.log(), timestampMs, end) :
-            (timestampMs == ListOffsetsRequest.LATEST_TIMESTAMP ? CompletableFuture.completedFuture(end) :
-            firstSequenceOf(partition.info())).thenApply(sequence -> new TimeSearch.Found(sequence - 1, -1)));
+            .thenCompose(end -> find(partition, timestampMs, end, request.session().closed()::isDone));
+    }
+
+    private CompletableFuture<TimeSearch.Found> find(
+        final Partition partition, final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
+    {
+        if (timestampMs >= 0)
+        {
+            return search.find(partition.log(), timestampMs, endSequence, isAbandoned);
+        }
+        if (timestampMs == ListOffsetsRequest.LATEST_TIMESTAMP)
+        {
+            return CompletableFuture.completedFuture(new TimeSearch.Found(endSequence - 1, -1));
+        }
+        if (timestampMs == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP)
+        {
+            return CompletableFuture.completedFuture(TimeSearch.NOTHING);
+        }
+        return firstSequenceOf(partition.info()).thenCompose(first -> timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
+            search.findHighest(partition.log(), first, endSequence, isAbandoned) :
+            CompletableFuture.completedFuture(new TimeSearch.Found(first - 1, -1)));
     }
 
     private CompletableFuture<Long> firstSequenceOf(final LogInfo log)

@@ -25,6 +25,7 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponseC
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.OrderedLog;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
@@ -209,6 +210,7 @@ public final class ProduceApi implements AutoCloseable
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();
         memory.take(heapBytes);
+        request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
         return Futures.attempt(() -> writers.write(new Submission(partition, batch, start, isAbandoned)))
             .whenComplete((offset, ex) ->
             {
@@ -229,7 +231,8 @@ public final class ProduceApi implements AutoCloseable
             byTopic.computeIfAbsent(part.topic, name -> new TopicProduceResponse().setName(name))
                 .partitionResponses().add(responseOf(request, part));
         }
-        return new ProduceResponseData().setResponses(new TopicProduceResponseCollection(byTopic.values().iterator()));
+        return new ProduceResponseData().setResponses(new TopicProduceResponseCollection(byTopic.values().iterator()))
+            .setThrottleTimeMs((int)Math.min(Integer.MAX_VALUE, request.session().produceDelayNs() / 1_000_000));
     }
 
     private PartitionProduceResponse responseOf(final Request<?> request, final Part part)

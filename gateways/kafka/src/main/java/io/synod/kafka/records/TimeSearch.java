@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.DirectBuffer;
@@ -49,6 +50,7 @@ final class TimeSearch implements AutoCloseable
 
     /** The progress of the last search in each log, from which a later search can resume. */
     private final Map<OrderedLog, Bound> bounds = new ConcurrentHashMap<>();
+    private final HighestTimestamps highest = new HighestTimestamps();
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.MINUTES,
         new LinkedBlockingQueue<>(MAX_QUEUED), new DefaultThreadFactory("synod-kafka-search", true));
 
@@ -57,11 +59,25 @@ final class TimeSearch implements AutoCloseable
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Searches the records before {@code endSequence}. */
-    CompletableFuture<Found> find(final OrderedLog log, final long timestampMs, final long endSequence)
+    /**
+     * Searches the records before {@code endSequence}.
+     *
+     * @param isAbandoned whether the client has gone, which ends the search.
+     */
+    CompletableFuture<Found> find(
+        final OrderedLog log, final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
     {
-        final Scan scan = new Scan(timestampMs, endSequence);
+        final Scan scan = new Scan(timestampMs, endSequence, isAbandoned);
         return CompletableFuture.supplyAsync(() -> search(log, scan), threads);
+    }
+
+    /** Finds the first record with the highest timestamp, from {@code firstSequence} to before {@code endSequence}. */
+    CompletableFuture<Found> findHighest(
+        final OrderedLog log, final long firstSequence, final long endSequence, final BooleanSupplier isAbandoned)
+    {
+        final long startNs = System.nanoTime();
+        return CompletableFuture.supplyAsync(() -> highest.find(log, firstSequence, endSequence,
+            () -> System.nanoTime() - startNs > TIMEOUT_NS || isAbandoned.getAsBoolean()), threads);
     }
 
     private Found search(final OrderedLog log, final Scan scan)
@@ -131,17 +147,19 @@ final class TimeSearch implements AutoCloseable
         final long startNs = System.nanoTime();
         final long timestampMs;
         final long endSequence;
+        final BooleanSupplier isAbandoned;
         Found found = NOTHING;
 
-        Scan(final long timestampMs, final long endSequence)
+        Scan(final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
         {
+            this.isAbandoned = isAbandoned;
             this.timestampMs = timestampMs;
             this.endSequence = endSequence;
         }
 
         void checkTime()
         {
-            if (System.nanoTime() - startNs > TIMEOUT_NS)
+            if (System.nanoTime() - startNs > TIMEOUT_NS || isAbandoned.getAsBoolean())
             {
                 throw Errors.REQUEST_TIMED_OUT.exception();
             }

@@ -13,7 +13,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-
 import javax.security.sasl.SaslException;
 
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
@@ -197,6 +196,7 @@ public final class Authenticator implements AutoCloseable
             client.login = login;
             client.checked = null;
             session.sendsBareTokens(false);
+            session.clientName(login.party().name());
             session.access(new GrantedAccess(login.party().grants()));
         }
     }

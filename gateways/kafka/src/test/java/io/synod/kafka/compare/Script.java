@@ -240,7 +240,7 @@ final class Script
         else
         {
             final ListOffsetsPartition asked = new ListOffsetsPartition().setPartitionIndex(partition)
-                .setTimestamp(pick(List.of(-1L, -2L, random.nextLong(1200), random.nextLong(1200))));
+                .setTimestamp(pick(List.of(-1L, -2L, -3L, -4L, -5L, random.nextLong(1200), random.nextLong(1200))));
             call(new ListOffsetsRequestData().setReplicaId(-1).setTopics(
                 List.of(new ListOffsetsTopic().setName(topic).setPartitions(List.of(asked)))),
                 ListOffsetsResponseData.class, 0);

@@ -53,8 +53,8 @@ class PartitionFetchTest
             final Partition partition = new Partition(
                 "t", node.logs().find("t/1").get().orElseThrow(), topic.partitionLog(0), new AtomicLong());
             final Leaders leaders = new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1)));
-            final Fetch.Context context = new Fetch.Context(
-                leaders, new TopicCache(node.logs()), cursors, new MemoryBudget(), () -> {}, text -> {});
+            final Fetch.Context context = new Fetch.Context(leaders,
+                new TopicCache(node.logs(), node.localCatalog()), cursors, new MemoryBudget(), () -> {}, text -> {});
             KafkaCluster.await("a leader", () -> leaders.isServedHere(partition.info()));
 
             final PartitionFetch first = begin(context, partition, 0);

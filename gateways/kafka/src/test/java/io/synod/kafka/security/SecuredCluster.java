@@ -28,9 +28,16 @@ record SecuredCluster(KafkaCluster kafka, Path keyFile)
 {
     static SecuredCluster start(final Path directory, final UnaryOperator<KafkaGatewayConfig> options) throws Exception
     {
+        return start(directory, LocalCluster.builder(1), options);
+    }
+
+    static SecuredCluster start(
+        final Path directory, final LocalCluster.Builder members, final UnaryOperator<KafkaGatewayConfig> options)
+        throws Exception
+    {
         final Path file = directory.resolve("cluster.keys");
         KeyFile.write(file, Keys.create());
-        final LocalCluster member = LocalCluster.builder(1).namedLogs().option("keys", file.toString()).start();
+        final LocalCluster member = members.namedLogs().option("keys", file.toString()).start();
         return new SecuredCluster(new KafkaCluster(member, options), file);
     }
 
@@ -61,7 +68,12 @@ record SecuredCluster(KafkaCluster kafka, Path keyFile)
     /** Returns an authenticated connection. */
     RawKafka connect(final SaslLogin login) throws IOException
     {
-        final RawKafka client = kafka.raw(0);
+        return connect(login, 0);
+    }
+
+    RawKafka connect(final SaslLogin login, final int gateway) throws IOException
+    {
+        final RawKafka client = kafka.raw(gateway);
         assertEquals(0, handshake(client, "PLAIN", 1).errorCode());
         assertEquals(0, authenticate(client, plainToken(login.user(), login.password()), 2).errorCode());
         return client;

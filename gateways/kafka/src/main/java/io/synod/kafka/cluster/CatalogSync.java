@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.cluster;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import io.synod.logs.agent.LocalCatalog;
+
+/**
+ * Waits until the member's copy of the catalog is current. Concurrent callers share one small query to the catalog's
+ * leader, so the cost depends neither on the number of clients nor on the number of topics. Thread-safe.
+ */
+final class CatalogSync
+{
+    /**
+     * How long {@link #recent} waits for the catalog. During a failover, clients need the partitions' new leaders more
+     * urgently than a current list of partitions.
+     */
+    private static final long FALLBACK_MS = 200;
+    private static final long TIMEOUT_SECONDS = 10;
+    private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final LocalCatalog catalog;
+    private final SharedRuns runs = new SharedRuns(this::catchUp);
+    /** The revision that the copy had reached when it was last known to be current. */
+    private volatile long reached = Long.MAX_VALUE;
+
+    CatalogSync(final LocalCatalog catalog)
+    {
+        this.catalog = catalog;
+    }
+
+    /** Whether the copy has been current at some time. Before that, it may be replaying old states. */
+    boolean isUsable()
+    {
+        return catalog.revision() >= reached;
+    }
+
+    /** Completes when the copy has all changes from before this call, or after a short time if it is usable. */
+    CompletableFuture<Void> recent()
+    {
+        final CompletableFuture<Void> current = runs.next();
+        return isUsable() ?
+            current.exceptionally(ex -> null).completeOnTimeout(null, FALLBACK_MS, TimeUnit.MILLISECONDS) :
+            current.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private CompletableFuture<Void> catchUp()
+    {
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
+        return catalog.latestRevision().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).thenCompose(revision ->
+        {
+            final CompletableFuture<Void> done = new CompletableFuture<>();
+            poll(revision, deadlineNs, done);
+            return done;
+        });
+    }
+
+    private void poll(final long revision, final long deadlineNs, final CompletableFuture<Void> done)
+    {
+        if (catalog.revision() >= revision)
+        {
+            reached = revision;
+            done.complete(null);
+        }
+        else if (System.nanoTime() - deadlineNs > 0)
+        {
+            done.completeExceptionally(new TimeoutException("this member's catalog is behind: run 'synod doctor'"));
+        }
+        else
+        {
+            SOON.execute(() -> poll(revision, deadlineNs, done));
+        }
+    }
+}
