@@ -4,10 +4,10 @@ package io.synod.xa;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
-
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import javax.transaction.xa.Xid;
 
 /**
  * The connection through which recovery accesses a database. It does not come from the pool, because blocked
@@ -44,7 +44,7 @@ final class DatabaseSource implements Recovery.Source
             hasWarned = true;
             DecisionLog.LOG.log(Level.WARNING, "synod-xa is tested only with PostgreSQL and MariaDB, not with " +
                 open.connection.getMetaData().getDatabaseProductName() + ": check the requirements under " +
-                "'Supported databases' in its README");
+                "'Supported databases' in docs/programming/xa.md");
         }
         return open.resource;
     }
@@ -56,6 +56,37 @@ final class DatabaseSource implements Recovery.Source
         final Listing listing = Listing.scan(resource, open.database());
         open.dialect.addHidden(open.connection, listing);
         return listing;
+    }
+
+    /** PostgreSQL lets only a branch's owner finish it. A member of the owner's role must switch to that role first. */
+    @Override
+    public void finish(final XAResource resource, final Xid xid, final boolean isCommit) throws XAException
+    {
+        if (open.dialect != Dialect.POSTGRES)
+        {
+            Recovery.Source.super.finish(resource, xid, isCommit);
+            return;
+        }
+        try
+        {
+            final PostgresRole own = PostgresRole.switchToOwner(open.connection, xid);
+            try
+            {
+                Recovery.Source.super.finish(resource, xid, isCommit);
+            }
+            finally
+            {
+                own.restore();
+            }
+        }
+        catch (final SQLException ex)
+        {
+            // The connection may still have the other role. The next scan fails, and recovery connects again.
+            open.discard();
+            final XAException failure = new XAException(XAException.XAER_RMFAIL);
+            failure.initCause(ex);
+            throw failure;
+        }
     }
 
     /**

@@ -58,6 +58,19 @@ final class Recovery implements Worker.Task
             return Listing.scan(resource, "");
         }
 
+        /** Commits or rolls back a prepared branch in the resource that was opened last. */
+        default void finish(final XAResource resource, final Xid xid, final boolean isCommit) throws XAException
+        {
+            if (isCommit)
+            {
+                resource.commit(xid, false);
+            }
+            else
+            {
+                resource.rollback(xid);
+            }
+        }
+
         /** How long to wait before finishing a branch whose connection may be in the middle of closing. */
         default long settleMs()
         {
@@ -204,19 +217,11 @@ final class Recovery implements Worker.Task
         }
         try
         {
-            if (record.verdict() == Verdict.COMMIT)
-            {
-                resource.commit(xid, false);
-                coordinator.recoveredCommits.increment();
-            }
-            else
-            {
-                resource.rollback(xid);
-                coordinator.recoveredRollbacks.increment();
-            }
+            final boolean isCommit = record.verdict() == Verdict.COMMIT;
+            source.finish(resource, xid, isCommit);
+            (isCommit ? coordinator.recoveredCommits : coordinator.recoveredRollbacks).increment();
             DecisionLog.LOG.log(Level.INFO, "recovery has " +
-                (record.verdict() == Verdict.COMMIT ? "committed" : "rolled back") + " branch " + record.id() + " in " +
-                name);
+                (isCommit ? "committed" : "rolled back") + " branch " + record.id() + " in " + name);
             return record;
         }
         catch (final XAException ex)

@@ -344,7 +344,7 @@ public final class SynodXa implements AutoCloseable
          * Adds a database. It need not be reachable yet.
          *
          * @param name   must denote the same database in every process of the application, for as long as branches may
-         *               be in doubt. PostgreSQL and MariaDB are supported; the README says what happens with others.
+         *               be in doubt. PostgreSQL and MariaDB are supported; the manual says what happens with others.
          * @param source the driver's own data source, not a pool. Its user must be able to list and finish the prepared
          *               transactions of the other processes.
          * @return this builder.

@@ -341,6 +341,21 @@ class RecoveryRoundsTest
     }
 
     @Test
+    void finishesABranchOfAPostgresRoleThatWasGrantedToItsUser() throws Exception
+    {
+        bank.postgres.execute("CREATE ROLE heir LOGIN; GRANT test TO heir");
+        dieBetweenCommits();
+        final Coordinator survivor = process(store);
+
+        assertTrue(recovery(survivor, Bank.POSTGRES, bank.postgres.url().replace("user=test", "user=heir")).run());
+
+        assertEquals(1, survivor.recoveredCommits.sum());
+        assertTrue(recover(survivor));
+        assertEquals(1, bank.transfers(account));
+        synod("xa", "list").check(0);
+    }
+
+    @Test
     void reportsABranchInAnotherDatabaseOfTheSameServer() throws Exception
     {
         assertKeepsDecision(bank.postgres.url().replace("/postgres?", "/template1?"), "denotes another database");
