@@ -249,10 +249,13 @@ final class Follower extends ReplicaPart
         catchUp.abandon(log.decidedThrough(), step.nowNs());
     }
 
-    /** Whether this member lacks decided slots that the leader's stream will not deliver, and that a peer can send. */
+    /**
+     * Whether this member lacks decided slots that a peer can send, and that the leader's stream will not deliver or a
+     * full journal cannot store.
+     */
     boolean hasFillableHole()
     {
-        return log.hasHole() && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
+        return (log.hasHole() || space.isFull()) && links.ahead(log.decidedThrough(), step.nowNs()) != MemberSet.EMPTY;
     }
 
     /** Fetches missing decided slots, unless the journal is full: the same slots would then be fetched forever. */

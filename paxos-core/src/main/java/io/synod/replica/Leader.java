@@ -36,6 +36,7 @@ final class Leader extends ReplicaPart
     private final HandOver handOver;
     private final Successor successor;
     final Preference preference;
+    final Abstention abstention;
     boolean isDemotionFinal;
     /** If the cluster was restored from a backup, the first slot after that backup. */
     private final long restoredSlot;
@@ -57,6 +58,7 @@ final class Leader extends ReplicaPart
         positions = new PositionRules(log.positions, pipeline, this::proposePosition);
         successor = new Successor(this);
         preference = new Preference(this);
+        abstention = new Abstention(this);
     }
 
     /** Starts leading at the winning campaign's ballot. Each peer's stream starts at the campaign's first slot. */
@@ -246,10 +248,17 @@ final class Leader extends ReplicaPart
     /** Proposes a new membership. Later proposals wait until it is decided, because its quorums apply to them. */
     long changeMembership(final DirectBuffer description)
     {
+        abstention.onChangeRequested();
         final long refusal = pipeline.hasDecidedOwn() ? refusal(0) : Proposal.WINDOW_FULL;
         final long judgement = refusal != 0 ? refusal : rules.judge(description, pipeline, isDemotionFinal);
         return judgement != 0 ? judgement : propose(proposer.makeMembership(
             pipeline.nextSlot(), description, 0, description.capacity(), step.timeNs()));
+    }
+
+    /** Whether this leader must step down, because its undecided entries block a membership change on full disks. */
+    boolean checkBlocksChange()
+    {
+        return abstention.checkDue(pipeline, isMembershipUndecided());
     }
 
     private boolean isMembershipUndecided()
@@ -272,7 +281,7 @@ final class Leader extends ReplicaPart
     {
         final byte kind = isFirstAfterBackup() ? EntryKind.RESTORED : EntryKind.NO_OP;
         isFirstDue = backPressure(0) != 0 ||
-            propose(proposer.makeEmpty(pipeline.nextSlot(), kind, step.timeNs())) < 0;
+            propose(proposer.makeFirst(pipeline.nextSlot(), kind, step.timeNs())) < 0;
     }
 
     private boolean isFirstAfterBackup()

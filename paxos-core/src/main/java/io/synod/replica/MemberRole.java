@@ -178,7 +178,7 @@ final class MemberRole extends ReplicaPart
 
     private int workFollower(final boolean mayCampaign)
     {
-        if (diskWatch.isStalled(step.nowNs()))
+        if (diskWatch.isStalled(step.nowNs()) || leader.abstention.isActive())
         {
             return 0;
         }
@@ -214,7 +214,8 @@ final class MemberRole extends ReplicaPart
     private int workLeader()
     {
         final boolean isDiskStalled = diskWatch.isStalled(step.nowNs());
-        if (isDiskStalled || elector.adviseLeader(step.nowNs()) == Elector.Advice.STEP_DOWN)
+        if (isDiskStalled || elector.adviseLeader(step.nowNs()) == Elector.Advice.STEP_DOWN ||
+            leader.checkBlocksChange())
         {
             stepDown(isDiskStalled ? RoleCause.DISK_STALLED : RoleCause.NO_QUORUM);
             return 1;

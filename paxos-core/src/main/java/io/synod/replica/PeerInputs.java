@@ -48,7 +48,7 @@ final class PeerInputs extends ReplicaPart implements Inbox
     public void onPrepare(final int from, final long ballot, final long fromSlot)
     {
         leader.beginInput();
-        if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot))
+        if (!ignoresProposer(from, ballot) && !follower.nacks(from, ballot) && !leader.abstention.isActive())
         {
             memberRole.onHigherBallot(ballot);
             follower.onPrepare(ballot, fromSlot);

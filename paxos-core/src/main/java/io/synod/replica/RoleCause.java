@@ -22,7 +22,7 @@ public enum RoleCause
     /** It stepped down because its disk stalled. */
     DISK_STALLED,
 
-    /** It stepped down because it reaches too few voters, or is no longer a voter. */
+    /** It stepped down because too few voters are reachable or have space, or because it is no longer a voter. */
     NO_QUORUM,
 
     /** It stepped down because another member campaigns or leads at a higher ballot. */

@@ -23,6 +23,8 @@ import io.synod.protocol.ConfigException;
  *   crash a [keep 1]                          all that was not forced is lost, but for so many records
  *   start a
  *   fill a | free a                           no room for a batch any more, only for promises and the like | room again
+ *   cram a                                    no space for any command, only for membership changes and promises
+ *   promote a                                 a proposes to make the learners voters
  *   state [a b] | queue                       what they hold | what is on its way
  * </pre>
  * What has been decided is left of the bar in {@code state}. A line with {@code !!} is what a checker found.
@@ -206,6 +208,8 @@ public final class Scenario
             case "crash" -> cluster.crash(memberId, numberIn(words, 0));
             case "start" -> cluster.start(memberId);
             case "fill" -> cluster.fill(memberId);
+            case "cram" -> cluster.fillToReserve(memberId);
+            case "promote" -> cluster.promote(memberId);
             case "free" -> cluster.free(memberId);
             case "campaign" -> cluster.campaign(memberId);
             case "open" -> cluster.open(memberId, words.get(1));

@@ -21,6 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class ScenarioMutantTest
 {
+    private static final String GIVE_WAY = "commands-that-no-quorum-can-store-give-way-to-a-change";
+
     /**
      * A story that notices a mistake in the core. The broken rule is given by its name in the specification or its
      * number in the history of docs/internals/known-bugs.md.
@@ -110,6 +112,12 @@ final class ScenarioMutantTest
             Broken.of("full member campaigns like others", "a-full-member-leaves-elections-to-others",
                 "b: leads 3.b",
                 Patch.of("role/Elector.java", "return space.isFull() && ", "return space == null && ")),
+            Broken.of("blocked leader stays", GIVE_WAY, "a: leads 1.a, promised 1.a, chain 1.a[1..4], decided 2",
+                Patch.of("replica/Leader.java", "return abstention.checkDue(", "return false && abstention.checkDue(")),
+            Broken.of("abstaining member promises", GIVE_WAY, "4:kind5@1.a",
+                Patch.of("replica/PeerInputs.java", " && !leader.abstention.isActive())", ")")),
+            Broken.of("first entry needs space", GIVE_WAY, "change: refused with",
+                Patch.of("replica/Leader.java", "proposer.makeFirst(", "proposer.makeEmpty(")),
             Broken.of("full members never lead", "members-without-room-lead-if-nobody-else-can",
                 "b: follower, promised 1.a",
                 Patch.of("role/Elector.java", "if (!isQuorumConnectedCandidate(nowNs))",

@@ -12,8 +12,10 @@ import java.util.function.ToLongFunction;
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.memory.Memberships;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
@@ -124,6 +126,11 @@ final class ScriptedCluster
     void fill(final int memberId)
     {
         members.get(memberId).room(LIMITS.maxBatchLength() / 2);
+    }
+
+    void fillToReserve(final int memberId)
+    {
+        members.get(memberId).fillToReserve();
     }
 
     void free(final int memberId)
@@ -258,6 +265,13 @@ final class ScriptedCluster
     void transfer(final int memberId, final int to)
     {
         answer("hand-over", "after slot", input(memberId, replica -> replica.transferLeadership(to)));
+    }
+
+    /** Asks to make all members voters. */
+    void promote(final int memberId)
+    {
+        answer("change", "slot", input(memberId, replica -> replica.changeMembership(
+            Memberships.describe(2, MemberSet.ofFirst(memberCount()), MemberSet.EMPTY))));
     }
 
     private void answer(final String what, final String meaning, final long answer)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 
+import io.synod.memory.Memberships;
 import io.synod.memory.MemoryJournal;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.ConfigException;
@@ -16,6 +17,7 @@ import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
+import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 
@@ -69,7 +71,8 @@ final class ScriptedMember
         takenThrough = 0;
         try
         {
-            replica = new Replica(config, journal, new LetterOutbox(memberId, post, new Vouched()));
+            replica = new Replica(config, Memberships.group(config.membership()), journal,
+                new LetterOutbox(memberId, post, new Vouched()), LogState.EMPTY);
             guard(() -> checker.onStart(replica, null));
         }
         catch (final InvariantViolation | ConfigException found)
@@ -90,6 +93,12 @@ final class ScriptedMember
     void room(final int bytes)
     {
         journal.lengthLimit(journal.tailPosition() + bytes);
+    }
+
+    /** Leaves only the reserve for membership changes and promises. */
+    void fillToReserve()
+    {
+        journal.entryLimit(journal.tailPosition());
     }
 
     boolean isAlive()
