@@ -131,7 +131,7 @@ public final class DiskScan implements AutoCloseable
         nextReadNs = System.nanoTime() +
             Math.max(LEAST_READ_LENGTH, length) * TimeUnit.SECONDS.toNanos(1) / config.bytesPerSecond;
         scannedBytes += length;
-        main.metrics().set(Metric.SCANNED_BYTES, scannedBytes);
+        main.metrics().set(Metric.BYTES_SCANNED, scannedBytes);
     }
 
     /** Returns false if the scan was closed. */

@@ -61,7 +61,7 @@ public enum Metric
     DAMAGE_FOUND("damageFound: Damaged records and snapshots found since startup.", Unit.TOTAL),
     DAMAGE_TIME("damageTime: When a damaged record or snapshot was last found, as Unix time.", Unit.TIME),
     UNREPAIRED_DAMAGE("unrepairedDamage: Damaged entries and files that are not repaired yet."),
-    SCANNED_BYTES("scannedBytes: Bytes of all logs that the background scan has read.", Unit.TOTAL),
+    BYTES_SCANNED("bytesScanned: Bytes of all logs that the background scan has read.", Unit.TOTAL),
     SCAN_TIME("scanTime: When the background scan last finished a pass over all logs, as Unix time.", Unit.TIME);
 
     /** A metric's unit, with its suffix by Prometheus conventions. */
