@@ -4,7 +4,7 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20 and 45 to 47, answers 21 to 40, 44, 48, 50 and 51; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20 and 45 to 47, answers 21 to 40, 44, 48 and 50 to 52; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -305,6 +305,10 @@
                  description="These answers are no longer kept; only for clients that speak version 2">
         <field name="sessionId" id="1" type="SessionId" description="Whose"/>
         <field name="throughRequestId" id="2" type="RequestId" description="Up to this request"/>
+    </sbe:message>
+
+    <sbe:message name="MachineStuck" id="52" description="Before each MemberState, while the state machine is stuck">
+        <field name="method" id="1" type="int32" description="The method that does not return, as a code of MachineMethod"/>
     </sbe:message>
 
     <sbe:message name="Alarm" id="38" description="Before a Status: something that the member knows to be wrong with itself">

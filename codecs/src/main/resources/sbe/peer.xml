@@ -17,7 +17,7 @@
 
     Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
-    Version 5 adds Clock.
+    Version 5 adds Clock and StateSample.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -219,6 +219,17 @@
         <field name="lastSequence" id="1" type="int64" description="Sequence that the last of the digests belongs to"/>
         <group name="digests" id="2" dimensionType="groupSize" description="One for each of the last commands">
             <field name="digest" id="3" type="int64" description="After the command; in rising order"/>
+        </group>
+    </sbe:message>
+
+    <sbe:message name="StateSample" id="22" sinceVersion="5" description="Digests of the sender's whole state after a slot">
+        <field name="stateId" id="1" type="int64" description="Changes with each restart and each restore; not 0"/>
+        <field name="slot" id="2" type="int64" description="The last slot that the state includes; 0 for none"/>
+        <field name="sequence" id="3" type="int64" description="The last command that the state includes; 0 for none"/>
+        <field name="wantsAnswer" id="4" type="int32" description="1 if the sender wants the receiver's samples"/>
+        <group name="parts" id="5" dimensionType="groupSize" description="Up to 32; further parts follow in other messages">
+            <field name="key" id="6" type="int64" description="0, or the name of one of several state machines"/>
+            <field name="digest" id="7" type="int64" description="Of that part"/>
         </group>
     </sbe:message>
 

@@ -35,6 +35,17 @@ public interface MachineContext
     boolean isLeader();
 
     /**
+     * Returns whether the state machine that is being created is a spare instance. A member restores a replica's first
+     * snapshot into such an instance, to prove that the snapshot works before the log is truncated. The instance gets
+     * no commands or queries, never leads, and its executor discards all tasks. It must share no state and no files
+     * with the real instance. If that is not possible, {@link MachineKind#create} returns null for it.
+     */
+    default boolean isTrial()
+    {
+        return false;
+    }
+
+    /**
      * Returns an executor for this replica's background work. It runs tasks one at a time. Other replicas share it, so
      * tasks must not block, and it must not be shut down. The node logs and counts what a task throws; a periodic task
      * that throws is not run again. In a simulation the executor runs in virtual time.

@@ -14,9 +14,12 @@ public interface MachineKind
     /**
      * Creates an empty state machine each time this member opens a replica of a log. This method must not wait for any
      * log. If it throws, that replica stays closed and the member's other logs keep running.
+     * <p>
+     * A member calls this method twice for each replica: first for a {@linkplain MachineContext#isTrial spare
+     * instance}, and then for the real one.
      *
      * @param context describes the log and this member.
-     * @return a new instance.
+     * @return a new instance; may be null for a spare instance.
      */
     ReplicatedStateMachine create(MachineContext context);
 

@@ -9,19 +9,18 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.feed.EntryReader;
 import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
-import io.synod.machine.DivergenceDetector;
+import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineQuery;
 import io.synod.machine.ReplyCache;
 import io.synod.machine.SkipList;
+import io.synod.protocol.MemberSet;
 import io.synod.snapshot.SnapshotStore;
-import io.synod.transport.StateDigests;
 
 /**
  * Runs a state machine on the applier thread: applies decided commands, passes replies to the replica thread, and
@@ -34,25 +33,20 @@ public final class ApplierAgent implements Agent
     private static final int ENTRY_LIMIT = 64;
     /** The most entries that the replica thread applies in one turn. */
     private static final int MAX_SHORT = 4;
-    private static final int WINDOW = StateDigests.MAX_DIGESTS;
-    private static final long IDLE_NS = 200_000_000L;
 
     private final EntryReader reader;
     private final ReplicatedStateMachine machine;
     private final Applier applier;
     private final DigestHistory history;
-    private final DivergenceDetector detector;
+    private final StateComparison comparison;
+    private final MachineCalls calls;
     private final ApplierMailbox mailbox;
     private final ApplierOutbox outbox;
     private final NanoClock clock;
     private final MachineSnapshots snapshots;
     private final LongSupplier decidedThrough;
     private final LongConsumer onApplied;
-    private final DivergenceReports divergences;
     private final int memberId;
-    private final long[] window = new long[WINDOW];
-    private final StateDigests.Digests windowDigests = index -> window[index];
-    private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
     private final ReplyCache replies;
     private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
@@ -60,10 +54,6 @@ public final class ApplierAgent implements Agent
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
     private boolean isReady;
-    private long sentSequence;
-    private long changedNs;
-    private boolean isPeerReported;
-    private boolean hasNewDigests;
 
     /**
      * @param mailbox        shared with the replica thread.
@@ -91,13 +81,14 @@ public final class ApplierAgent implements Agent
         this.memberId = memberId;
         this.decidedThrough = decidedThrough;
         this.onApplied = onApplied;
-        this.divergences = divergences;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
-        detector = new DivergenceDetector(history, mailbox.inbox().memberCount());
+        calls = mailbox.health().calls();
         replies = new ReplyCache(answersPerSession);
-        applier = new Applier(reader, machine, outbox, history, skips, replies);
+        applier = new Applier(reader, machine, outbox, history, skips, replies, calls,
+            timerId -> MachineSnapshots.isStartTimer(store, timerId));
+        comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
-        snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox::report);
+        snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.health().trial(), mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 
@@ -112,11 +103,13 @@ public final class ApplierAgent implements Agent
         {
             replies.onAsked(buffer.getLong(index), buffer.getLong(index + 8));
         }
+        else if (type >= ApplierInbox.SAMPLE)
+        {
+            comparison.onSample(type - ApplierInbox.SAMPLE, buffer, index, length);
+        }
         else
         {
-            final int count = DigestMessage.read(buffer, index, length, window);
-            detector.onDigests(type - 1, DigestMessage.lastSequence(buffer, index), window, count);
-            hasNewDigests = true;
+            comparison.onDigests(type - 1, buffer, index, length);
         }
         return ControlledMessageHandler.Action.CONTINUE;
     }
@@ -128,7 +121,7 @@ public final class ApplierAgent implements Agent
         try
         {
             snapshots.restoreNewest();
-            onRestored();
+            onApplied.accept(history.lastSequence());
             isReady = true;
         }
         finally
@@ -145,16 +138,6 @@ public final class ApplierAgent implements Agent
     {
         Thread.interrupted();
         turn.unlock();
-    }
-
-    /**
-     * Publishes the applied sequence after a restore. Digests from before the snapshot are unknown, so they are marked
-     * as sent.
-     */
-    private void onRestored()
-    {
-        sentSequence = Math.max(sentSequence, history.restoredThrough());
-        onApplied.accept(history.lastSequence());
     }
 
     @Override
@@ -190,32 +173,34 @@ public final class ApplierAgent implements Agent
         // slot. The request is always made before later slots are decided.
         final long decided = decidedThrough.getAsLong();
         final long before = history.lastSequence();
+        if (snapshots.restoreReceived())
+        {
+            comparison.onRestored();
+        }
         final boolean mayApply = snapshots.begin();
         int applied = mayApply ? applier.work(decided, ENTRY_LIMIT) : 0;
         if (applied == 0)
         {
             reader.releaseTruncated();
-            applied = mayApply && mailbox.limit().reclaim() ? 1 : 0;
+            applied = mayApply && mailbox.limit().reclaim(calls) ? 1 : 0;
         }
-        // Wake the replica thread first, because a query may take a long time.
+        // Publish the progress and wake the replica thread first, because a query may take a long time.
+        mailbox.snapshots().onApplied(applier.appliedThrough());
         outbox.wakeReplica();
-        applied += mayApply ? queries.work() : 0;
-        snapshots.end();
-        if (history.restoredThrough() > before)
+        final int asked = mayApply && mailbox.health().mayAnswer() ? queries.work() : 0;
+        if (asked > 0)
         {
-            onRestored();
+            comparison.onQueries();
         }
+        snapshots.end();
         final boolean isChanged = onApplied(before, decided);
         outbox.wakeReplica();
         final int received = mailbox.inbox().read(onMessage);
-        if (hasNewDigests)
-        {
-            hasNewDigests = false;
-            compare();
-        }
         final long nowNs = clock.nanoTime();
-        mailbox.tables().work(machine, nowNs);
-        return applied + (isChanged ? 1 : 0) + received + sendDigests(nowNs);
+        final int compared = comparison.work(nowNs, decided, !mailbox.snapshots().isBlocked());
+        outbox.wakeReplica();
+        mailbox.tables().work(machine, calls, nowNs);
+        return applied + asked + (isChanged ? 1 : 0) + received + compared;
     }
 
     private boolean onApplied(final long before, final long decided)
@@ -223,7 +208,6 @@ public final class ApplierAgent implements Agent
         final boolean isChanged = history.lastSequence() != before;
         if (isChanged)
         {
-            changedNs = clock.nanoTime();
             onApplied.accept(history.lastSequence());
         }
         mailbox.limit().onApplied();
@@ -257,54 +241,13 @@ public final class ApplierAgent implements Agent
             // This only clears the outbox's wake flag: the caller is the replica thread, and polls for answers next.
             outbox.wakeReplica();
             isReady = true;
-            return applier.appliedThrough() >= decided && !queries.areWaiting();
+            // A named log's applier sleeps until it is woken, but has to sample the state once the log is idle again.
+            return applier.appliedThrough() >= decided && !queries.areWaiting() &&
+                !(mailbox.isSmall() && comparison.isIdle() && MemberSet.size(mailbox.health().members) > 1);
         }
         finally
         {
             endTurn();
-        }
-    }
-
-    /** Sends digests to the other members after every {@link #WINDOW} commands, or after a pause in commands. */
-    private int sendDigests(final long nowNs)
-    {
-        final long last = history.lastSequence();
-        final long nextFull = (sentSequence / WINDOW + 1) * WINDOW;
-        final boolean isIdle = last > sentSequence && nowNs - changedNs >= IDLE_NS;
-        final long through = nextFull <= last ? nextFull : isIdle ? last : 0;
-        if (through == 0)
-        {
-            return 0;
-        }
-        final int count = (int)Math.min(WINDOW, through - history.restoredThrough());
-        for (int i = 0; i < count; i++)
-        {
-            window[i] = history.digest(through - count + 1 + i);
-        }
-        // Skip digests that are no longer retained. That happens during a long replay at startup, and the peers no
-        // longer have them either.
-        if (!history.has(through - count + 1) ||
-            outbox.putDigests(scratch, DigestMessage.write(scratch, through, count, windowDigests)))
-        {
-            sentSequence = through;
-        }
-        return 1;
-    }
-
-    private void compare()
-    {
-        detector.memberCount(mailbox.inbox().memberCount());
-        final long sequence = detector.judge();
-        if (sequence != DivergenceDetector.NONE)
-        {
-            throw divergences.report(memberId, sequence, "this member is stopped: a majority has another state. " +
-                "First check that it hosts the same state machines as the others");
-        }
-        if (detector.divergedMember() >= 0 && !isPeerReported)
-        {
-            isPeerReported = true;
-            mailbox.report(divergences.report(detector.divergedMember(), detector.divergedSequence(),
-                "a majority, this member included, has another state"));
         }
     }
 

@@ -14,15 +14,15 @@ import io.synod.transport.aeron.Sleeper;
  */
 public final class ApplierInbox
 {
-    /** Message types. The type of a digest message is the sender's member id plus one. */
+    /** Message types. Digests have the sender's member id plus one, and a sample has that id plus {@link #SAMPLE}. */
     static final int TAKEN = 100;
     static final int ASKED = 101;
+    static final int SAMPLE = 128;
 
     private final GrowingRing ring;
     private final GrowingRing queries;
     private final Sleeper applier;
     private final UnsafeBuffer scratch = new UnsafeBuffer(new byte[DigestMessage.MAX_LENGTH]);
-    private volatile int memberCount = 1;
 
     ApplierInbox(final GrowingRing ring, final GrowingRing queries, final Sleeper applier)
     {
@@ -33,9 +33,12 @@ public final class ApplierInbox
 
     // Called by the replica's thread.
 
-    void memberCount(final int count)
+    /** Returns false if the ring is full. */
+    boolean putPeersSample(final int from, final DirectBuffer sample, final int length)
     {
-        memberCount = count;
+        final boolean isPut = ring.write(SAMPLE + from, sample, 0, length);
+        applier.wake();
+        return isPut;
     }
 
     void putPeersDigests(final int from, final long lastSequence, final int count, final StateDigests.Digests digests)
@@ -87,11 +90,5 @@ public final class ApplierInbox
     int readQueries(final ControlledMessageHandler handler)
     {
         return queries.read(handler);
-    }
-
-    /** The number of members whose states are compared. */
-    int memberCount()
-    {
-        return memberCount;
     }
 }

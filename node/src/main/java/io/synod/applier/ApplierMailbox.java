@@ -34,6 +34,7 @@ public final class ApplierMailbox
     private final ApplierOutbox outbox;
     private final Consumer<Throwable> reports;
     private final MachineSnapshotMailbox snapshots;
+    private final MachineHealth health = new MachineHealth();
     private final StatusTables tables = new StatusTables();
     /** See {@link #applyShort}. Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
@@ -64,6 +65,7 @@ public final class ApplierMailbox
         snapshots = new MachineSnapshotMailbox(applier);
         this.reports = reports;
         outbox = new ApplierOutbox(newRing(lengths.toReplica()), lengths.answer(), isSmall, replica, applier);
+        outbox.reportTo(reports);
         inbox = new ApplierInbox(newRing(lengths.toApplier()), newRing(lengths.queries()), applier);
     }
 
@@ -104,6 +106,11 @@ public final class ApplierMailbox
     public MachineSnapshotMailbox snapshots()
     {
         return snapshots;
+    }
+
+    public MachineHealth health()
+    {
+        return health;
     }
 
     /** The state machine's tables for the status page. */

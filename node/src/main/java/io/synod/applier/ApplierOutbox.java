@@ -2,6 +2,7 @@
 package io.synod.applier;
 
 import java.util.Queue;
+import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
@@ -38,6 +39,7 @@ final class ApplierOutbox implements ReplySink
     static final int RESULT = 1;
     static final int DIGESTS = 2;
     static final int ANSWERED = 3;
+    static final int SAMPLE = 4;
 
     /** Added to a message's type if its answer is in the queue of long replies, and not in the ring. */
     static final int LONG = 16;
@@ -54,6 +56,7 @@ final class ApplierOutbox implements ReplySink
     /** Handles a message on the replica thread. */
     private ControlledMessageHandler directHandler =
         (type, buffer, index, length) -> ControlledMessageHandler.Action.ABORT;
+    private Consumer<Throwable> reports = problem -> {};
     /** Whether the replica thread is applying commands. */
     private boolean isOnReplica;
     /** Whether there are messages for which the replica thread has not been woken. */
@@ -84,7 +87,21 @@ final class ApplierOutbox implements ReplySink
         waiting = new UnsafeBuffer(new byte[isSmall ? HEADER_LENGTH : MAX_MESSAGE]);
     }
 
+    /** Sets the receiver of errors that do not stop the member. */
+    void reportTo(final Consumer<Throwable> newReports)
+    {
+        reports = newReports;
+    }
+
     // Called by the thread that is applying commands.
+
+    @Override
+    public void onTooLong(final long sequence, final int length)
+    {
+        reports.accept(new IllegalStateException("the reply to command " + sequence + " has " + length +
+            " bytes, but the limit is " + MachineReplies.MAX_LENGTH + ". The command is applied, and its client gets " +
+            "an error instead of the reply: return less, and let the client fetch the rest with queries"));
+    }
 
     @Override
     public boolean ensureSpace()
@@ -210,6 +227,18 @@ final class ApplierOutbox implements ReplySink
     boolean putDigests(final DirectBuffer message, final int length)
     {
         return ring.write(DIGESTS, message, 0, length);
+    }
+
+    /** Passes on a sample, in the layout of {@code SampleInbox}. Returns false if the ring is full. */
+    boolean putSample(final DirectBuffer message, final int length)
+    {
+        return ring.write(SAMPLE, message, 0, length);
+    }
+
+    /** Makes the next {@link #wakeReplica} wake the replica thread. */
+    void needReplica()
+    {
+        isWakeDue = true;
     }
 
     /** Sets the deadline of the next timer in replicated time; {@link #NEVER} if there is none. */

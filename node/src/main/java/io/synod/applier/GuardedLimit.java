@@ -9,7 +9,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.Caller;
 import io.synod.StateLimit;
+import io.synod.machine.MachineCalls;
 import io.synod.server.RightsCheck;
+import io.synod.transport.client.MachineMethod;
 
 /**
  * Wraps the state machine's {@link StateLimit}, with which the replica thread checks requests. If the limit throws, the
@@ -61,9 +63,16 @@ public final class GuardedLimit implements RightsCheck.Authorizer
     }
 
     /** Frees memory as in {@link StateLimit#reclaim}. Only the thread that applies commands may call this. */
-    boolean reclaim()
+    boolean reclaim(final MachineCalls calls)
     {
-        return limit != null && limit.reclaim();
+        if (limit == null)
+        {
+            return false;
+        }
+        calls.enter(MachineMethod.RECLAIM);
+        final boolean hasWorked = limit.reclaim();
+        calls.exit();
+        return hasWorked;
     }
 
     /** Removes this machine's state from the shared budget. */

@@ -1,23 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.util.function.IntUnaryOperator;
+
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.ControlledMessageHandler;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.protocol.Ballot;
-import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
-import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.server.ClientService;
 import io.synod.server.MachineResponses;
 import io.synod.transport.DigestAdapter;
-import io.synod.transport.DigestEncoder;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerIdentity;
-import io.synod.transport.StateDigests;
+import io.synod.transport.SampleChannel;
+import io.synod.transport.client.MachineMethod;
 
 /**
  * The replica thread's part of running a state machine: sends the machine's replies and digests, passes queries to it,
@@ -31,11 +31,10 @@ public final class MachineBridge
     private final ApplierOutbox outbox;
     private final Replica replica;
     private final ClientService service;
-    private final DigestEncoder encoder;
-    private final DigestAdapter adapter;
-    private final Group group;
-    private final int memberId;
-    private final long[] digests = new long[StateDigests.MAX_DIGESTS];
+    private final DigestLinks links;
+    private final AnswerGate gate;
+    private final WithheldReplies withheld = new WithheldReplies();
+    private final MachineWatch watch;
     private final ControlledMessageHandler onMessage = this::onMessage;
     /**
      * The first command whose reply this member may send. Earlier commands were decided before this member started, so
@@ -43,19 +42,24 @@ public final class MachineBridge
      */
     private final long firstReplied;
     private final PendingQueries queries;
-    private int reportedEpoch;
+    /** Whether the last reply was left in the outbox, because its client's queue is full. */
+    private boolean isClientFull;
+    private boolean isMemberReady = true;
     private long tickedNs;
     private long tickedBallot = Ballot.NONE;
     private long tickedSlot;
 
-    /** The clock must be the same as the replica's. */
+    /**
+     * @param versions returns the schema version of a peer, or a negative number if that is not known.
+     * @param clock    the same as the replica's.
+     */
     public MachineBridge(
         final ApplierMailbox mailbox,
         final Replica replica,
         final ClientService service,
         final PeerIdentity identity,
         final FrameSink sink,
-        final Group group,
+        final IntUnaryOperator versions,
         final NanoClock clock)
     {
         this.mailbox = mailbox;
@@ -63,15 +67,43 @@ public final class MachineBridge
         this.replica = replica;
         this.service = service;
         firstReplied = replica.decidedSequence() + 1;
-        this.group = group;
-        memberId = identity.memberId();
         final QueryReplySink replies = (connectionId, nonce, result, answer, offset, length) ->
             service.machineResponses().onMachineAnswer(connectionId, nonce, result, answer, offset, length);
         queries = new PendingQueries(replica, mailbox, client -> service.isConnected(client), replies, clock);
         outbox.directHandler(onMessage);
-        updateMembers();
-        encoder = new DigestEncoder(identity, sink);
-        adapter = new DigestAdapter(identity, mailbox.inbox()::putPeersDigests);
+        links = new DigestLinks(mailbox, replica.view(), identity, sink, versions);
+        gate = new AnswerGate(mailbox, replica, links);
+        watch = new MachineWatch(mailbox, replica);
+    }
+
+    /** Whether frames with this template id are for {@link #onFrame}. */
+    public static boolean takes(final int templateId)
+    {
+        return templateId == DigestAdapter.TEMPLATE_ID || templateId == SampleChannel.TEMPLATE_ID;
+    }
+
+    /** Whether the state has been compared with the peers' states since startup, as far as that is possible. */
+    public boolean isCompared()
+    {
+        return gate.isSettled();
+    }
+
+    /** Takes the place of {@link Replica#applicationReady}, which also depends on the state machine. */
+    public void memberReady(final boolean isReady)
+    {
+        isMemberReady = isReady;
+        reportReadiness();
+    }
+
+    private void reportReadiness()
+    {
+        replica.applicationReady(isMemberReady && gate.isSettled() && watch.isReady());
+    }
+
+    /** The method in which the state machine is stuck; {@link MachineMethod#NONE} if it is not. */
+    public MachineMethod stuckMethod()
+    {
+        return watch.stuckMethod();
     }
 
     /**
@@ -97,10 +129,10 @@ public final class MachineBridge
         return queries.work(nowNs);
     }
 
-    /** Handles a peer's digests. */
+    /** Handles a peer's digests and samples. */
     public void onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        adapter.onFrame(buffer, offset, length);
+        links.onFrame(buffer, offset, length);
     }
 
     /**
@@ -115,8 +147,14 @@ public final class MachineBridge
     /** Sends the machine's answers, and proposes a tick if a timer is due. Call this before the replica's iteration. */
     public int work(final long nowNs)
     {
-        updateMembers();
-        final int workCount = outbox.read(onMessage) + queries.begin();
+        links.work(nowNs);
+        int workCount = gate.work(nowNs);
+        if (!withheld.isEmpty() && mailbox.health().mayAnswer())
+        {
+            workCount += withheld.send(service.machineResponses());
+        }
+        workCount += outbox.read(onMessage) + queries.begin() + watch.work(nowNs, isClientFull);
+        reportReadiness();
         if (outbox.awaitedTimeNs() <= replica.timeNs() && nowNs - tickedNs >= TICK_INTERVAL_NS && !isTickUndecided())
         {
             // On a follower this does nothing. The leader's own state machine has the same timer.
@@ -133,13 +171,14 @@ public final class MachineBridge
      */
     public long restNs()
     {
-        if (queries.isWaiting() || outbox.hasMessages())
+        if (queries.isWaiting() || outbox.hasMessages() || !withheld.isEmpty())
         {
             return 0;
         }
         final long awaitedNs = outbox.awaitedTimeNs();
-        return replica.role() != Role.LEADER || awaitedNs == ApplierOutbox.NEVER ?
+        final long timerNs = replica.role() != Role.LEADER || awaitedNs == ApplierOutbox.NEVER ?
             Replica.UNTIL_WOKEN : Math.max(awaitedNs, replica.timeNs()) - replica.timeNs();
+        return Math.min(Math.min(timerNs, links.restNs()), Math.min(gate.restNs(), watch.restNs()));
     }
 
     /**
@@ -153,16 +192,6 @@ public final class MachineBridge
         final boolean isApplied = mailbox.applyShort(replica.decidedThrough());
         outbox.read(onMessage);
         return isApplied;
-    }
-
-    /** Updates the member count, because digests are compared among the current members. */
-    private void updateMembers()
-    {
-        if (group.epoch() != reportedEpoch)
-        {
-            reportedEpoch = group.epoch();
-            mailbox.inbox().memberCount(MemberSet.size(group.membership().members()));
-        }
     }
 
     /** Whether the last tick is not decided yet. A single tick is enough for all timers that are due. */
@@ -184,19 +213,19 @@ public final class MachineBridge
             }
             return isTaken ? ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
         }
-        if (type != ApplierOutbox.DIGESTS)
+        if (type == ApplierOutbox.SAMPLE)
+        {
+            links.sendSample(buffer, index, length);
+        }
+        else if (type == ApplierOutbox.DIGESTS)
+        {
+            links.sendDigests(buffer, index, length);
+        }
+        else
         {
             final int from = index + ApplierOutbox.HEADER_LENGTH;
             return onAnswer(type, buffer, index, buffer, from, length - ApplierOutbox.HEADER_LENGTH) ?
                 ControlledMessageHandler.Action.CONTINUE : ControlledMessageHandler.Action.ABORT;
-        }
-        final long lastSequence = DigestMessage.lastSequence(buffer, index);
-        final int count = DigestMessage.read(buffer, index, length, digests);
-        final long peers = group.peersOf(memberId);
-        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
-        {
-            // Under back pressure the digests are dropped, which is harmless because later ones follow.
-            encoder.sendStateDigest(peer, lastSequence, digests, 0, count);
         }
         return ControlledMessageHandler.Action.CONTINUE;
     }
@@ -215,9 +244,27 @@ public final class MachineBridge
         final long third = header.getLong(index + 16);
         if (type == ApplierOutbox.RESULT)
         {
-            return service.machineResponses().onResult(first, second, third, answer, offset, length);
+            return onReply(first, second, third, answer, offset, length);
         }
         queries.onAnswer(first, second, third, answer, offset, length);
         return true;
+    }
+
+    private boolean onReply(
+        final long sessionId,
+        final long requestId,
+        final long sequence,
+        final DirectBuffer reply,
+        final int offset,
+        final int length)
+    {
+        if (!mailbox.health().mayAnswer())
+        {
+            withheld.add(sessionId, requestId, sequence, reply, offset, length);
+            return true;
+        }
+        isClientFull = !withheld.isEmpty() ||
+            !service.machineResponses().onResult(sessionId, requestId, sequence, reply, offset, length);
+        return !isClientFull;
     }
 }

@@ -11,6 +11,8 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.machine.Applier;
 import io.synod.machine.MachineQuery;
 import io.synod.transport.client.MachineReplies;
@@ -53,6 +55,7 @@ final class MachineQueries
     private long connectionId;
     private long nonce;
     private boolean isAnswered;
+    private boolean isAsking;
 
     MachineQueries(
         final ApplierMailbox mailbox, final Applier applier, final MachineQuery machine, final NanoClock clock)
@@ -146,6 +149,7 @@ final class MachineQueries
         connectionId = newConnectionId;
         nonce = newNonce;
         isAnswered = false;
+        isAsking = true;
         try
         {
             if (!machine.ask(text, offset, length, mayWait, reply) && !isAnswered)
@@ -165,11 +169,19 @@ final class MachineQueries
                 mailbox.outbox().put(ApplierOutbox.ANSWERED, connectionId, nonce, MachineReplies.FAILED, EMPTY, 0, 0);
             }
         }
+        finally
+        {
+            isAsking = false;
+        }
         return true;
     }
 
     private void reply(final DirectBuffer buffer, final int offset, final int length)
     {
+        if (!isAsking)
+        {
+            throw new SynodException(Reason.MISUSE, "no query is running: call reply only during onQuery");
+        }
         if (isAnswered || length < 0 || length > ReplicatedStateMachine.Reply.MAX_LENGTH)
         {
             throw new IllegalArgumentException("an answer of " + length + " bytes must be the only one, and have " +

@@ -6,6 +6,8 @@ import java.util.concurrent.TimeUnit;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateTable;
+import io.synod.machine.MachineCalls;
+import io.synod.transport.client.MachineMethod;
 
 /** The state machine's tables for the status page, refreshed once a second as long as someone asks for them. */
 public final class StatusTables
@@ -24,7 +26,7 @@ public final class StatusTables
     }
 
     /** Refreshes the tables if that is due. For the thread that uses the machine. */
-    void work(final ReplicatedStateMachine machine, final long nowNs)
+    void work(final ReplicatedStateMachine machine, final MachineCalls calls, final long nowNs)
     {
         if (!isWanted || nowNs - refreshedNs < INTERVAL_NS)
         {
@@ -34,11 +36,13 @@ public final class StatusTables
         refreshedNs = nowNs;
         try
         {
+            calls.enter(MachineMethod.TABLES);
             tables = List.copyOf(machine.tables());
         }
         catch (final RuntimeException ex)
         {
             tables = List.of(new StateTable("State", List.of(), List.of(), "cannot be shown: " + ex));
         }
+        calls.exit();
     }
 }

@@ -8,6 +8,7 @@ import io.synod.AnswerHandler;
 import io.synod.Appender;
 import io.synod.annotation.Internal;
 import io.synod.protocol.CommandList;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Proposal;
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
@@ -235,6 +236,13 @@ public final class ClientCore extends MemberCore
     public long obstacle()
     {
         return sessionId() == 0 && members.leader() != Members.NOBODY ? sessionRequest.obstacle() : members.obstacle();
+    }
+
+    /** Whether commands or queries wait for an answer, while the leader's state machine is stuck. */
+    public boolean waitsForStuckMachine()
+    {
+        return (commands.awaitsAnswers() || queries.waiting() > 0) && members.leader() != Members.NOBODY &&
+            MemberSet.contains(members.stuck(), members.leader());
     }
 
     /** Asks the leader to close the session. Repeat this call, and keep polling, until it returns true. */

@@ -3,6 +3,7 @@ package io.synod.client;
 
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 
 /** What a client knows about one member. {@link Members} updates it. */
 final class KnownMember
@@ -26,6 +27,10 @@ final class KnownMember
     /** When the last part of a long answer arrived. */
     long partNs = LONG_AGO;
     long decidedSequence;
+    /** The method in which the member's state machine was stuck at its last report. */
+    MachineMethod stuckMethod = MachineMethod.NONE;
+    /** The same for the next report. A member announces it just before the report. */
+    MachineMethod nextStuckMethod = MachineMethod.NONE;
     /** Why the member rejects this client, as a code of {@code Refusals}. It is recorded only for a leader. */
     int refusal;
 

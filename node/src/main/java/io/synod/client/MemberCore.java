@@ -2,6 +2,7 @@
 package io.synod.client;
 
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.ReplyInbox;
 
 /**
@@ -25,6 +26,12 @@ abstract class MemberCore implements ReplyInbox
     public final Members members()
     {
         return members;
+    }
+
+    @Override
+    public final void onMachineStuck(final int memberId, final MachineMethod method)
+    {
+        members.onMachineStuck(memberId, method);
     }
 
     @Override

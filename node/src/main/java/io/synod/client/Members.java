@@ -10,6 +10,7 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 
@@ -221,6 +222,8 @@ public final class Members
             return;
         }
         member.heardNs = nowNs;
+        member.stuckMethod = member.nextStuckMethod;
+        member.nextStuckMethod = MachineMethod.NONE;
         intervals.sessionTimeoutNs(state.sessionTimeoutNs());
         member.refusal = state.isLeader() ? state.refusal() : Refusals.NONE;
         member.isRefusing = state.refusal() != Refusals.NONE;
@@ -351,6 +354,35 @@ public final class Members
     public boolean isServing(final int memberId)
     {
         return find(memberId) != null && memberOf[memberId].isServing;
+    }
+
+    void onMachineStuck(final int memberId, final MachineMethod method)
+    {
+        final KnownMember member = find(memberId);
+        if (member != null)
+        {
+            member.nextStuckMethod = method;
+        }
+    }
+
+    /** The {@link MemberSet} of serving members whose state machines were stuck at their last report. */
+    public long stuck()
+    {
+        long stuck = MemberSet.EMPTY;
+        for (final KnownMember member : members)
+        {
+            if (member.isServing && member.stuckMethod != MachineMethod.NONE)
+            {
+                stuck = MemberSet.with(stuck, member.memberId);
+            }
+        }
+        return stuck;
+    }
+
+    /** The method in which a member of {@link #stuck} is stuck. */
+    public MachineMethod stuckMethodOf(final int memberId)
+    {
+        return memberOf[memberId].stuckMethod;
     }
 
     void onAnswerPart(final int memberId)

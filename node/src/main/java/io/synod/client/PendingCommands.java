@@ -85,6 +85,11 @@ final class PendingCommands
         handler = ackHandler;
     }
 
+    boolean awaitsAnswers()
+    {
+        return answers.isWaiting();
+    }
+
     /** Tracks the state machine's answers from the next request on. */
     void wantAnswers()
     {

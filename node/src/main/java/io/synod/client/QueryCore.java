@@ -258,21 +258,22 @@ public final class QueryCore
     private int reader(final PendingQuery query)
     {
         final int other = query.sentTo == Members.NOBODY ? Members.NOBODY :
-            members.nextServing(query.sentTo, members.behind(query.leastSequence));
+            members.nextServing(query.sentTo, members.behind(query.leastSequence) | members.stuck());
         return other == Members.NOBODY ? reader() : other;
     }
 
     private int reader()
     {
-        if (nearest != Members.NOBODY && members.isServing(nearest))
+        final long stuck = members.stuck();
+        if (nearest != Members.NOBODY && members.isServing(nearest) && !MemberSet.contains(stuck, nearest))
         {
             return nearest;
         }
-        final long leaderless = members.leaderless();
-        if (reader == Members.NOBODY || !members.isServing(reader) || MemberSet.contains(leaderless, reader))
+        final long avoided = members.leaderless() | stuck;
+        if (reader == Members.NOBODY || !members.isServing(reader) || MemberSet.contains(avoided, reader))
         {
             // Prefer a member with a leader: a long poll on a partitioned member waits until the partition heals.
-            final int withLeader = members.nextServing(reader, leaderless);
+            final int withLeader = members.nextServing(reader, avoided);
             reader = withLeader == Members.NOBODY ? members.nextServing(reader, MemberSet.EMPTY) : withLeader;
         }
         return reader;

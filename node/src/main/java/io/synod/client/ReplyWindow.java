@@ -60,6 +60,12 @@ final class ReplyWindow
         sender.answeredThrough(through, expected > through ? lengths.limit() : Integer.MAX_VALUE);
     }
 
+    /** Whether the answer to a command is outstanding. */
+    boolean isWaiting()
+    {
+        return expected > through;
+    }
+
     boolean isWanted()
     {
         return isWanted;

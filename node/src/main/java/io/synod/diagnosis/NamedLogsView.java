@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.synod.StateTable;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.NamedLogsStatus;
 
@@ -210,6 +211,8 @@ public final class NamedLogsView
                         "work, depending on the call; the state machines of other logs keep working",
                     "if the call is only slow, the log resumes automatically; otherwise drop the log, or fix its " +
                         "state machine, and restart the members; 'synod status --dir DIR' has the stack trace");
+                case DIVERGED -> new Wording("states differ", AlarmKind.STATES_DIFFER.meaning(),
+                    AlarmKind.STATES_DIFFER.remedy());
                 case ALARM, READER_STOPPED, UNKNOWN_LAG, LAG -> new Wording("alarm",
                     "the log rejects or delays some commands",
                     "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +

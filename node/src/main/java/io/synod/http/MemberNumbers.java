@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.synod.member.Release;
 import io.synod.member.metrics.MemberMetrics;
@@ -15,6 +16,7 @@ import io.synod.process.NodeProcess;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LinkStatus;
+import io.synod.transport.client.MachineMethod;
 
 import static io.synod.http.MetricVisitor.Kind.COUNTER;
 import static io.synod.http.MetricVisitor.Kind.GAUGE;
@@ -51,6 +53,7 @@ public final class MemberNumbers
             }
         }
         addAlarms(metrics, out);
+        addStuckMethod(process.stuckMethod(), out);
         out.begin(GAUGE, "synod_stalled_seconds", "How long the replica thread has been stalled.");
         out.add(Map.of(), TimeUnit.NANOSECONDS.toMillis(process.stalledNs()) / 1000.0);
         out.begin(HISTOGRAM, "synod_disk_force_seconds", "Duration of the journal's fsync calls.");
@@ -75,6 +78,13 @@ public final class MemberNumbers
             out.begin(COUNTER, "synod_named_elections_total", "Elections of named logs that this member has won.");
             process.survey().elections().forEach((metric, count) -> out.add(causeOf(metric), count));
         }
+    }
+
+    private static void addStuckMethod(final MachineMethod stuck, final MetricVisitor out)
+    {
+        out.begin(GAUGE, "synod_machine_stuck", "1 for the method of the state machine that does not return.");
+        Stream.of(MachineMethod.values()).filter(MachineMethod::canBeStuck)
+            .forEach(method -> out.add(Map.of("method", method.javaName()), method == stuck ? 1 : 0));
     }
 
     private static Map<String, String> causeOf(final Metric elections)

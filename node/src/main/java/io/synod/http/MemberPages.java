@@ -225,6 +225,11 @@ public final class MemberPages implements AutoCloseable
         {
             return "the member is waiting for " + StatusFormat.members(running.membersNotMet());
         }
+        final String machineProblem = running.machineProblem();
+        if (machineProblem != null)
+        {
+            return "member " + memberId + ": " + machineProblem;
+        }
         if (running.stalledNs() > STALLED_NS || metrics.alarms().isRaised(AlarmKind.DISK_STALLED))
         {
             return "the member is stalled";

@@ -11,6 +11,7 @@ import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.member.metrics.Metric;
 import io.synod.transport.client.LogNote;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ZoneRisk;
@@ -139,6 +140,9 @@ final class NamedLogNumbers
         }
         out.begin(COUNTER, "synod_named_log_errors_total", "Errors that did not stop the replica.");
         byName.forEach((name, log) -> out.add(Map.of("log", name), log.errors()));
+        out.begin(GAUGE, "synod_named_log_machine_stuck", "1 for each method of a state machine that does not return.");
+        byName.forEach((name, log) -> Stream.of(log.stuckMethod()).filter(MachineMethod::canBeStuck)
+            .forEach(method -> out.add(Map.of("log", name, "method", method.javaName()), 1)));
         out.begin(GAUGE, "synod_named_log_troubled", "1 for each log that needs attention.");
         status.notes().stream().filter(note -> !note.kind().isLag()).forEach(note -> out.add(
             Map.of("log", note.log(), "kind", labelOf(note.kind())), 1));

@@ -2,6 +2,7 @@
 package io.synod.logs;
 
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import org.agrona.concurrent.Agent;
 
@@ -19,6 +20,7 @@ final class ApplierTask extends AgentTask
     private final Consumer<Throwable> reports;
     private volatile boolean isAbandoned;
     private volatile RevocableReader reader;
+    private volatile Supplier<String> call = () -> "the state machine";
     /** Null unless the task is detached. */
     private volatile StuckCallDetector detached;
     private volatile long stepsAlone;
@@ -35,8 +37,10 @@ final class ApplierTask extends AgentTask
         this.reports = reports;
     }
 
-    void start(final Agent applier, final RevocableReader newReader)
+    /** {@code newCall} names the method that is running. */
+    void start(final Agent applier, final RevocableReader newReader, final Supplier<String> newCall)
     {
+        call = newCall;
         reader = newReader;
         start(applier);
     }
@@ -86,7 +90,7 @@ final class ApplierTask extends AgentTask
 
     void detach(final Thread thread, final long nowNs)
     {
-        detached = new StuckCallDetector(thread, "the state machine", reports, nowNs);
+        detached = new StuckCallDetector(thread, () -> call.get(), reports, nowNs);
     }
 
     /** Does a step of a detached task. Returns false if it had no work, or must stop. */
@@ -137,6 +141,13 @@ final class ApplierTask extends AgentTask
     boolean isAbandoned()
     {
         return isAbandoned;
+    }
+
+    /** Any thread may call this. */
+    boolean isStuck()
+    {
+        final StuckCallDetector watch = detached;
+        return watch != null && watch.isStuck();
     }
 
     /** Describes where the state machine is stuck; null if it is not. Any thread may call this. */

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
+import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogSize;
@@ -48,7 +49,8 @@ public final class LogSurvey implements Runnable
 
     /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
-        EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL, AlarmKind.DAMAGED_DATA);
+        EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL,
+        AlarmKind.SNAPSHOT_UNRESTORABLE, AlarmKind.DAMAGED_DATA);
 
     /** The prefix of a property key that marks a log as part of a topic. */
     private static final String TOPIC_PROPERTY = "topic.";
@@ -225,6 +227,13 @@ public final class LogSurvey implements Runnable
         if (stall != null)
         {
             return new LogNote(LogNote.Kind.STUCK, name, stall, 0);
+        }
+        log.checkMachine();
+        final Alarm difference = log.metrics().alarms().now().stream()
+            .filter(alarm -> alarm.kind() == AlarmKind.STATES_DIFFER).findFirst().orElse(null);
+        if (difference != null)
+        {
+            return new LogNote(LogNote.Kind.DIVERGED, name, difference.cause(), 0);
         }
         if (log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE && (log.takesPart() || !log.plan().isJoining()))
         {

@@ -1,18 +1,34 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
+import java.io.IOException;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.AgentTerminationException;
+
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.applier.ApplierMailbox;
+import io.synod.applier.MachineHealth;
 import io.synod.backup.RestoreMark;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.StorageFault;
 import io.synod.journal.UncachedInput;
+import io.synod.machine.TrialRestore;
+import io.synod.member.MachineReport;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
@@ -26,19 +42,8 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
 import io.synod.protocol.Role;
 import io.synod.server.LogScope;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberOrder;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.AgentTerminationException;
-
-import java.io.IOException;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * This node's replica of a named log. A fault closes only this replica. Its directory is kept, and the node opens it
@@ -73,6 +78,10 @@ public final class NamedReplica
     private volatile LogPlan plan;
     private volatile boolean isRestored;
     private volatile boolean isMachineTrusted;
+    private volatile TrialRestore trial = TrialRestore.none();
+    /** This field and the next are null without a state machine, and until the files are open. */
+    private volatile MachineHealth health;
+    private volatile MachineReport machineReport;
     private volatile MappedJournal journal;
     private volatile Member member;
     private volatile MemberDuty duty;
@@ -143,6 +152,9 @@ public final class NamedReplica
 
     private void startApplier(final ReplicatedStateMachine machine, final ApplierMailbox mailbox)
     {
+        mailbox.health().trial(trial);
+        health = mailbox.health();
+        machineReport = new MachineReport(health, metrics.alarms(), this::report);
         final RevocableReader reader = new RevocableReader(member.newReader());
         final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences());
         if (!isMachineTrusted)
@@ -151,7 +163,7 @@ public final class NamedReplica
         }
         if (applier instanceof ApplierTask watched)
         {
-            watched.start(agent, reader);
+            watched.start(agent, reader, health::describeCall);
         }
         else
         {
@@ -167,6 +179,42 @@ public final class NamedReplica
     public void trustMachine()
     {
         isMachineTrusted = true;
+    }
+
+    /**
+     * Gives the replica a spare instance of its state machine for a {@link TrialRestore}; null for none. Call it from
+     * the factory that creates the state machine.
+     */
+    public void trySnapshotsWith(final ReplicatedStateMachine spare)
+    {
+        trial = TrialRestore.of(spare, this::report);
+    }
+
+    /** Updates the alarms about the state and the snapshots of the state machine. */
+    void checkMachine()
+    {
+        if (machineReport != null)
+        {
+            machineReport.checkState();
+        }
+    }
+
+    /** The method in which the state machine is stuck; {@link MachineMethod#NONE} if it is not. */
+    public MachineMethod stuckMethod()
+    {
+        return health != null && applier instanceof ApplierTask watched && watched.isStuck() ?
+            health.calls().method() : MachineMethod.NONE;
+    }
+
+    /**
+     * Why this replica makes its node unfit to serve clients; null if it does not. A log that is stuck on all members
+     * does not count, because one faulty log must not take all nodes out of service. The text has no log name.
+     */
+    public String machineProblem()
+    {
+        final MachineMethod method = stuckMethod();
+        return method == MachineMethod.NONE || !health.hasReadyPeer() ? null :
+            "the state machine of a named log is stuck in " + method.javaName();
     }
 
     /** Ends the attempt to open the replica; {@code failure} is null if it has succeeded. */
@@ -188,7 +236,8 @@ public final class NamedReplica
         return opened;
     }
 
-    void report(final Throwable error)
+    /** Logs and counts an error that does not stop the replica. */
+    public void report(final Throwable error)
     {
         threads.errors.incrementAndGet();
         errors.incrementAndGet();

@@ -4,6 +4,7 @@ package io.synod.machine;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.LongPredicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,6 +20,7 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 import io.synod.transport.client.BatchCursor;
+import io.synod.transport.client.MachineMethod;
 
 /**
  * Applies the decided log to a state machine, entry by entry. It pauses while the {@link ReplySink} has no space for
@@ -35,7 +37,10 @@ public final class Applier
     private final DigestHistory digests;
     private final SkipList skips;
     private final ReplyCache answers;
+    private final MachineCalls calls;
+    private final Sampler sampler;
     private final ReplicatedTimers timers = new ReplicatedTimers();
+    private final GuardedTimers guardedTimers;
     private final Entry entry = new Entry();
     private final BatchCursor batch = new BatchCursor();
     private final AppliedCommand current = new AppliedCommand(batch);
@@ -64,14 +69,38 @@ public final class Applier
         final SkipList skips,
         final ReplyCache answers)
     {
+        this(reader, machine, results, digests, skips, answers, new MachineCalls(), timerId -> true);
+    }
+
+    /**
+     * Starts the machine.
+     *
+     * @param calls        is told about each call of the machine.
+     * @param isStartTimer whether {@code onStart} may schedule the timer with this id.
+     */
+    public Applier(
+        final EntryReader reader,
+        final ReplicatedStateMachine machine,
+        final ReplySink results,
+        final DigestHistory digests,
+        final SkipList skips,
+        final ReplyCache answers,
+        final MachineCalls calls,
+        final LongPredicate isStartTimer)
+    {
         this.reader = reader;
         this.machine = machine;
         this.results = results;
         this.digests = digests;
         this.skips = skips;
         this.answers = answers;
-        shortWork = new ShortWork(reader, machine);
-        machine.onStart(timers);
+        this.calls = calls;
+        sampler = new Sampler(machine, calls);
+        shortWork = new ShortWork(reader, machine, calls, sampler);
+        guardedTimers = new GuardedTimers(timers, calls, isStartTimer);
+        calls.enter(MachineMethod.ON_START);
+        machine.onStart(guardedTimers);
+        calls.exit();
     }
 
     /** Applies up to {@code entryLimit} decided entries, but none after the slot passed to {@link #stopAfter}. */
@@ -89,6 +118,11 @@ public final class Applier
         {
             nextSlot++;
             applied++;
+            if (sampler.isDueAfter(entry))
+            {
+                sample();
+            }
+            sampler.onApplied(entry);
         }
         return applied;
     }
@@ -119,9 +153,9 @@ public final class Applier
             {
                 applyRestored();
             }
-            while (timers.nextDeadlineNs() <= timeNs)
+            if (timers.nextDeadlineNs() <= timeNs)
             {
-                applyTimer(timers.take());
+                applyTimers();
             }
         }
         if (entry.kind() != EntryKind.BATCH)
@@ -140,6 +174,17 @@ public final class Applier
             applyCommand(batch.sequence());
         }
         return false;
+    }
+
+    /** All due timers count as one call, so that a timer that keeps rescheduling itself is reported as stuck. */
+    private void applyTimers()
+    {
+        calls.enter(MachineMethod.ON_TIMER);
+        while (timers.nextDeadlineNs() <= timeNs)
+        {
+            applyTimer(timers.take());
+        }
+        calls.exit();
     }
 
     private void applySession()
@@ -168,24 +213,25 @@ public final class Applier
         digests.onApplied(sequence, machineDigest ^ skippedDigest);
         if (!isAnswered)
         {
-            sendResult(EMPTY, 0, 0);
+            sendResult(sequence, EMPTY, 0, 0);
         }
     }
 
     /**
      * Caches and sends a reply. A client may have asked this member for every answer ({@link ReplyCache#onAsked}). That
-     * client is answered even if a command has no reply, or dates from before this member became leader.
+     * client is answered even if a command has no reply, or dates from before this member became leader. The
+     * sequence is the command's, or {@link ReplySink#LOST}.
      */
-    private void sendResult(final DirectBuffer buffer, final int offset, final int length)
+    private void sendResult(final long sequence, final DirectBuffer buffer, final int offset, final int length)
     {
         final long session = batch.sessionId();
-        if (answers.add(session, batch.requestId(), batch.sequence(), buffer, offset, length))
+        if (answers.add(session, batch.requestId(), sequence, buffer, offset, length))
         {
-            results.onResultAgain(session, batch.requestId(), batch.sequence(), buffer, offset, length);
+            results.onResultAgain(session, batch.requestId(), sequence, buffer, offset, length);
         }
-        else if (isAnswered)
+        else if (isAnswered && sequence != ReplySink.LOST)
         {
-            results.onResult(session, batch.requestId(), batch.sequence(), buffer, offset, length);
+            results.onResult(session, batch.requestId(), sequence, buffer, offset, length);
         }
     }
 
@@ -194,10 +240,13 @@ public final class Applier
         try
         {
             isApplying = true;
+            calls.enter(MachineMethod.ON_COMMAND);
             machine.onCommand(current.at(timeNs), reply);
             current.endCall();
             isApplying = false;
+            calls.enter(MachineMethod.DIGEST);
             machineDigest = machine.digest();
+            calls.exit();
         }
         catch (final InternalError ex)
         {
@@ -219,7 +268,9 @@ public final class Applier
     {
         try
         {
+            calls.enter(MachineMethod.ON_RESTORED);
             machine.onRestored(timeNs);
+            calls.exit();
         }
         catch (final Throwable ex)
         {
@@ -271,13 +322,52 @@ public final class Applier
                 "command " + batch.sequence() + " already has a reply: call reply at most once per command" :
                 "no command is being applied: call reply only during onCommand");
         }
-        if (length < 0 || length > ReplicatedStateMachine.Reply.MAX_LENGTH)
+        if (length < 0)
         {
             throw new IllegalArgumentException("the reply has " + length + " bytes, but must have from 0 to " +
                 ReplicatedStateMachine.Reply.MAX_LENGTH);
         }
         isAnswered = true;
-        sendResult(buffer, offset, length);
+        if (length > ReplicatedStateMachine.Reply.MAX_LENGTH)
+        {
+            // An exception would leave the command half applied. So only the client learns of the failure.
+            results.onTooLong(batch.sequence(), length);
+            sendResult(ReplySink.LOST, EMPTY, 0, 0);
+        }
+        else
+        {
+            sendResult(batch.sequence(), buffer, offset, length);
+        }
+    }
+
+    /** Whether the state is that after a whole entry, so that {@link #sample} may be called. */
+    public boolean isBetweenEntries()
+    {
+        return isStateWhole && timedSlot != nextSlot;
+    }
+
+    /** Adds a sample of the current state to the history. Returns false if the history already has the same. */
+    public boolean sample()
+    {
+        try
+        {
+            return sampler.take(digests.samples().at(nextSlot - 1, digests.lastSequence()), skippedDigest);
+        }
+        catch (final Throwable ex)
+        {
+            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex +
+                " in digest, after command " + digests.lastSequence() +
+                ". That method must not throw: fix it, and restart the member", ex);
+        }
+    }
+
+    /** Returns a sample of the current state that is not part of the history. */
+    StateSample newSample()
+    {
+        final StateSample sample = new StateSample();
+        sample.reset(nextSlot - 1, digests.lastSequence());
+        sampler.take(sample, skippedDigest);
+        return sample;
     }
 
     /**
@@ -303,12 +393,23 @@ public final class Applier
      */
     public MachineState takeSnapshot()
     {
+        return takeSnapshot(TrialRestore.none());
+    }
+
+    /** As {@link #takeSnapshot()}. If a trial is due, writing the snapshot fails unless it can be restored. */
+    public MachineState takeSnapshot(final TrialRestore trial)
+    {
         Verify.that(isStopped(), "a snapshot is taken where the applier has stopped: slots", nextSlot - 1, stopSlot);
         Verify.that(isStateWhole, "no snapshot could be restored, so none can be taken");
         stopSlot = Long.MAX_VALUE;
-        return MachineState.take(machine, new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
+        final ApplierState own = new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
             skippedDigest, timers.copy(),
-            answers.copy()));
+            answers.copy());
+        final StateSample expected = trial.isDue() ? newSample() : null;
+        calls.enter(MachineMethod.SNAPSHOT);
+        final MachineState state = MachineState.take(machine, own, startTimers());
+        calls.exit();
+        return state == null || expected == null ? state : state.testedBy(trial, expected);
     }
 
     /**
@@ -321,7 +422,7 @@ public final class Applier
      */
     public void restore(final InputStream in) throws IOException
     {
-        final MachineInput buffered = new MachineInput(in);
+        final MachineInput buffered = new MachineInput(in, calls);
         final ApplierState state = ApplierState.read(new DataInputStream(buffered));
         isStateWhole = false;
         restoreMachine(buffered, state);
@@ -335,6 +436,18 @@ public final class Applier
         timedSlot = Slot.NONE;
         stopSlot = Long.MAX_VALUE;
         isStateWhole = true;
+    }
+
+    /** The ids of the timers that the machine has scheduled in {@code onStart}, in ascending order. */
+    public long[] startTimers()
+    {
+        return guardedTimers.setAtStart();
+    }
+
+    /** Returns, once, the timers that the machine has scheduled in {@code restore}, but that its snapshot lacked. */
+    public long[] takeTimersLostInRestore()
+    {
+        return guardedTimers.takeLostInRestore();
     }
 
     /**
@@ -351,6 +464,7 @@ public final class Applier
         final boolean isLeftUnread;
         try
         {
+            calls.enter(MachineMethod.RESTORE);
             machine.restore(in);
             isLeftUnread = in.skipUnread();
         }
@@ -363,6 +477,10 @@ public final class Applier
         {
             in.throwFailure();
             throw restoreFault("threw " + ex + " while restoring", state, ex);
+        }
+        finally
+        {
+            calls.exit();
         }
         in.throwFailure();
         if (isLeftUnread)
@@ -383,6 +501,11 @@ public final class Applier
     public long appliedThrough()
     {
         return nextSlot - 1;
+    }
+
+    MachineCalls calls()
+    {
+        return calls;
     }
 
     long timeNs()

@@ -14,6 +14,7 @@ public final class DigestHistory
     private static final int SMALL_CAPACITY = 1 << 11;
 
     private final int capacity;
+    private final StateSamples samples = new StateSamples();
 
     /** A ring indexed by sequence. It grows on demand, up to {@link #capacity}. */
     private long[] digests;
@@ -67,6 +68,13 @@ public final class DigestHistory
     {
         restoredThrough = sequence;
         lastSequence = sequence;
+        samples.clear();
+    }
+
+    /** The latest samples of the whole state. */
+    public StateSamples samples()
+    {
+        return samples;
     }
 
     /** The last sequence that a restored snapshot covers; 0 if all commands were applied here. */

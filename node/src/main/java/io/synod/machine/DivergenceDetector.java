@@ -1,194 +1,241 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machine;
 
-import java.util.Arrays;
-
 import io.synod.protocol.Ballot;
+import io.synod.protocol.MemberSet;
 
 /**
- * Detects that the members' state machines have diverged, by comparing their state digests. It finds the first command
- * after which the digests differ, and the member that differs from a majority. That member must stop. Single-threaded.
+ * Compares this member's state with its peers' states, by the digests after commands and by {@link StateSample}s. It
+ * finds each peer that differs, and whether a majority outvotes this member, which must then stop. A difference stands
+ * until one of the two members restarts or restores a snapshot. Single-threaded.
  */
 public final class DivergenceDetector
 {
-    /** The sequence that is returned if no difference is known. */
-    public static final long NONE = 0;
-
-    private static final int REMEMBERED = 1 << 12;
-    private static final int SMALL_REMEMBERED = 1 << 8;
-
-    /** The digests of a peer after its latest commands. */
-    private static final class PeerDigests
-    {
-        private final int capacity;
-        private long[] sequences;
-        private long[] digests;
-        private long lastSequence;
-        private long comparedThrough;
-
-        private PeerDigests(final boolean isSmall)
-        {
-            capacity = isSmall ? SMALL_REMEMBERED : REMEMBERED;
-            sequences = new long[isSmall ? 0 : capacity];
-            digests = new long[sequences.length];
-        }
-
-        private void add(final long sequence, final long digest)
-        {
-            if (digests.length < capacity)
-            {
-                sequences = DigestHistory.fitted(sequences, capacity, sequence);
-                digests = DigestHistory.fitted(digests, capacity, sequence);
-            }
-            sequences[(int)sequence & capacity - 1] = sequence;
-            digests[(int)sequence & capacity - 1] = digest;
-            lastSequence = Math.max(lastSequence, sequence);
-        }
-
-        private boolean has(final long sequence)
-        {
-            final int index = (int)sequence & capacity - 1;
-            return index < sequences.length && sequences[index] == sequence;
-        }
-
-        private long digest(final long sequence)
-        {
-            return digests[(int)sequence & capacity - 1];
-        }
-    }
+    /** In place of a sequence or a slot: there is none. */
+    public static final long NONE = -1;
 
     private final DigestHistory own;
-    private int memberCount;
-    private final PeerDigests[] digestsOfPeer = new PeerDigests[Ballot.MAX_MEMBER_ID + 1];
-    /** Sequence of the first command after which this member and another are known to differ. */
-    private long suspectSequence = NONE;
-    private int divergedMember = -1;
+    private final PeerState[] peers = new PeerState[Ballot.MAX_MEMBER_ID + 1];
+    /** The peers that have reported anything. */
+    private long known = MemberSet.EMPTY;
+    private int majority = Integer.MAX_VALUE;
+    private long firstCompared = Long.MAX_VALUE;
+    private long outvotedAt = NONE;
+    private Divergence divergence;
 
-    public DivergenceDetector(final DigestHistory own, final int memberCount)
+    public DivergenceDetector(final DigestHistory own)
     {
         this.own = own;
-        this.memberCount = memberCount;
     }
 
-    /** Called when the membership changes. */
-    public void memberCount(final int count)
+    /** Sets the members, including this one, and forgets former members. */
+    public void members(final long members)
     {
-        memberCount = count;
+        majority = MemberSet.size(members) / 2 + 1;
+        known &= members;
+    }
+
+    /** Sets the first command whose digest is compared. Until then, only samples are compared. */
+    public void compareFrom(final long sequence)
+    {
+        firstCompared = sequence;
     }
 
     /** Stores a peer's digests for {@code count} consecutive commands, of which the last is {@code lastSequence}. */
     public void onDigests(final int from, final long lastSequence, final long[] digests, final int count)
     {
-        if (digestsOfPeer[from] == null)
-        {
-            digestsOfPeer[from] = new PeerDigests(own.isSmall());
-        }
+        final PeerState peer = MemberSet.contains(known, from) ? peers[from] : renew(from, 0);
         for (int i = 0; i < count; i++)
         {
-            digestsOfPeer[from].add(lastSequence - count + 1 + i, digests[i]);
+            peer.add(lastSequence - count + 1 + i, digests[i]);
         }
     }
 
-    /**
-     * Compares this member's digests with those received from its peers. Returns the sequence of the first command
-     * after which this member is known to differ from a majority, or {@link #NONE}.
-     */
-    public long judge()
+    /** Stores one part of a peer's sample. A new {@code stateId} means that the peer has replaced its state. */
+    public void onSample(
+        final int from, final long stateId, final long slot, final long sequence, final long key, final long digest)
     {
-        if (suspectSequence <= own.restoredThrough())
+        final boolean isSame = MemberSet.contains(known, from) && peers[from].stateId == stateId;
+        (isSame ? peers[from] : renew(from, stateId)).samples.at(slot, sequence).put(key, digest);
+    }
+
+    private PeerState renew(final int id, final long stateId)
+    {
+        known = MemberSet.with(known, id);
+        peers[id] = new PeerState(own.isSmall());
+        peers[id].stateId = stateId;
+        return peers[id];
+    }
+
+    /** Called when a snapshot has replaced this member's state. */
+    public void onRestored()
+    {
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
-            // A snapshot has replaced the suspect state.
-            suspectSequence = NONE;
+            peers[id].forgetComparison();
         }
-        for (final PeerDigests reported : digestsOfPeer)
+    }
+
+    /** Discards the samples that the peers have sent so far. */
+    public void forgetSamples()
+    {
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
-            if (reported != null)
+            peers[id].samples.clear();
+        }
+    }
+
+    /** Compares the digests of the commands that both this member and a peer have applied since the last call. */
+    public void compareCommands()
+    {
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            final PeerState peer = peers[id];
+            final long through = Math.min(peer.lastSequence, own.lastSequence());
+            final long from =
+                Math.max(firstCompared, Math.max(peer.comparedThrough, peer.lastSequence - peer.capacity) + 1);
+            for (long sequence = from; sequence <= through; sequence++)
             {
-                compare(reported);
-            }
-        }
-        if (suspectSequence == NONE)
-        {
-            return NONE;
-        }
-        final long diverged = own.has(suspectSequence) ? findDiverged(suspectSequence) : NONE;
-        if (diverged != NONE || divergedMember >= 0)
-        {
-            return diverged;
-        }
-        // No majority was found for the suspect command. This member may have missed some digests, for example during
-        // startup, and members send each digest only once. So try a later command: diverged states differ there too.
-        final long later = lastReportedByMajority();
-        return later > suspectSequence && own.has(later) ? findDiverged(later) : NONE;
-    }
-
-    /** The last command for which a majority may have sent digests. */
-    private long lastReportedByMajority()
-    {
-        final long[] last =
-            Arrays.stream(digestsOfPeer).mapToLong(peer -> peer == null ? 0 : peer.lastSequence).sorted().toArray();
-        return Math.min(last[last.length - (memberCount / 2 + 1)], own.lastSequence());
-    }
-
-    private void compare(final PeerDigests reported)
-    {
-        final long from = Math.max(reported.comparedThrough, reported.lastSequence - reported.capacity) + 1;
-        final long through = Math.min(reported.lastSequence, own.lastSequence());
-        for (long sequence = from; sequence <= through; sequence++)
-        {
-            final boolean isDifferent = reported.has(sequence) && own.has(sequence) &&
-                reported.digest(sequence) != own.digest(sequence);
-            if (isDifferent && (suspectSequence == NONE || sequence < suspectSequence))
-            {
-                suspectSequence = sequence;
-            }
-        }
-        reported.comparedThrough = Math.max(reported.comparedThrough, through);
-    }
-
-    private long findDiverged(final long sequence)
-    {
-        final long mine = own.digest(sequence);
-        for (int peer = 0; peer < digestsOfPeer.length; peer++)
-        {
-            final PeerDigests reported = digestsOfPeer[peer];
-            if (reported != null && reported.has(sequence) && reported.digest(sequence) != mine)
-            {
-                if (votes(sequence, reported.digest(sequence)) > memberCount / 2)
+                if (peer.has(sequence) && own.has(sequence))
                 {
-                    return sequence;
+                    compare(peer, sequence);
                 }
-                if (votes(sequence, mine) > memberCount / 2)
-                {
-                    divergedMember = peer;
-                }
+                peer.comparedThrough = sequence;
             }
         }
-        return NONE;
     }
 
-    /** A peer that differs from a majority to which this member belongs; -1 if there is none. */
-    public int divergedMember()
+    private void compare(final PeerState peer, final long sequence)
     {
-        return divergedMember;
-    }
-
-    /** Sequence of the first command after which members are known to differ, or {@link #NONE}. */
-    public long divergedSequence()
-    {
-        return suspectSequence;
-    }
-
-    private int votes(final long sequence, final long digest)
-    {
-        int votes = own.digest(sequence) == digest ? 1 : 0;
-        for (final PeerDigests reported : digestsOfPeer)
+        if (peer.digest(sequence) != own.digest(sequence))
         {
-            if (reported != null && reported.has(sequence) && reported.digest(sequence) == digest)
-            {
-                votes++;
-            }
+            peer.onDifference(sequence);
+            onVotes(votesForCommand(sequence, peer.digest(sequence)), sequence);
+            return;
+        }
+        peer.agreedSequence = Math.max(peer.agreedSequence, sequence);
+        if (peer.stateId == 0 && peer.differs() && sequence > peer.differsFrom + peer.capacity)
+        {
+            // Releases before 0.3.0 do not report a restart, so a later agreement is the only sign of a repair.
+            peer.differsFrom = NONE;
+        }
+    }
+
+    private int votesForCommand(final long sequence, final long digest)
+    {
+        int votes = 0;
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            votes += peers[id].has(sequence) && peers[id].digest(sequence) == digest ? 1 : 0;
         }
         return votes;
+    }
+
+    /** Compares the samples of this member with those that peers have taken at the same slots. */
+    public void compareSamples()
+    {
+        for (long number = own.samples().first(); number < own.samples().limit(); number++)
+        {
+            final StateSample mine = own.samples().get(number);
+            for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+            {
+                final StateSample theirs = peers[id].samples.find(mine.slot());
+                if (theirs != null)
+                {
+                    compare(peers[id], mine, theirs);
+                }
+            }
+        }
+    }
+
+    private void compare(final PeerState peer, final StateSample mine, final StateSample theirs)
+    {
+        if (mine.agreesWith(theirs))
+        {
+            peer.agreedSequence = Math.max(peer.agreedSequence, mine.sequence());
+            peer.agreedSlot = Math.max(peer.agreedSlot, mine.slot());
+            return;
+        }
+        peer.onDifference(mine.sequence());
+        for (int part = 0; part < theirs.count(); part++)
+        {
+            if (mine.indexOf(theirs.key(part)) >= 0 && !mine.has(theirs.key(part), theirs.digest(part)))
+            {
+                onVotes(votesForSample(mine.slot(), theirs.key(part), theirs.digest(part)), mine.sequence());
+            }
+        }
+    }
+
+    private int votesForSample(final long slot, final long key, final long digest)
+    {
+        int votes = 0;
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            final StateSample sample = peers[id].samples.find(slot);
+            votes += sample != null && sample.has(key, digest) ? 1 : 0;
+        }
+        return votes;
+    }
+
+    /** Called with the number of peers that agree with each other, but not with this member. */
+    private void onVotes(final int votes, final long sequence)
+    {
+        if (votes >= majority && (outvotedAt == NONE || sequence < outvotedAt))
+        {
+            outvotedAt = sequence;
+        }
+    }
+
+    /** The first command after which a majority is known to have another state, or {@link #NONE}. */
+    public long outvotedAt()
+    {
+        return outvotedAt;
+    }
+
+    /** The number of peers that do not differ, and whose sample equals this member's at this slot or a later one. */
+    public int agreeingFrom(final long slot)
+    {
+        int count = 0;
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            count += !peers[id].differs() && peers[id].agreedSlot >= slot ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** The known differences; null if there are none. Allocates only if they have changed. */
+    public Divergence divergence()
+    {
+        long differing = MemberSet.EMPTY;
+        long first = Long.MAX_VALUE;
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            if (peers[id].differs())
+            {
+                differing = MemberSet.with(differing, id);
+                first = Math.min(first, peers[id].differsFrom);
+            }
+        }
+        final boolean isBacked = differing != MemberSet.EMPTY && 1 + agreeingAfter(first) >= majority;
+        if (differing == MemberSet.EMPTY)
+        {
+            divergence = null;
+        }
+        else if (divergence == null || divergence.peers() != differing || divergence.sequence() != first ||
+            divergence.isBacked() != isBacked)
+        {
+            divergence = new Divergence(differing, first, isBacked);
+        }
+        return divergence;
+    }
+
+    private int agreeingAfter(final long sequence)
+    {
+        int count = 0;
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            count += !peers[id].differs() && peers[id].agreedSequence >= sequence ? 1 : 0;
+        }
+        return count;
     }
 }

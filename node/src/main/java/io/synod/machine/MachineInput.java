@@ -17,14 +17,16 @@ final class MachineInput extends InputStream
     private static final int SMALLEST_BUFFER = 512;
 
     private final InputStream in;
+    private final MachineCalls calls;
     private final byte[] buffer = new byte[1 << 16];
     private int next;
     private int limit;
     private int lastRequest;
     private Throwable failure;
 
-    MachineInput(final InputStream in)
+    MachineInput(final InputStream in, final MachineCalls calls)
     {
+        this.calls = calls;
         this.in = in;
     }
 
@@ -75,6 +77,7 @@ final class MachineInput extends InputStream
                 }
                 next = 0;
                 limit = count;
+                calls.onProgress();
             }
             return true;
         }

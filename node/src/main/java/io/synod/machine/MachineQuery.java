@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.transport.client.MachineMethod;
 
 /** Passes queries to a state machine, on the thread that applies commands. */
 public final class MachineQuery implements ReplicatedStateMachine.Query
@@ -53,10 +54,12 @@ public final class MachineQuery implements ReplicatedStateMachine.Query
         isWaiting = false;
         try
         {
+            applier.calls().enter(MachineMethod.ON_QUERY);
             machine.onQuery(this, reply);
         }
         finally
         {
+            applier.calls().exit();
             mayWait = false;
         }
         bytes.wrap(bytes, 0, 0);

@@ -19,27 +19,34 @@ public final class MachineState implements Closeable
 {
     private final ApplierState applierState;
     private final ReplicatedStateMachine.Snapshot snapshot;
+    private final long[] startTimers;
     private final boolean isFrozen;
     /** What the machine threw when the snapshot was taken, or null. */
     private final Throwable failure;
     private boolean isClosed;
+    /** Null unless this snapshot must pass a trial restore, which must then arrive at {@link #expected}. */
+    private TrialRestore trial;
+    private StateSample expected;
     /** Null unless the machine is writing. */
     private volatile MachineOutput writing;
 
     private MachineState(
         final ApplierState applierState,
+        final long[] startTimers,
         final ReplicatedStateMachine.Snapshot snapshot,
         final boolean isFrozen,
         final Throwable failure)
     {
         this.applierState = applierState;
+        this.startTimers = startTimers;
         this.snapshot = snapshot;
         this.isFrozen = isFrozen;
         this.failure = failure;
     }
 
     /** Null if the machine takes no snapshots. */
-    static MachineState take(final ReplicatedStateMachine machine, final ApplierState applierState)
+    static MachineState take(
+        final ReplicatedStateMachine machine, final ApplierState applierState, final long[] startTimers)
     {
         ReplicatedStateMachine.Snapshot snapshot = null;
         try
@@ -50,11 +57,11 @@ public final class MachineState implements Closeable
                 return null;
             }
             checkRestores(machine.getClass());
-            return new MachineState(applierState, snapshot, snapshot.isFrozen(), null);
+            return new MachineState(applierState, startTimers, snapshot, snapshot.isFrozen(), null);
         }
         catch (final Throwable ex)
         {
-            return new MachineState(applierState, snapshot, true, ex);
+            return new MachineState(applierState, startTimers, snapshot, true, ex);
         }
     }
 
@@ -69,6 +76,19 @@ public final class MachineState implements Closeable
             throw new UnsupportedOperationException(
                 machine.getName() + " implements snapshot() and must implement restore(InputStream) too");
         }
+    }
+
+    MachineState testedBy(final TrialRestore newTrial, final StateSample newExpected)
+    {
+        trial = newTrial;
+        expected = newExpected;
+        return this;
+    }
+
+    /** See {@link Applier#startTimers}. */
+    public long[] startTimers()
+    {
+        return startTimers.clone();
     }
 
     /** The last slot applied to this state; 0 if there is none. */
@@ -95,8 +115,8 @@ public final class MachineState implements Closeable
     /**
      * Writes everything that {@link Applier#restore} reads. Buffers, flushes, but does not close. Call this once.
      *
-     * @throws IOException if {@code out} throws it, or if the machine throws anything; the message then blames the
-     *     machine. Other exceptions from {@code out} propagate unchanged.
+     * @throws IOException if {@code out} throws it, or if the machine throws anything or fails its {@link
+     *     TrialRestore}; the message then blames the machine. Other exceptions from {@code out} propagate unchanged.
      */
     public void writeTo(final OutputStream out) throws IOException
     {
@@ -104,7 +124,8 @@ public final class MachineState implements Closeable
         {
             throw failed("took", failure);
         }
-        final MachineOutput buffered = new MachineOutput(out);
+        final TrialRestore.Copy copy = trial == null ? null : trial.copying(out);
+        final MachineOutput buffered = new MachineOutput(copy == null ? out : copy);
         applierState.write(new DataOutputStream(buffered));
         try
         {
@@ -121,6 +142,10 @@ public final class MachineState implements Closeable
             writing = null;
         }
         buffered.finish();
+        if (copy != null)
+        {
+            trial.run(copy, expected);
+        }
     }
 
     /** A counter that grows while the machine writes the snapshot; otherwise negative. Any thread may call this. */

@@ -81,6 +81,11 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         }
     }
 
+    boolean has(final long timerId)
+    {
+        return indexById.containsKey(timerId);
+    }
+
     long nextDeadlineNs()
     {
         return size == 0 ? NEVER : deadlinesNs[0];

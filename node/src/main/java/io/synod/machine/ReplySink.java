@@ -35,4 +35,10 @@ public interface ReplySink
     {
         onResult(sessionId, requestId, sequence, buffer, offset, length);
     }
+
+    /** Called if the reply to a command exceeds the limit. The client is told that this reply is {@link #LOST}. */
+    default void onTooLong(final long sequence, final int length)
+    {
+        // Only a member has a log to report this in.
+    }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import io.synod.applier.MachineBridge;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.MembershipManager;
 import io.synod.member.metrics.MemberMetrics;
@@ -26,6 +27,8 @@ final class CaughtUp
     private final Replica replica;
     private final MembershipManager membership;
     private final MemberMetrics metrics;
+    /** Null without a state machine. */
+    private final MachineBridge machine;
     private long leaderBallot = Ballot.NONE;
     /** The leader's last slot when this member first heard from it. */
     private long leadersSlot = Slot.NONE;
@@ -36,7 +39,7 @@ final class CaughtUp
 
     CaughtUp(
         final MemberConfig config,
-        final boolean hasMachine,
+        final MachineBridge machine,
         final Replica replica,
         final MembershipManager membership,
         final MemberMetrics metrics)
@@ -46,8 +49,21 @@ final class CaughtUp
         this.replica = replica;
         this.membership = membership;
         this.metrics = metrics;
-        sequence = hasMachine ? NOT_KNOWN : 0;
-        replica.applicationReady(false);
+        this.machine = machine;
+        sequence = machine == null ? 0 : NOT_KNOWN;
+        setReady(false);
+    }
+
+    private void setReady(final boolean isReady)
+    {
+        if (machine == null)
+        {
+            replica.applicationReady(isReady);
+        }
+        else
+        {
+            machine.memberReady(isReady);
+        }
     }
 
     /** Call this often, with the ballot of a live leader or {@link Ballot#NONE}. */
@@ -64,10 +80,11 @@ final class CaughtUp
         if (!hasLog && hasReachedLeader(ballot))
         {
             sequence = sequence == NOT_KNOWN ? replica.decidedSequence() : sequence;
-            if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && !membership.isNextVoter())
+            if (metrics.get(Metric.APPLIED_SEQUENCE) >= sequence && (machine == null || machine.isCompared()) &&
+                !membership.isNextVoter())
             {
                 hasLog = true;
-                replica.applicationReady(true);
+                setReady(true);
                 metrics.set(Metric.CAUGHT_UP, 1);
             }
         }

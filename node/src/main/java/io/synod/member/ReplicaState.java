@@ -40,13 +40,13 @@ import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
 import io.synod.session.Claimant;
-import io.synod.transport.DigestAdapter;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -117,7 +117,6 @@ final class ReplicaState
         final Services services = new Services();
         membership = new MembershipManager(config, replica, member.wiring.streams().peers(), senders, initial,
             services::hasOlderMember, peerAdapter::versionZeroMembers, snapshots.reports);
-        caughtUp = new CaughtUp(config, mailbox != null, replica, membership, metrics);
         service = new ClientService(replica,
             config.isNamed() ? config.desk() : OpenFiles.limit(config.desk(), OpenFiles.usage()),
             links, links, services);
@@ -131,8 +130,9 @@ final class ReplicaState
         logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
         damage = new DamageReport(member, retention, this::wakeReaders);
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
-        bridge = mailbox == null ? null :
-            new MachineBridge(mailbox, replica, service, identity, peers, group, SystemNanoClock.INSTANCE);
+        bridge = mailbox == null ? null : new MachineBridge(
+            mailbox, replica, service, identity, peers, peerAdapter::versionOf, SystemNanoClock.INSTANCE);
+        caughtUp = new CaughtUp(config, bridge, replica, membership, metrics);
     }
 
     private void wakeReaders()
@@ -167,7 +167,7 @@ final class ReplicaState
 
     void onPeerFrame(final int templateId, final DirectBuffer buffer, final int offset, final int length)
     {
-        if (templateId == DigestAdapter.TEMPLATE_ID)
+        if (MachineBridge.takes(templateId))
         {
             if (bridge != null)
             {
@@ -494,6 +494,12 @@ final class ReplicaState
             {
                 mailbox.inbox().putAsked(sessionId, fromRequest);
             }
+        }
+
+        @Override
+        public MachineMethod stuckMethod()
+        {
+            return bridge == null ? MachineMethod.NONE : bridge.stuckMethod();
         }
 
         @Override

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.synod.MachineKind;
@@ -30,6 +31,8 @@ public final class NodeBuilder
     private final Map<String, UnaryOperator<OptionValues>> settings = new LinkedHashMap<>();
     private final Map<String, MachineKind> kinds = new LinkedHashMap<>();
     private ReplicatedStateMachine machine;
+    /** Takes precedence over {@link #machine}; null if it is not set. */
+    private Supplier<? extends ReplicatedStateMachine> factory;
 
     NodeBuilder(final int memberId, final String members, final Path dataDirectory)
     {
@@ -64,6 +67,20 @@ public final class NodeBuilder
     public NodeBuilder stateMachine(final ReplicatedStateMachine newMachine)
     {
         machine = Objects.requireNonNull(newMachine, "machine must not be null");
+        factory = null;
+        return this;
+    }
+
+    /**
+     * Like {@link #stateMachine}, and also lets the node prove that the state machine's snapshots work. The node
+     * restores its first snapshot into a spare instance, and does not truncate the log unless the digests are equal.
+     *
+     * @param newFactory is called twice by {@link #start}: for the spare instance, and then for the real one. The
+     *                   instances must share no state.
+     */
+    public NodeBuilder stateMachineFactory(final Supplier<? extends ReplicatedStateMachine> newFactory)
+    {
+        factory = Objects.requireNonNull(newFactory, "factory must not be null");
         return this;
     }
 
@@ -244,6 +261,18 @@ public final class NodeBuilder
      */
     public SynodNode start()
     {
-        return SynodNode.launch(setup(), machine, List.copyOf(kinds.values()));
+        final NodeSetup setup = setup();
+        final ReplicatedStateMachine spare = factory == null ? null : newMachine();
+        final ReplicatedStateMachine real = factory == null ? machine : newMachine();
+        if (factory != null && real == spare)
+        {
+            throw new IllegalArgumentException("the factory must return a new state machine each time");
+        }
+        return SynodNode.launch(setup, real, spare, List.copyOf(kinds.values()));
+    }
+
+    private ReplicatedStateMachine newMachine()
+    {
+        return Objects.requireNonNull(factory.get(), "the factory returned no state machine");
     }
 }

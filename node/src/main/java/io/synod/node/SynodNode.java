@@ -160,10 +160,14 @@ public final class SynodNode extends MainLog
      */
     public static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine)
     {
-        return launch(setup, machine, List.of());
+        return launch(setup, machine, null, List.of());
     }
 
-    static SynodNode launch(final NodeSetup setup, final ReplicatedStateMachine machine, final List<MachineKind> kinds)
+    static SynodNode launch(
+        final NodeSetup setup,
+        final ReplicatedStateMachine machine,
+        final ReplicatedStateMachine spare,
+        final List<MachineKind> kinds)
     {
         LibraryVersions.check();
         JvmFlags.check();
@@ -172,7 +176,7 @@ public final class SynodNode extends MainLog
         final SynodNode node;
         try
         {
-            final NodeProcess process = NodeProcess.start(config.processConfig(setup), machine);
+            final NodeProcess process = NodeProcess.start(config.processConfig(setup), machine, spare);
             node = new SynodNode(setup, process, PollingThreads.ofNode(process.driver()), pages);
         }
         catch (final Throwable ex)

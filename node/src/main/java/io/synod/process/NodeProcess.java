@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,8 +39,11 @@ import io.synod.handle.Closing;
 import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
 import io.synod.logs.LogSurvey;
+import io.synod.logs.NamedReplica;
 import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
+import io.synod.machine.TrialRestore;
+import io.synod.member.MachineReport;
 import io.synod.member.Member;
 import io.synod.member.MemberDuty;
 import io.synod.member.clients.MemberWiring;
@@ -59,6 +63,7 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.keys.KeyFile;
 
 /**
@@ -96,6 +101,8 @@ public final class NodeProcess implements AutoCloseable
     private final MetricsFile metricsFile;
     /** Null without a state machine. */
     private final ApplierMailbox mailbox;
+    /** Null without a state machine. */
+    private final MachineReport machineReport;
     private final DistinctErrorLog errorLog;
     private final FaultRegister faults;
     private final NodeObserver observer;
@@ -116,7 +123,8 @@ public final class NodeProcess implements AutoCloseable
         final Member member,
         final MetricsFile metricsFile,
         final DistinctErrorLog errorLog,
-        final ReplicatedStateMachine machine)
+        final ReplicatedStateMachine machine,
+        final ReplicatedStateMachine spare)
     {
         this.config = config;
         this.journal = journal;
@@ -129,12 +137,9 @@ public final class NodeProcess implements AutoCloseable
         final int memberId = config.member().memberId();
         faults = new FaultRegister(
             errorLog::record, member.metrics().counter(Metric.ERRORS), "synod-fault-" + memberId);
-        mailbox = machine == null ? null : new ApplierMailbox(errorLog::record, replica);
-        if (machine != null && machine.limit() != null)
-        {
-            machine.limit().onStart(memberId, HeapCheck.freeHeap(config.member().replica().limits()));
-            mailbox.limit().use(machine.limit());
-        }
+        mailbox = machine == null ? null : newMailbox(machine, spare);
+        machineReport =
+            machine == null ? null : new MachineReport(mailbox.health(), member.metrics().alarms(), errorLog::record);
         journal.syncer().onNeeded(member.syncer()::wake);
         duty = member.newDuty(mailbox);
         final EpochNanoClock wallClock =
@@ -157,6 +162,18 @@ public final class NodeProcess implements AutoCloseable
         addRunners(machine, cycle);
     }
 
+    private ApplierMailbox newMailbox(final ReplicatedStateMachine machine, final ReplicatedStateMachine spare)
+    {
+        final ApplierMailbox created = new ApplierMailbox(errorLog::record, replica);
+        created.health().trial(TrialRestore.of(spare, errorLog::record));
+        if (machine.limit() != null)
+        {
+            machine.limit().onStart(config.member().memberId(), HeapCheck.freeHeap(config.member().replica().limits()));
+            created.limit().use(machine.limit());
+        }
+        return created;
+    }
+
     private ReplicaManager newReplicaManager()
     {
         final HeapBudget heap = new HeapBudget(HeapCheck.freeHeap(config.member().replica().limits()));
@@ -173,6 +190,8 @@ public final class NodeProcess implements AutoCloseable
     {
         if (machine != null)
         {
+            observer.onTick(machineReport::checkState);
+            observer.onTick(() -> machineReport.checkCall(System.nanoTime()));
             final IdleStrategy idle = config.idleStrategies().get();
             addRunner(member.newApplier(member.newReader(), machine, mailbox, config.divergences()),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));
@@ -256,11 +275,18 @@ public final class NodeProcess implements AutoCloseable
         runners.add(new FaultStop(agent, idleStrategy, faults::onError, () -> faults.fault() != null).newRunner());
     }
 
+    /** As {@link #start(ProcessConfig, ReplicatedStateMachine, ReplicatedStateMachine)}, without a spare instance. */
+    public static NodeProcess start(final ProcessConfig config, final ReplicatedStateMachine machine)
+    {
+        return start(config, machine, null);
+    }
+
     /**
      * Opens all resources of a node and starts its threads. If anything fails, all that is open is closed again. The
-     * state machine may be null.
+     * state machine may be null, and so may its spare instance for a {@link TrialRestore}.
      */
-    public static NodeProcess start(final ProcessConfig config, final ReplicatedStateMachine machine)
+    public static NodeProcess start(
+        final ProcessConfig config, final ReplicatedStateMachine machine, final ReplicatedStateMachine spare)
     {
         final MemberConfig memberConfig = config.member();
         KeyFile.readIfNamed(memberConfig.transport().keys());
@@ -293,7 +319,7 @@ public final class NodeProcess implements AutoCloseable
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
                 new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT, new AtomicBoolean()));
-            process = new NodeProcess(config, journal, driver, member, file, errorLog, machine);
+            process = new NodeProcess(config, journal, driver, member, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;
             return process;
@@ -432,6 +458,20 @@ public final class NodeProcess implements AutoCloseable
     public List<StateTable> stateTables()
     {
         return mailbox == null ? List.of() : mailbox.tables().get();
+    }
+
+    /** The method in which the main log's state machine is stuck; {@link MachineMethod#NONE} if it is not. */
+    public MachineMethod stuckMethod()
+    {
+        return machineReport == null ? MachineMethod.NONE : machineReport.stuckMethod();
+    }
+
+    /** Why one of the node's state machines makes it unfit to serve clients; null if none does. */
+    public String machineProblem()
+    {
+        final String ofMainLog = machineReport == null ? null : machineReport.problem();
+        return ofMainLog != null || manager == null ? ofMainLog :
+            manager.logs().stream().map(NamedReplica::machineProblem).filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     /** How long the replica thread has been stalled; normally about 0. */

@@ -73,6 +73,11 @@ final class StallWatch
             isRaised = false;
             metrics.alarms().clear(AlarmKind.DISK_STALLED);
         }
+        if (nowNs - stepNs >= LIMIT_NS && metrics.alarms().isRaised(AlarmKind.MACHINE_STUCK))
+        {
+            // A command that the state machine has declared short is blocking the replica thread.
+            probes.readForDriver();
+        }
     }
 
     /** How long the replica thread has been stalled. Any thread may call this. */

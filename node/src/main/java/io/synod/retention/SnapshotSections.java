@@ -4,8 +4,12 @@ package io.synod.retention;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,6 +40,12 @@ public final class SnapshotSections
     /** The membership, as in {@link io.synod.protocol.MembershipDescriptor}; empty for the initial membership. */
     public static final int MEMBERSHIP = 4;
 
+    /**
+     * The timers that the state machine schedules in {@code onStart}: their number, and each id, as big-endian longs.
+     * Releases before 0.3.0 neither write nor read this section.
+     */
+    public static final int START_TIMERS = 5;
+
     private static final int CHUNK_LENGTH = 64 << 10;
 
     private SnapshotSections()
@@ -58,6 +68,24 @@ public final class SnapshotSections
             {
                 machine.writeTo(out);
             }
+            final long[] ids = machine.startTimers();
+            final ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * (1 + ids.length));
+            bytes.asLongBuffer().put(ids.length).put(ids);
+            write(writer, START_TIMERS, new UnsafeBuffer(bytes.array()));
+        }
+    }
+
+    /**
+     * Returns a test of whether the writer of a snapshot scheduled a timer in {@code onStart}. It accepts every id if
+     * the snapshot does not say.
+     */
+    public static LongPredicate readStartTimers(final SnapshotReader reader) throws IOException
+    {
+        try (InputStream in = reader.section(START_TIMERS))
+        {
+            final LongBuffer longs = ByteBuffer.wrap(in.readAllBytes()).asLongBuffer();
+            return timerId -> longs.limit() == 0 ||
+                IntStream.range(1, longs.limit()).anyMatch(index -> longs.get(index) == timerId);
         }
     }
 

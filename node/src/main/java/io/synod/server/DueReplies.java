@@ -12,6 +12,7 @@ import io.synod.replica.Replica;
 import io.synod.session.SessionTable;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SessionEnd;
@@ -126,7 +127,9 @@ final class DueReplies
         {
             connection.reportedMembers = members;
         }
-        return connection.answers.sendMemberState(state);
+        final MachineMethod stuck = services.stuckMethod();
+        return (stuck == MachineMethod.NONE || connection.answers.sendMachineStuck(stuck)) &&
+            connection.answers.sendMemberState(state);
     }
 
     /** Notifies a client that this replica is closing, so that it need not wait for a timeout. */

@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.protocol.Proposal;
 import io.synod.session.Claimant;
 import io.synod.transport.client.ClusterMembers;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SnapshotAnswer;
@@ -125,5 +126,11 @@ public interface MemberServices
     default SnapshotAnswer takeSnapshot(final long connectionId, final long nonce)
     {
         return SnapshotAnswer.without(SnapshotOutcome.UNSUPPORTED);
+    }
+
+    /** The method in which the state machine is stuck; {@link MachineMethod#NONE} if it is not. */
+    default MachineMethod stuckMethod()
+    {
+        return MachineMethod.NONE;
     }
 }

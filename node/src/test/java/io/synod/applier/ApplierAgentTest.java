@@ -117,6 +117,8 @@ final class ApplierAgentTest
             SnapshotStore.open(new DiskSnapshotStorage(directory), false), clock);
         assertFalse(box.applyShort(1), "it has not restored its snapshot yet");
         agent.onStart();
+        // The replica thread would do this.
+        box.health().answeringStateId = box.health().stateId;
     }
 
     private void ask()

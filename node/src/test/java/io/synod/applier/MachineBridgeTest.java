@@ -7,7 +7,6 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.Role;
-import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
@@ -37,7 +36,7 @@ final class MachineBridgeTest
         // No peers and no clients.
         return new MachineBridge(
             mailbox, cluster.replica(0), null, new PeerIdentity(new MemberIdentity(7, 0, 0), 1, 1, digests), null,
-            new Group(Membership.ofVoters(1)), cluster::nowNs);
+            peer -> -1, cluster::nowNs);
     }
 
     private void work(final MachineBridge host, final int milliseconds)

@@ -3,17 +3,44 @@ package io.synod.machine;
 
 import org.junit.jupiter.api.Test;
 
+import io.synod.protocol.MemberSet;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** One of three members, whose state is another than that of its peers from the first command on. */
+/** Member 2 of three, whose state is another than that of its peers from the first command on. */
 final class DivergenceDetectorTest
 {
     private static final long[] OF_PEERS = {11, 12, 13};
+    private static final long[] OWN = {21, 22, 23};
 
     private final DigestHistory own = new DigestHistory();
-    private final DivergenceDetector judge = new DivergenceDetector(own, 3);
+    private final DivergenceDetector detector = detectorOf(own);
+
+    DivergenceDetectorTest()
+    {
+        for (int sequence = 1; sequence <= 3; sequence++)
+        {
+            own.onApplied(sequence, OWN[sequence - 1]);
+        }
+    }
+
+    private static DivergenceDetector detectorOf(final DigestHistory history)
+    {
+        final DivergenceDetector detector = new DivergenceDetector(history);
+        detector.members(MemberSet.ofFirst(3));
+        detector.compareFrom(1);
+        return detector;
+    }
+
+    private long outvotedAt()
+    {
+        detector.compareCommands();
+        detector.compareSamples();
+        return detector.outvotedAt();
+    }
 
     @Test
     void aSmallHistoryFindsADifferenceAtAnyLength()
@@ -21,78 +48,122 @@ final class DivergenceDetectorTest
         for (final int last : new int[] {1, 3, 4, 255, 256, 257, 2047, 2048, 5000})
         {
             final DigestHistory small = DigestHistory.small();
-            final DivergenceDetector smallJudge = new DivergenceDetector(small, 3);
+            final DivergenceDetector smallDetector = detectorOf(small);
             for (long sequence = 1; sequence <= last; sequence++)
             {
                 small.onApplied(sequence, sequence == last ? -1 : sequence);
-                smallJudge.onDigests(1, sequence, new long[] {sequence}, 1);
-                smallJudge.onDigests(2, sequence, new long[] {sequence}, 1);
+                smallDetector.onDigests(0, sequence, new long[] {sequence}, 1);
+                smallDetector.onDigests(1, sequence, new long[] {sequence}, 1);
             }
-            assertEquals(last, smallJudge.judge());
-        }
-    }
-
-    DivergenceDetectorTest()
-    {
-        for (int sequence = 1; sequence <= 3; sequence++)
-        {
-            own.onApplied(sequence, 20 + sequence);
+            smallDetector.compareCommands();
+            assertEquals(last, smallDetector.outvotedAt());
         }
     }
 
     @Test
-    void onePeerIsNoMajority()
+    void onePeerIsNoMajorityButIsReported()
     {
-        judge.onDigests(0, 3, OF_PEERS, 3);
+        detector.onDigests(0, 3, OF_PEERS, 3);
 
-        assertEquals(DivergenceDetector.NONE, judge.judge());
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
+        assertEquals(new Divergence(MemberSet.of(0), 1, false), detector.divergence());
+    }
+
+    @Test
+    void aPeerThatAgreesMakesAMajority()
+    {
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        detector.onDigests(1, 3, OWN, 3);
+
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
+        assertEquals(new Divergence(MemberSet.of(0), 1, true), detector.divergence());
     }
 
     @Test
     void stopsByTheFirstCommandThatDiffers()
     {
-        judge.onDigests(0, 3, OF_PEERS, 3);
-        judge.onDigests(1, 3, OF_PEERS, 3);
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        detector.onDigests(1, 3, OF_PEERS, 3);
 
-        assertEquals(1, judge.judge());
+        assertEquals(1, outvotedAt());
     }
 
     @Test
     void stopsByALaterCommandIfItMissedTheDigestsOfTheFirst()
     {
-        judge.onDigests(0, 3, OF_PEERS, 3);
-        judge.onDigests(1, 3, new long[] {12, 13}, 2);
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        detector.onDigests(1, 3, new long[] {12, 13}, 2);
 
-        assertEquals(3, judge.judge());
+        assertEquals(2, outvotedAt());
+    }
+
+    @Test
+    void comparesDigestsThatArrivedBeforeTheirCommandsWereApplied()
+    {
+        detector.onDigests(0, 4, new long[] {14}, 1);
+        detector.onDigests(1, 4, new long[] {14}, 1);
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
+
+        own.onApplied(4, 24);
+
+        assertEquals(4, outvotedAt());
+    }
+
+    @Test
+    void aFormerMemberIsForgotten()
+    {
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        detector.compareCommands();
+
+        detector.members(MemberSet.of(1) | MemberSet.of(2));
+
+        assertNull(detector.divergence());
+    }
+
+    @Test
+    void samplesAreComparedOnlyInThePartsThatBothHave()
+    {
+        own.samples().at(9, 3).put(1, 100);
+        for (int peer = 0; peer < 2; peer++)
+        {
+            detector.onSample(peer, 7, 9, 3, 1, 100);
+            detector.onSample(peer, 7, 9, 3, 2, 200);
+        }
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
+        assertEquals(2, detector.agreeingFrom(9));
+
+        own.samples().at(9, 3).put(2, 201);
+
+        assertEquals(3, outvotedAt());
     }
 
     @Test
     void comparesFromTheSnapshotOn()
     {
         // given: the digests of the first three commands are those of another state, which a snapshot replaces
-        judge.onDigests(0, 3, OF_PEERS, 3);
-        assertEquals(DivergenceDetector.NONE, judge.judge());
+        detector.onDigests(0, 3, OF_PEERS, 3);
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
         own.onRestored(100);
+        detector.onRestored();
 
-        // when: peers have told digests from before it and behind it
+        // when: peers have sent digests from before it and after it
         own.onApplied(101, 1);
         own.onApplied(102, 2);
-        judge.onDigests(0, 102, new long[] {98, 99, 100, 1, 2}, 5);
-        judge.onDigests(1, 102, new long[] {98, 99, 100, 1, 2}, 5);
+        detector.onDigests(0, 102, new long[] {98, 99, 100, 1, 2}, 5);
+        detector.onDigests(1, 102, new long[] {98, 99, 100, 1, 2}, 5);
 
         // then
         assertFalse(own.has(100));
         assertTrue(own.has(101));
-        assertEquals(DivergenceDetector.NONE, judge.judge());
-        assertEquals(DivergenceDetector.NONE, judge.divergedSequence());
-        assertEquals(-1, judge.divergedMember());
+        assertEquals(DivergenceDetector.NONE, outvotedAt());
+        assertNull(detector.divergence());
 
         // when: this member differs from then on
         own.onApplied(103, 33);
-        judge.onDigests(0, 103, new long[] {3}, 1);
-        judge.onDigests(1, 103, new long[] {3}, 1);
+        detector.onDigests(0, 103, new long[] {3}, 1);
+        detector.onDigests(1, 103, new long[] {3}, 1);
 
         // then
-        assertEquals(103, judge.judge());
+        assertEquals(103, outvotedAt());
     }
 }

@@ -14,6 +14,7 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MachineReplies;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
@@ -111,6 +112,12 @@ final class Told implements ReplyOutbox
     public boolean sendAnswerPart(final AnswerPart part)
     {
         return tell("part " + part.requestId() + " at " + part.partOffset());
+    }
+
+    @Override
+    public boolean sendMachineStuck(final MachineMethod method)
+    {
+        return true;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.annotation.Internal;
+import io.synod.simulator.check.Violation;
 
 /** Creates a state machine each time that a member starts. */
 @Internal
@@ -23,5 +24,17 @@ public interface MachineSource
     default long applyLimit(final int memberId)
     {
         return Long.MAX_VALUE;
+    }
+
+    /** Whether a member's machine is inside a call that does not return. */
+    default boolean isBlocked(final int memberId)
+    {
+        return false;
+    }
+
+    /** Called when a majority has outvoted a member's state. Returns what the member throws. */
+    default RuntimeException onOutvoted(final int memberId, final Violation violation)
+    {
+        return violation;
     }
 }

@@ -7,11 +7,12 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.applier.ApplierAgent;
 import io.synod.applier.ApplierMailbox;
 import io.synod.applier.MachineBridge;
+import io.synod.applier.MachineHealth;
 import io.synod.codecs.peer.FrameHeaderDecoder;
 import io.synod.feed.EntryReader;
+import io.synod.machine.MachineCalls;
 import io.synod.machine.SkipList;
 import io.synod.protocol.Role;
-import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
@@ -19,6 +20,7 @@ import io.synod.server.MemberServices;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.aeron.Sleeper;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberStatus;
 
 /**
@@ -66,15 +68,22 @@ final class SimApplier implements MemberServices
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
         mailbox.limit().use(machine.limit());
         mailbox.limit().onClusterVersion(FrameHeaderDecoder.SCHEMA_VERSION);
-        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, SimApplier::diverged,
+        applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, this::diverged,
             member.memberId, member.options.limits().rememberedRequests(), SkipList.empty(), member.snapshots.store(),
             member.clock::localNs);
         applier.onStart();
     }
 
-    private static Violation diverged(final int memberId, final long sequence, final String effect)
+    private RuntimeException diverged(final int memberId, final long sequence, final String effect)
     {
-        return new Violation("I20", "states differ: member " + memberId + ", command " + sequence + "; " + effect);
+        final Violation violation =
+            new Violation("I20", "states differ: member " + memberId + ", command " + sequence + "; " + effect);
+        return memberId == replica.memberId() ? source.onOutvoted(memberId, violation) : violation;
+    }
+
+    MachineHealth health()
+    {
+        return mailbox.health();
     }
 
     SnapshotSource snapshots()
@@ -83,9 +92,10 @@ final class SimApplier implements MemberServices
     }
 
     /** Starts serving clients and exchanging state digests with peers. */
-    void serve(final SimMember member, final ClientService service, final PeerIdentity identity, final Group group)
+    void serve(final SimMember member, final ClientService service, final PeerIdentity identity)
     {
-        bridge = new MachineBridge(mailbox, replica, service, identity, member.wire, group, member.clock::localNs);
+        bridge = new MachineBridge(
+            mailbox, replica, service, identity, member.wire, member::versionOf, member.clock::localNs);
     }
 
     /** Called before the replica's duty cycle. */
@@ -104,10 +114,26 @@ final class SimApplier implements MemberServices
             bridge.onRole(role);
         }
         if (replica.decidedThrough() != publishedThrough && replica.decidedThrough() == applicable() &&
-            random.chance(APPLY_SHORT_CHANCE))
+            random.chance(APPLY_SHORT_CHANCE) && !isBlocked())
         {
             bridge.applyShort();
         }
+    }
+
+    /** Whether the machine is stuck. It then appears to be inside one call. */
+    private boolean isBlocked()
+    {
+        final boolean isBlocked = source.isBlocked(replica.memberId());
+        final MachineCalls calls = mailbox.health().calls();
+        if (!isBlocked)
+        {
+            calls.exit();
+        }
+        else if (calls.method() == MachineMethod.NONE)
+        {
+            calls.enter(MachineMethod.ON_QUERY);
+        }
+        return isBlocked;
     }
 
     private long applicable()
@@ -122,7 +148,7 @@ final class SimApplier implements MemberServices
     int apply(final long nowNs)
     {
         publishedThrough = Math.max(publishedThrough, applicable());
-        final boolean isScheduled = random.chance(APPLIER_RUNS_CHANCE);
+        final boolean isScheduled = random.chance(APPLIER_RUNS_CHANCE) && !isBlocked();
         final int applied = isScheduled ? applier.doWork() : 0;
         lingersUntilNs = applied + workCount > 0 ? nowNs + LINGER_NS : lingersUntilNs;
         restNs = !isScheduled || !isAtEnd() ? 0 : nowNs < lingersUntilNs ? LINGER_NS / 2 : Long.MAX_VALUE;

@@ -7,6 +7,7 @@ import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
 
+import io.synod.applier.MachineHealth;
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
 import io.synod.feed.FeedTable;
@@ -15,7 +16,6 @@ import io.synod.journal.Durability;
 import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.protocol.Entry;
-import io.synod.quorum.Group;
 import io.synod.replica.Replica;
 import io.synod.retention.SnapshotSource;
 import io.synod.server.ClientService;
@@ -80,7 +80,7 @@ final class SimClientService implements ResponseLinks, Feeds
         links.add(link);
     }
 
-    void onStart(final SimMember member, final Journal journal, final PeerIdentity identity, final Group group)
+    void onStart(final SimMember member, final Journal journal, final PeerIdentity identity)
     {
         replica = member.replica();
         entries = new Entries(journal, replica);
@@ -91,7 +91,7 @@ final class SimClientService implements ResponseLinks, Feeds
         service.formation(cluster.formation);
         if (applier != null)
         {
-            applier.serve(member, service, identity, group);
+            applier.serve(member, service, identity);
         }
         requests = new RequestAdapter(SimLink.IDENTITY, memberId, service);
         feeds = new FeedTable(
@@ -232,6 +232,12 @@ final class SimClientService implements ResponseLinks, Feeds
     SnapshotSource machineSnapshots()
     {
         return applier == null ? null : applier.snapshots();
+    }
+
+    /** Valid only while a member with a state machine is running. */
+    MachineHealth machineHealth()
+    {
+        return applier.health();
     }
 
     boolean hasAppliedAll()

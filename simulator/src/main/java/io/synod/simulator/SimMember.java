@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.applier.MachineBridge;
 import io.synod.journal.StorageFault;
 import io.synod.logs.SleepingTask;
 import io.synod.memory.MemoryRecord;
@@ -21,7 +22,6 @@ import io.synod.replica.ReplicaView;
 import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
-import io.synod.transport.DigestAdapter;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
@@ -208,7 +208,7 @@ final class SimMember extends SimPart
             {
                 replica.treatDemotionsAsRemovals();
             }
-            clientSide.onStart(this, journal, identity, group);
+            clientSide.onStart(this, journal, identity);
             snapshots.start(replica, journal, clientSide.machineSnapshots(), identity, wire);
             adapter = new PeerAdapter(identity, replica.inbox());
         }
@@ -262,6 +262,12 @@ final class SimMember extends SimPart
             // The main log never sleeps.
             return logId == 0 ? 0 : Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
         }
+    }
+
+    /** The schema version of a peer; negative until its first frame. */
+    int versionOf(final int peer)
+    {
+        return adapter.versionOf(peer);
     }
 
     SleepingTask task()
@@ -429,7 +435,7 @@ final class SimMember extends SimPart
         {
             snapshots.onFrame(frame, length);
         }
-        else if (templateId == DigestAdapter.TEMPLATE_ID)
+        else if (MachineBridge.takes(templateId))
         {
             clientSide.onDigests(frame, length);
         }

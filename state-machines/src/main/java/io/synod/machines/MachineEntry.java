@@ -122,6 +122,12 @@ final class MachineEntry
         return isChangedLast || isChangedSince ? (machine.digest() ^ name.key) * HASH : 0;
     }
 
+    /** The digest of this machine's whole state; 0 while it is unused, because it may not be deployed everywhere. */
+    long wholeDigest()
+    {
+        return isUsed ? machine.digest() : 0;
+    }
+
     List<StateTable> tables()
     {
         return machine.tables().stream().map(table ->

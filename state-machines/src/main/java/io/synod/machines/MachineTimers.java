@@ -46,14 +46,15 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
     @Override
     public void schedule(final long timerId, final long deadlineNs)
     {
-        int index = (int)indexById.get(timerId);
-        if (index == NONE)
+        final int known = (int)indexById.get(timerId);
+        final int index = known == NONE ? lowestFree() : known;
+        // Change the table last, because the log may refuse the call.
+        timers.schedule(logTimerId(index), deadlineNs);
+        if (known == NONE)
         {
-            index = lowestFree();
             use(index, timerId);
             firstFree = index + 1;
         }
-        timers.schedule(logTimerId(index), deadlineNs);
     }
 
     @Override
@@ -62,8 +63,8 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         final int index = (int)indexById.get(timerId);
         if (index != NONE)
         {
-            free(index);
             timers.cancel(logTimerId(index));
+            free(index);
         }
     }
 

@@ -12,10 +12,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
+import org.agrona.collections.LongLongConsumer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.annotation.Internal;
+import io.synod.support.CompositeMachine;
 
 /**
  * Runs one unnamed main state machine together with named ones:
@@ -31,7 +34,7 @@ import io.synod.StateTable;
  * The main state machine's commands and queries must not start with a visible ASCII character, its snapshots must not
  * start with the byte 126, and its timer ids must be between 0 and {@link Integer#MAX_VALUE}.
  */
-public final class MainMachine implements ReplicatedStateMachine
+public final class MainMachine implements ReplicatedStateMachine, CompositeMachine
 {
     private static final int HAS_OTHERS = 126;
 
@@ -48,7 +51,10 @@ public final class MainMachine implements ReplicatedStateMachine
         this.main = main;
     }
 
-    /** Adds a named state machine, like {@link StateMachines#add}. */
+    /**
+     * Adds a named state machine, like {@link StateMachines#add}. Once it has had a command, it cannot be removed,
+     * because a replay would pass its commands to the main state machine.
+     */
     public MainMachine add(final String name, final ReplicatedStateMachine machine)
     {
         others.add(name, machine);
@@ -134,6 +140,14 @@ public final class MainMachine implements ReplicatedStateMachine
     public long digest()
     {
         return main.digest() + others.digest();
+    }
+
+    @Internal
+    @Override
+    public void digestParts(final LongLongConsumer parts)
+    {
+        parts.accept(MAIN_PART, main.digest());
+        others.digestParts(parts);
     }
 
     /** Returns just the main machine's snapshot, until a named machine gets a command or a backup is restored. */

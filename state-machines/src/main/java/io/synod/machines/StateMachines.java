@@ -13,13 +13,16 @@ import java.util.Set;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.collections.LongLongConsumer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.SynodException;
+import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
+import io.synod.support.CompositeMachine;
 
 /**
  * Runs several named state machines on one log. On every member:
@@ -44,7 +47,7 @@ import io.synod.machines.refusal.NoMachine;
  *     disappears with the next snapshot. Do not reuse its name on this log.
  * </ul>
  */
-public final class StateMachines implements ReplicatedStateMachine
+public final class StateMachines implements ReplicatedStateMachine, CompositeMachine
 {
     private final Long2ObjectHashMap<MachineEntry> byKey = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();
@@ -205,6 +208,16 @@ public final class StateMachines implements ReplicatedStateMachine
             digest += machine.digest();
         }
         return digest;
+    }
+
+    @Internal
+    @Override
+    public void digestParts(final LongLongConsumer parts)
+    {
+        for (final MachineEntry machine : machines)
+        {
+            parts.accept(machine.name.key, machine.wholeDigest());
+        }
     }
 
     @Override

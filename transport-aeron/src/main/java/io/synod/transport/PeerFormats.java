@@ -23,6 +23,7 @@ import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.codecs.peer.StateDigestDecoder;
+import io.synod.codecs.peer.StateSampleDecoder;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Pulse;
 
@@ -66,6 +67,11 @@ final class PeerFormats
     static final FrameFormat STATE_DIGESTS = format()
         .withGroup(StateDigestDecoder.TEMPLATE_ID, StateDigestDecoder.BLOCK_LENGTH,
             StateDigestDecoder.DigestsDecoder.sbeBlockLength(), StateDigests.MAX_DIGESTS);
+
+    /** The messages for {@link SampleChannel}. */
+    static final FrameFormat STATE_SAMPLES = format()
+        .withGroup(StateSampleDecoder.TEMPLATE_ID, StateSampleDecoder.BLOCK_LENGTH,
+        StateSampleDecoder.PartsDecoder.sbeBlockLength(), SampleInbox.MAX_PARTS);
 
     /** The messages for {@link SnapshotAdapter}. */
     static final FrameFormat SNAPSHOTS = format()

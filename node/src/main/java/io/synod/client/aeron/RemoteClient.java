@@ -282,7 +282,11 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
 
     private void watchWait(final long nowNs)
     {
-        if (isAppender || areCommandsWaiting)
+        if (core.waitsForStuckMachine())
+        {
+            connection.waits().update(nowNs, "a request", WaitWatch.MACHINE_STUCK, core.members());
+        }
+        else if (isAppender || areCommandsWaiting)
         {
             connection.waits().update(nowNs, isAppender ? "an appender" : "append", core.obstacle(), core.members());
         }

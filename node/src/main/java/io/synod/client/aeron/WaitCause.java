@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.StringJoiner;
+
 import io.synod.SynodException;
+import io.synod.client.Members;
 import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
 
 /**
  * Why a connection makes no progress.
@@ -26,6 +30,18 @@ public record WaitCause(Reason reason, String text)
     /** No member has responded, and the reason is not known yet. */
     public static final WaitCause CONNECTING = new WaitCause(Reason.UNREACHABLE,
         "no member has responded yet. Allow more time, or run 'synod doctor'");
+
+    static WaitCause ofStuckMachines(final Members members)
+    {
+        final StringJoiner stuck = new StringJoiner(", ", "the state machine is stuck on ", "");
+        final long all = members.stuck();
+        for (int id = MemberSet.first(all); id != MemberSet.NOBODY; id = MemberSet.next(all, id))
+        {
+            stuck.add("member " + id + " in " + members.stuckMethodOf(id).javaName());
+        }
+        return new WaitCause(
+            Reason.TIMED_OUT, stuck + ". No other member has taken over; 'synod doctor' shows where the call waits");
+    }
 
     /** The cause for a code of {@link io.synod.Appender}. */
     static WaitCause of(final long obstacle)

@@ -10,6 +10,9 @@ import io.synod.protocol.MemberSet;
 /** Tracks how long one connection has been blocked, and why. Only the polling thread updates it. */
 final class WaitWatch
 {
+    /** An obstacle besides the codes of {@link Appender}: the leader's state machine is stuck. */
+    static final long MACHINE_STUCK = Long.MIN_VALUE;
+
     private static final long CHECK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** The wait after which silent members are probed. Connecting normally takes less time. */
     private static final long PROBE_AFTER_NS = TimeUnit.SECONDS.toNanos(1);
@@ -64,7 +67,11 @@ final class WaitWatch
             sinceNs = nowNs;
         }
         final long waitedNs = nowNs - sinceNs;
-        if (obstacle != Appender.NOT_CONNECTED)
+        if (obstacle == MACHINE_STUCK)
+        {
+            cause = WaitCause.ofStuckMachines(members);
+        }
+        else if (obstacle != Appender.NOT_CONNECTED)
         {
             cause = WaitCause.of(obstacle);
         }

@@ -466,8 +466,8 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     {
         failSent(requestId, unknown(Reason.RESULT_LOST,
             "the command is in the log, but the result of request " + requestId +
-            " is lost: its session has closed, the leader hosts no state machine, or too many long results were in " +
-            "flight for the members to retain it"));
+            " is lost: it exceeded 1 MiB, its session has closed, the leader hosts no state machine, or too many " +
+            "long results were in flight for the members to retain it"));
     }
 
     @Override

@@ -20,6 +20,7 @@ import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.logs.NamedReplica;
+import io.synod.machine.TrialRestore;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.AlarmKind;
 
@@ -59,8 +60,10 @@ final class NamedMachines
             throw new ConfigException("there is no state machine of the kind '" + name + "', only " + kinds.keySet() +
                 ": register it on every member, with NodeBuilder.machineKind or as a service provider");
         }
+        final Context context = new Context(log, memberId, logs);
         final ReplicatedStateMachine machine = Objects.requireNonNull(
-            kind.create(new Context(log, memberId, logs)), () -> "the kind '" + name + "' returned no state machine");
+            builtIn.contains(name) ? kind.create(context) : createWithSpare(kind, context),
+            () -> "the kind '" + name + "' returned no state machine");
         if (builtIn.contains(name))
         {
             log.trustMachine();
@@ -71,6 +74,33 @@ final class NamedMachines
             limited.add(upkeep);
             log.onClose(() -> limited.remove(upkeep));
         }
+        return machine;
+    }
+
+    /**
+     * Creates an application's state machine, and a spare one for the {@link TrialRestore}. The spare one comes first,
+     * because applications often keep a reference to the instance that their kind has created last.
+     */
+    private static ReplicatedStateMachine createWithSpare(final MachineKind kind, final Context context)
+    {
+        final TrialContext trialContext = new TrialContext(context);
+        final ReplicatedStateMachine spare;
+        final ReplicatedStateMachine machine;
+        try
+        {
+            spare = kind.create(trialContext);
+            machine = kind.create(context);
+        }
+        catch (final RuntimeException ex)
+        {
+            // The kind may need a resource that two instances cannot have, such as a locked file.
+            trialContext.close();
+            final ReplicatedStateMachine only = kind.create(context);
+            context.log.report(new IllegalStateException("its snapshots get no trial restore, because its kind " +
+                "cannot create a second instance: " + ex + ". See MachineContext.isTrial", ex));
+            return only;
+        }
+        context.log.trySnapshotsWith(spare == machine ? null : spare);
         return machine;
     }
 

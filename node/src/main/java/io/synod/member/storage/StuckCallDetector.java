@@ -4,6 +4,7 @@ package io.synod.member.storage;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Detects that a thread is stuck in application code, and reports where. Thread-safe. */
 public final class StuckCallDetector
@@ -12,7 +13,7 @@ public final class StuckCallDetector
     public static final long STUCK_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Thread thread;
-    private final String what;
+    private final Supplier<String> what;
     private final Consumer<Throwable> reports;
     private long progress;
     private long progressNs;
@@ -22,6 +23,13 @@ public final class StuckCallDetector
     /** {@code what} names the code, as in "the state machine". */
     public StuckCallDetector(
         final Thread thread, final String what, final Consumer<Throwable> reports, final long nowNs)
+    {
+        this(thread, () -> what, reports, nowNs);
+    }
+
+    /** For a thread that runs one call after another. {@code what} names the current one. */
+    public StuckCallDetector(
+        final Thread thread, final Supplier<String> what, final Consumer<Throwable> reports, final long nowNs)
     {
         this.thread = thread;
         this.what = what;
@@ -65,7 +73,7 @@ public final class StuckCallDetector
 
     private String describe(final StackTraceElement[] stack)
     {
-        return what + " has not returned for " + TimeUnit.NANOSECONDS.toSeconds(stalledNs) + " s" +
+        return what.get() + " has not returned for " + TimeUnit.NANOSECONDS.toSeconds(stalledNs) + " s" +
             Arrays.stream(stack).filter(frame -> !frame.getClassName().matches("(java|jdk|sun)\\..*")).findFirst()
                 .map(frame -> ", in " + frame).orElse("");
     }

@@ -77,7 +77,27 @@ public enum AlarmKind
         "has found damaged data on its disk",
         "no reader gets that data, and the member repairs it from other members if it can; the disk may be failing",
         "check 'dmesg' and the disk's health, and replace the disk if damage recurs; this finding ends an hour after " +
-        "the repair, or at a restart");
+        "the repair, or at a restart"),
+
+    /** A call of the state machine does not return. */
+    MACHINE_STUCK(
+        "has a stuck state machine",
+        "it answers no commands or queries; another member leads, unless all of them are stuck",
+        "if the call is only slow, the member resumes automatically. Otherwise fix the state machine, and restart " +
+        "the member; 'synod status --dir DIR' has the stack trace"),
+
+    /** The digests of this member's state machine and a peer's differ. */
+    STATES_DIFFER(
+        "has a state that differs from other members'",
+        "the state machine is not deterministic, or the members run different code. A member that a majority " +
+        "outvotes has stopped; without a majority, answers depend on which member gives them",
+        "fix the cause, and then follow 'Diverged state machines' in docs/operating/troubleshooting.md"),
+
+    /** A snapshot has failed its trial restore. */
+    SNAPSHOT_UNRESTORABLE(
+        "writes snapshots that cannot be restored",
+        "it discards them, so its log is not truncated, and grows until the disk is full",
+        "fix the state machine's snapshot() or restore(), and restart the member");
 
     private static final AlarmKind[] ALL = values();
 

@@ -31,6 +31,7 @@ import io.synod.codecs.client.KeyStatusDecoder;
 import io.synod.codecs.client.LinkStatusDecoder;
 import io.synod.codecs.client.LogStatusDecoder;
 import io.synod.codecs.client.MachineAnswerDecoder;
+import io.synod.codecs.client.MachineStuckDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
@@ -93,6 +94,7 @@ final class ClientFormats
         .withBody(MachineAnswerDecoder.TEMPLATE_ID, MachineAnswerDecoder.BLOCK_LENGTH)
         .withBody(AnswerPartDecoder.TEMPLATE_ID, AnswerPartDecoder.BLOCK_LENGTH)
         .with(AnswersLostDecoder.TEMPLATE_ID, AnswersLostDecoder.BLOCK_LENGTH)
+        .with(MachineStuckDecoder.TEMPLATE_ID, MachineStuckDecoder.BLOCK_LENGTH)
         .withGroup(StatusDecoder.TEMPLATE_ID, StatusDecoder.BLOCK_LENGTH,
             StatusDecoder.MembersDecoder.sbeBlockLength(), MemberStatus.MAX_PEERS)
         .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.releaseSinceVersion(), StatusDecoder.releaseEncodingOffset())

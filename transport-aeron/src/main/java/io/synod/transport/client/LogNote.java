@@ -23,6 +23,8 @@ public record LogNote(Kind kind, String log, String text, long value)
         STOPPED,
         /** The state machine of the member's replica has not returned from a call. */
         STUCK,
+        /** The state of the member's replica differs from another replica's. */
+        DIVERGED,
         /** The member's replica knows no leader. */
         NO_LEADER,
         /** The member's replica, or its state machine, has raised an alarm. */

@@ -15,6 +15,7 @@ import io.synod.codecs.client.KeyStatusDecoder;
 import io.synod.codecs.client.LinkStatusDecoder;
 import io.synod.codecs.client.LogStatusDecoder;
 import io.synod.codecs.client.MachineAnswerDecoder;
+import io.synod.codecs.client.MachineStuckDecoder;
 import io.synod.codecs.client.MemberChangedDecoder;
 import io.synod.codecs.client.MemberListDecoder;
 import io.synod.codecs.client.MemberStateDecoder;
@@ -61,6 +62,7 @@ public final class ReplyAdapter extends CountedFrames
     private final AlarmDecoder alarm = new AlarmDecoder();
     private final AnswerPartDecoder answerPart = new AnswerPartDecoder();
     private final AnswersLostDecoder answersLost = new AnswersLostDecoder();
+    private final MachineStuckDecoder machineStuck = new MachineStuckDecoder();
 
     private final AcksReader acksReader = new AcksReader();
     private final StatusReader statusReader = new StatusReader();
@@ -121,6 +123,7 @@ public final class ReplyAdapter extends CountedFrames
             case ClusterMembersDecoder.TEMPLATE_ID -> onClusterMembers(frame, memberId);
             case AnswerPartDecoder.TEMPLATE_ID -> onAnswerPart(frame, memberId);
             case AnswersLostDecoder.TEMPLATE_ID -> onAnswersLost(frame, memberId);
+            case MachineStuckDecoder.TEMPLATE_ID -> onMachineStuck(frame, memberId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
@@ -500,6 +503,17 @@ public final class ReplyAdapter extends CountedFrames
         }
         return part.length() < 1 || part.partOffset() < 0 ||
             part.partOffset() > part.totalLength() - part.length() ? FrameError.PART : FrameError.NONE;
+    }
+
+    private FrameError onMachineStuck(final FrameLayout frame, final int memberId)
+    {
+        machineStuck.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (machineStuck.method() <= 0)
+        {
+            return FrameError.CODE;
+        }
+        inbox.onMachineStuck(memberId, MachineMethod.of(machineStuck.method()));
+        return FrameError.NONE;
     }
 
     private FrameError onAnswersLost(final FrameLayout frame, final int memberId)

@@ -16,6 +16,7 @@ import io.synod.codecs.client.KeyStatusEncoder;
 import io.synod.codecs.client.LinkStatusEncoder;
 import io.synod.codecs.client.LogStatusEncoder;
 import io.synod.codecs.client.MachineAnswerEncoder;
+import io.synod.codecs.client.MachineStuckEncoder;
 import io.synod.codecs.client.MemberChangedEncoder;
 import io.synod.codecs.client.MemberListEncoder;
 import io.synod.codecs.client.MemberStateEncoder;
@@ -56,6 +57,7 @@ public final class ReplyEncoder implements ReplyOutbox
     private final MachineAnswerEncoder machineAnswer = new MachineAnswerEncoder();
     private final AnswerPartEncoder answerPart = new AnswerPartEncoder();
     private final AnswersLostEncoder answersLost = new AnswersLostEncoder();
+    private final MachineStuckEncoder machineStuck = new MachineStuckEncoder();
     private final StatusEncoder statusEncoder = new StatusEncoder();
     private final MemberListEncoder memberList = new MemberListEncoder();
     private final LogStatusEncoder logStatus = new LogStatusEncoder();
@@ -213,6 +215,13 @@ public final class ReplyEncoder implements ReplyOutbox
             .partOffset(part.partOffset());
         return head.sendWithBody(
             AnswerPartEncoder.TEMPLATE_ID, AnswerPartEncoder.BLOCK_LENGTH, part.buffer(), part.offset(), part.length());
+    }
+
+    @Override
+    public boolean sendMachineStuck(final MachineMethod method)
+    {
+        machineStuck.wrap(buffer, ClientHead.BLOCK).method(method.ordinal());
+        return head.send(MachineStuckEncoder.TEMPLATE_ID, MachineStuckEncoder.BLOCK_LENGTH, machineStuck.limit());
     }
 
     @Override

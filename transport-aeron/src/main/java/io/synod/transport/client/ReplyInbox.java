@@ -73,6 +73,11 @@ public interface ReplyInbox
     {
     }
 
+    /** Called before {@link #onMemberState} if the member's state machine is stuck. */
+    default void onMachineStuck(final int memberId, final MachineMethod method)
+    {
+    }
+
     default void onClusterMembers(final int memberId, final ClusterMembers members)
     {
     }

@@ -86,6 +86,9 @@ public interface ReplyOutbox
      */
     boolean sendAnswersLost(long sessionId, long throughRequest);
 
+    /** Reports that the state machine is stuck. This holds for the next {@link #sendMemberState} only. */
+    boolean sendMachineStuck(MachineMethod method);
+
     /** Reports where a subscription starts, or that the member is still searching. */
     boolean sendStartFound(long nonce, StartFound found);
 

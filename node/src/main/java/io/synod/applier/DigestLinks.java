@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.applier;
+
+import java.util.function.IntUnaryOperator;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.Group;
+import io.synod.replica.Replica;
+import io.synod.replica.ReplicaView;
+import io.synod.transport.DigestAdapter;
+import io.synod.transport.DigestEncoder;
+import io.synod.transport.FrameSink;
+import io.synod.transport.PeerAdapter;
+import io.synod.transport.PeerIdentity;
+import io.synod.transport.SampleChannel;
+import io.synod.transport.SampleInbox;
+import io.synod.transport.StateDigests;
+
+/**
+ * Carries digests and samples between the applier and the peers, on the replica thread. An idle log sends each sample
+ * only once. So whenever one may have been lost, this class makes the applier exchange the samples again.
+ */
+final class DigestLinks
+{
+    private static final long RETRY_NS = 200_000_000L;
+
+    private final ApplierMailbox mailbox;
+    private final MachineHealth health;
+    private final ReplicaView view;
+    private final Group group;
+    private final int memberId;
+    private final IntUnaryOperator versions;
+    private final DigestEncoder encoder;
+    private final DigestAdapter adapter;
+    private final SampleChannel samples;
+    private final long[] digests = new long[StateDigests.MAX_DIGESTS];
+    /** The peers that understand samples, and that have a link to this member in both directions. */
+    private long linked = MemberSet.EMPTY;
+    /** The peers whose releases have no samples. */
+    private long older = MemberSet.EMPTY;
+    private boolean isSampleLost;
+    private long exchangedNs = Long.MIN_VALUE / 2;
+
+    /** {@code versions} returns a peer's schema version, or a negative number if that is not known. */
+    DigestLinks(
+        final ApplierMailbox mailbox,
+        final ReplicaView view,
+        final PeerIdentity identity,
+        final FrameSink sink,
+        final IntUnaryOperator versions)
+    {
+        this.mailbox = mailbox;
+        this.view = view;
+        this.versions = versions;
+        health = mailbox.health();
+        group = view.group();
+        memberId = identity.memberId();
+        encoder = new DigestEncoder(identity, sink);
+        adapter = new DigestAdapter(identity, mailbox.inbox()::putPeersDigests);
+        samples = new SampleChannel(identity, sink,
+            (from, sample, length) -> isSampleLost |= !mailbox.inbox().putPeersSample(from, sample, length));
+    }
+
+    void onFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (PeerAdapter.templateId(buffer, offset, length) == SampleChannel.TEMPLATE_ID)
+        {
+            samples.onFrame(buffer, offset, length);
+        }
+        else
+        {
+            adapter.onFrame(buffer, offset, length);
+        }
+    }
+
+    void work(final long nowNs)
+    {
+        final long members = group.membership().members();
+        final long before = linked;
+        linked = MemberSet.EMPTY;
+        older = MemberSet.EMPTY;
+        final long peers = MemberSet.without(members, memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            final int version = versions.applyAsInt(peer);
+            if (version >= 0 && version < SampleInbox.SINCE_VERSION)
+            {
+                older = MemberSet.with(older, peer);
+            }
+            else if (version >= 0 && view.isHeard(peer) && MemberSet.contains(view.heardBy(peer), memberId))
+            {
+                linked = MemberSet.with(linked, peer);
+            }
+        }
+        final boolean isChanged = members != health.members || (linked & ~before) != MemberSet.EMPTY;
+        if (isChanged || isSampleLost && nowNs - exchangedNs >= RETRY_NS)
+        {
+            isSampleLost = false;
+            exchangedNs = nowNs;
+            health.members = members;
+            health.exchanges = health.exchanges + 1;
+            mailbox.applier().wake();
+        }
+    }
+
+    /** See {@link Replica#restNs}. */
+    long restNs()
+    {
+        return isSampleLost ? RETRY_NS : Replica.UNTIL_WOKEN;
+    }
+
+    /** The number of peers that may send samples. */
+    int comparablePeers()
+    {
+        return MemberSet.size(MemberSet.without(group.membership().members(), memberId) & ~older);
+    }
+
+    /** Sends a {@link DigestMessage} to all peers. */
+    void sendDigests(final DirectBuffer buffer, final int index, final int length)
+    {
+        final long lastSequence = DigestMessage.lastSequence(buffer, index);
+        final int count = DigestMessage.read(buffer, index, length, digests);
+        final long peers = group.peersOf(memberId);
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            // Under back pressure the digests are dropped, which is harmless because later ones and a sample follow.
+            encoder.sendStateDigest(peer, lastSequence, digests, 0, count);
+        }
+    }
+
+    void sendSample(final DirectBuffer buffer, final int index, final int length)
+    {
+        for (int peer = MemberSet.first(linked); peer != MemberSet.NOBODY; peer = MemberSet.next(linked, peer))
+        {
+            isSampleLost |= !samples.sendSample(peer, buffer, index, length);
+        }
+    }
+}

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.applier;
+
+import io.synod.machine.Divergence;
+import io.synod.machine.MachineCalls;
+import io.synod.machine.TrialRestore;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.MachineMethod;
+
+/**
+ * What a member knows about whether its state machine is running and has the right state. Each field has one writer,
+ * and any thread may read it.
+ */
+public final class MachineHealth
+{
+    /** The slot and sequence that were decided when a member had caught up with its leader. */
+    record CatchUpPoint(long stateId, long slot, long sequence)
+    {
+    }
+
+    // Written by the thread that uses the state machine.
+
+    /** Changes when a peer's snapshot replaces the state; 0 until the applier exists. */
+    volatile long stateId;
+    /** The number of peers that are known to have this state, at or after {@link #caughtUp}. */
+    volatile int agreeing;
+    volatile Divergence divergence;
+
+    // Written by the replica thread.
+
+    /** Empty until the member participates. */
+    volatile long members = MemberSet.EMPTY;
+    /** Null until the member has first caught up. */
+    volatile CatchUpPoint caughtUp;
+    /** The id of the state whose answers may reach clients; see {@link AnswerGate}. */
+    volatile long answeringStateId;
+    /** Incremented when samples may have been lost, so that the members must exchange them again. */
+    volatile int exchanges;
+    volatile boolean hasReadyPeer;
+
+    private final MachineCalls calls = new MachineCalls();
+    private volatile TrialRestore trial = TrialRestore.none();
+
+    boolean mayAnswer()
+    {
+        return answeringStateId == stateId;
+    }
+
+    TrialRestore trial()
+    {
+        return trial;
+    }
+
+    /** Sets the trial of the first snapshot. Call this before the threads start. */
+    public void trial(final TrialRestore newTrial)
+    {
+        trial = newTrial;
+    }
+
+    /** Why the state machine's snapshots are being discarded; null if they are not. */
+    public String snapshotFailure()
+    {
+        return trial.failure();
+    }
+
+    public MachineCalls calls()
+    {
+        return calls;
+    }
+
+    /** Names the method that is running, as in "onCommand of the state machine". */
+    public String describeCall()
+    {
+        final MachineMethod method = calls.method();
+        return (method == MachineMethod.NONE ? "" : method.javaName() + " of ") + "the state machine";
+    }
+
+    /** The peers whose states differ from this member's; null if none is known to. */
+    public Divergence divergence()
+    {
+        return divergence;
+    }
+
+    /** While this state machine is stuck, whether another member's is running. */
+    public boolean hasReadyPeer()
+    {
+        return hasReadyPeer;
+    }
+}

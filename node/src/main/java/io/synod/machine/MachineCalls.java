@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.machine;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.synod.transport.client.MachineMethod;
+
+/**
+ * Publishes which method of a state machine is running, so that other threads can detect a call that does not return.
+ * Only the thread that uses the state machine may call the methods that change this object.
+ */
+public final class MachineCalls
+{
+    private static final int METHOD_BITS = 8;
+    private static final long METHOD_MASK = (1 << METHOD_BITS) - 1;
+
+    /** A count of the calls, followed by the ordinal of the current method. */
+    private final AtomicLong state = new AtomicLong();
+    private volatile Thread thread;
+
+    public void enter(final MachineMethod method)
+    {
+        if (thread != Thread.currentThread())
+        {
+            thread = Thread.currentThread();
+        }
+        state.setRelease((state.getPlain() | METHOD_MASK) + 1 + method.ordinal());
+    }
+
+    public void exit()
+    {
+        state.setRelease(state.getPlain() & ~METHOD_MASK);
+    }
+
+    /** Records that a long call is making progress. */
+    void onProgress()
+    {
+        state.setRelease(state.getPlain() + (1 << METHOD_BITS));
+    }
+
+    /** A number that changes with each call and with its progress; negative between calls. */
+    public long progress()
+    {
+        final long now = state.getAcquire();
+        return (now & METHOD_MASK) == 0 ? -1 : now;
+    }
+
+    /** The method that is running; {@link MachineMethod#NONE} between calls. */
+    public MachineMethod method()
+    {
+        return MachineMethod.of((int)(state.getAcquire() & METHOD_MASK));
+    }
+
+    /** The thread of the latest call; null before the first. */
+    public Thread thread()
+    {
+        return thread;
+    }
+}

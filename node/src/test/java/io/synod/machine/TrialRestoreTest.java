@@ -1,0 +1,138 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.machine;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.ReplicatedStateMachine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+final class TrialRestoreTest
+{
+    private final List<String> reports = new ArrayList<>();
+    private final AtomicLong realState = new AtomicLong();
+    private final Applier applier = new Applier((slot, entry) -> false, new Value(realState),
+        (session, request, sequence, buffer, offset, length) -> {}, new DigestHistory(), SkipList.empty(),
+        new ReplyCache(1));
+    private long freeHeap = 1 << 20;
+    private boolean restoresNothing;
+
+    private final class Value implements ReplicatedStateMachine
+    {
+        private final AtomicLong state;
+
+        Value(final AtomicLong state)
+        {
+            this.state = state;
+        }
+
+        @Override
+        public void onCommand(final Command command, final Reply reply)
+        {
+            state.incrementAndGet();
+        }
+
+        @Override
+        public long digest()
+        {
+            return state.get();
+        }
+
+        @Override
+        public Snapshot snapshot()
+        {
+            final long copy = state.get();
+            return out -> new DataOutputStream(out).writeLong(copy);
+        }
+
+        @Override
+        public void restore(final InputStream in) throws IOException
+        {
+            final long read = new DataInputStream(in).readLong();
+            state.set(restoresNothing ? 0 : read);
+        }
+    }
+
+    private TrialRestore trialWith(final AtomicLong spareState)
+    {
+        final TrialRestore trial =
+            new TrialRestore(new Value(spareState), () -> freeHeap, problem -> reports.add(problem.getMessage()));
+        realState.set(7);
+        return trial;
+    }
+
+    private void writeSnapshot(final TrialRestore trial) throws IOException
+    {
+        applier.stopAfter(0);
+        try (MachineState state = applier.takeSnapshot(trial))
+        {
+            state.writeTo(OutputStream.nullOutputStream());
+        }
+    }
+
+    @Test
+    void oneGoodSnapshotEndsTheTrialAndEmptiesTheSpareInstance() throws IOException
+    {
+        final AtomicLong spareState = new AtomicLong();
+        final TrialRestore trial = trialWith(spareState);
+
+        writeSnapshot(trial);
+
+        assertFalse(trial.isDue());
+        assertEquals(0, spareState.get());
+        assertEquals(List.of(), reports);
+    }
+
+    @Test
+    void snapshotsAreDiscardedUntilOneRestoresToTheSameDigest() throws IOException
+    {
+        final TrialRestore trial = trialWith(new AtomicLong());
+        restoresNothing = true;
+
+        final IOException failure = assertThrows(IOException.class, () -> writeSnapshot(trial));
+        assertTrue(failure.getMessage().contains("another digest than the original"), failure.getMessage());
+
+        // A snapshot that is too long for a trial is no proof.
+        freeHeap = 0;
+        assertThrows(IOException.class, () -> writeSnapshot(trial));
+
+        freeHeap = 1 << 20;
+        restoresNothing = false;
+        writeSnapshot(trial);
+        assertNull(trial.failure());
+    }
+
+    @Test
+    void aSnapshotThatDoesNotFitTheHeapIsUsedWithAWarning() throws IOException
+    {
+        final TrialRestore trial = trialWith(new AtomicLong());
+        freeHeap = 100;
+
+        writeSnapshot(trial);
+
+        assertEquals(List.of("the snapshot at slot 0 is used without a trial restore: the heap has no space for a " +
+            "second copy of the state"), reports);
+    }
+
+    @Test
+    void aSpareInstanceThatSharesTheRealStateIsNotRestoredInto() throws IOException
+    {
+        writeSnapshot(trialWith(realState));
+
+        assertEquals(7, realState.get());
+        assertTrue(reports.get(0).endsWith("it seems to share state with the real one"), reports.get(0));
+    }
+}
