@@ -30,7 +30,9 @@ public enum Scenario
     /** Nodes are restarted and replaced as soon as all are ready: {@link RestartsRun}. */
     RESTARTS(41, 13),
     /** All faults, with producers and atomic appends: {@link ProducersRun}. */
-    PRODUCERS(11, 4);
+    PRODUCERS(11, 4),
+    /** State machines block, fall behind and diverge: {@link MachineFaultsRun}. */
+    MACHINES(43, 7);
 
     private final int seedsPerRun;
     private final int remainder;
@@ -67,6 +69,7 @@ public enum Scenario
             case ZONES -> ZonesRun.run(seed, lines);
             case RESTARTS -> RestartsRun.run(seed, lines);
             case PRODUCERS -> ProducersRun.run(seed, lines);
+            case MACHINES -> MachineFaultsRun.run(seed, lines);
         };
     }
 

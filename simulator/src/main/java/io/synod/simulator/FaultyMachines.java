@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.protocol.MemberSet;
+import io.synod.simulator.check.Violation;
+
+/** The state machines of a {@link MachineFaultsRun}, with the faults that the run has given them. */
+final class FaultyMachines implements MachineSource
+{
+    private final FaultyMachine[] machines;
+    /** The members whose machines are inside a call that does not return. */
+    long blocked = MemberSet.EMPTY;
+    /** The members whose machines apply nothing, although no single call takes long. */
+    long lagging = MemberSet.EMPTY;
+    /** The members whose next machine starts with a corrupt state. */
+    long corruptAtStart = MemberSet.EMPTY;
+    /** The members that have stopped because a majority has outvoted them. */
+    long outvoted = MemberSet.EMPTY;
+
+    FaultyMachines(final int count)
+    {
+        machines = new FaultyMachine[count];
+    }
+
+    /** Gives a member a state that no other member has. */
+    void corrupt(final int memberId)
+    {
+        machines[memberId].corruption = 1 + memberId;
+    }
+
+    /** Makes all members diverge at the same entry: the first with a command or timer from this replicated time on. */
+    void corruptAllFrom(final long timeNs)
+    {
+        for (int memberId = 0; memberId < machines.length; memberId++)
+        {
+            machines[memberId].laterCorruption = 1 + memberId;
+            machines[memberId].corruptFromNs = timeNs;
+        }
+    }
+
+    @Override
+    public ReplicatedStateMachine newMachine(final int memberId)
+    {
+        machines[memberId] = new FaultyMachine();
+        if (MemberSet.contains(corruptAtStart, memberId))
+        {
+            corruptAtStart = MemberSet.without(corruptAtStart, memberId);
+            corrupt(memberId);
+        }
+        return machines[memberId];
+    }
+
+    @Override
+    public long applyLimit(final int memberId)
+    {
+        return MemberSet.contains(lagging, memberId) ? 0 : Long.MAX_VALUE;
+    }
+
+    @Override
+    public boolean isBlocked(final int memberId)
+    {
+        return MemberSet.contains(blocked, memberId);
+    }
+
+    @Override
+    public RuntimeException onOutvoted(final int memberId, final Violation violation)
+    {
+        if (machines[memberId].corruption == 0)
+        {
+            return violation;
+        }
+        outvoted = MemberSet.with(outvoted, memberId);
+        return new CrashNow();
+    }
+}

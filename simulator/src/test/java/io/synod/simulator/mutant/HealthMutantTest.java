@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.simulator.MachineFaultsRun;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+/** Stuck and diverging state machines in the simulator: the real code passes, and each mutant is found. */
+@Tag("once")
+@Tag("slow")
+final class HealthMutantTest
+{
+    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 40);
+    private static final int WORST_LIMIT = 500;
+
+    @Test
+    void findsNothingInTheUnchangedCode()
+    {
+        final long first = Long.getLong("synod.seed", 1);
+        for (long seed = first; seed < first + SEEDS; seed++)
+        {
+            assertNull(MachineFaultsRun.run(seed).failure(), "seed " + seed);
+        }
+    }
+
+    @Test
+    void findsEveryMutant() throws InterruptedException
+    {
+        final MutantTrial trial =
+            MutantTrial.run(new MutantRunner(MachineFaultsRun.class), HealthMutants.ALL, WORST_LIMIT);
+
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors());
+    }
+}
