@@ -35,16 +35,32 @@ public final class RecoveryClient
     {
         return examine(name).thenCompose(found ->
         {
-            check(found.recovery().survivors(found.entries().get(0)), survivor);
+            final LogSurvivors survivors = found.recovery().survivors(found.entries().get(0));
+            check(survivors, survivor);
             final Request.Recover request =
                 new Request.Recover(name, found.recovery().inquiry().round(), survivor, tokens.getAsLong());
-            return catalog.submit(request).thenCompose(answer -> switch (answer.status())
-            {
-                case OK -> await(new Request.Await(name, true)).thenApply(ended -> outcomeOf(ended, request));
-                // Another inquiry has begun, or the log has changed its members.
-                case CONFLICT -> recover(name, survivor);
-                default -> throw CatalogClient.failure(answer, name);
-            });
+            return markCut(survivors, survivor).thenCompose(marked -> order(request));
+        });
+    }
+
+    /** Marks a topic's partition before the order, so that no client can read the continued log without the mark. */
+    private CompletableFuture<CatalogEntry> markCut(final LogSurvivors survivors, final int survivor)
+    {
+        final String name = survivors.log().name();
+        final long last = survivors.replicas().stream().filter(replica -> replica.member() == survivor)
+            .mapToLong(LogSurvivors.Replica::lastSequence).findFirst().orElseThrow();
+        return catalog.alter(name, options -> new PartitionMarks(name, options).withCut(last));
+    }
+
+    private CompletableFuture<CatalogEntry> order(final Request.Recover request)
+    {
+        final String name = request.name();
+        return catalog.submit(request).thenCompose(answer -> switch (answer.status())
+        {
+            case OK -> await(new Request.Await(name, true)).thenApply(ended -> outcomeOf(ended, request));
+            // Another inquiry has begun, or the log has changed its members.
+            case CONFLICT -> recover(name, request.survivor());
+            default -> throw CatalogClient.failure(answer, name);
         });
     }
 

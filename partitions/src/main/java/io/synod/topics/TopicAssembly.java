@@ -14,6 +14,7 @@ import io.synod.LogPosition;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
+import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.store.Condition;
 import io.synod.store.Store;
@@ -115,11 +116,19 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
     /** Creates the partitions, and then the log of the groups. Also waits for logs that other clients are creating. */
     CompletableFuture<?> createMissing(final TopicParts parts)
     {
+        return createMissing(parts, false);
+    }
+
+    /** {@code areLost} is true if the missing partitions have existed, so that their sequences are used again. */
+    private CompletableFuture<?> createMissing(final TopicParts parts, final boolean areLost)
+    {
         final LogInfo template = parts.template().orElseThrow();
         final LogOptions options = TopicLogs.grownTo(TopicLogs.partitionOptions(template), parts.partitions());
         return Futures.all(IntStream.range(0, parts.partitions())
             .filter(each -> parts.partition(each).filter(log -> log.state() != LogInfo.State.CREATING).isEmpty())
-            .mapToObj(each -> create(names.partition(each), options, template)).toList())
+            .mapToObj(names::partition)
+            .map(name -> create(name, areLost ? new PartitionMarks(name, options).withCut(0) : options, template))
+            .toList())
             .thenCompose(all -> create(names.groups(), TopicLogs.groupsOptions(template), template))
             .exceptionallyCompose(this::explainLimit);
     }
@@ -159,7 +168,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
                 throw new SynodException(Reason.NO_SUCH_LOG, "no partition of the topic '" + names.topic() +
                     "' remains: run 'synod topic drop " + names.topic() + "', and create it again");
             }
-            return markLostOffsets(parts).thenCompose(marked -> createMissing(parts))
+            return markLostOffsets(parts).thenCompose(marked -> createMissing(parts, true))
                 .thenApply(created -> parts.missing());
         });
     }

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.catalog.PartitionMarks;
 import io.synod.messaging.TargetRetention;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
@@ -24,13 +25,14 @@ record TopicSettings(TopicAssembly assembly)
     {
         return assembly.list().thenCompose(parts -> alter(templateOf(parts), options ->
         {
-            final LogOptions changed = TargetRetention.apply(change, options);
-            if (!changed.equals(TopicLogs.withSharedSettings(options, changed)))
+            final LogOptions shared = PartitionMarks.removeFrom(options);
+            final LogOptions changed = PartitionMarks.removeFrom(TargetRetention.apply(change, shared));
+            if (!changed.equals(TopicLogs.withSharedSettings(shared, changed)))
             {
                 throw new IllegalArgumentException("only the retention, the snapshot interval and the replicas of " +
                     "a topic can be altered: change the options that are passed in, and leave the others as they are");
             }
-            return changed;
+            return TopicLogs.withSharedSettings(options, changed);
         })).thenCompose(altered -> align());
     }
 

@@ -16,6 +16,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
+import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.support.Causes;
@@ -177,7 +178,7 @@ public final class Topics
     static TopicInfo infoOf(final TopicLogs names, final LogInfo first)
     {
         return new TopicInfo(names.topic(), Integer.parseInt(TopicLogs.topicIdOf(first)),
-            TopicLogs.partitionsOf(first), first.options().withoutLeader());
+            TopicLogs.partitionsOf(first), PartitionMarks.removeFrom(first.options()).withoutLeader());
     }
 
     /**

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.catalog.PartitionMarks;
 import io.synod.support.Names;
 
 /**
@@ -118,10 +119,10 @@ public record TopicLogs(String topic)
             .withProperty(PARTITIONS, Integer.toString(partitions));
     }
 
-    /** Removes the partition counts, because the options of a new topic may have been copied from another topic. */
+    /** Removes the partition counts and marks, because a new topic's options may be copied from another topic. */
     public static LogOptions withoutCounts(final LogOptions options)
     {
-        return options.withoutProperty(PARTITIONS).withoutProperty(INITIAL_PARTITIONS);
+        return PartitionMarks.removeFrom(options).withoutProperty(PARTITIONS).withoutProperty(INITIAL_PARTITIONS);
     }
 
     /** Whether the log is an added partition that its topic does not use, because the addition has not finished. */
@@ -140,7 +141,8 @@ public record TopicLogs(String topic)
     /** Returns the options for creating another partition of the same topic as the given partition. */
     public static LogOptions partitionOptions(final LogInfo partition)
     {
-        return partition.options().withoutLeader().withProperty(TOPIC_ID, topicIdOf(partition));
+        return PartitionMarks.removeFrom(partition.options()).withoutLeader()
+            .withProperty(TOPIC_ID, topicIdOf(partition));
     }
 
     /** Returns a partition's options, with the topic-wide settings replaced by those in {@code shared}. */

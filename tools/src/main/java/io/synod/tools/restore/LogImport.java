@@ -18,6 +18,7 @@ import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.catalog.ImportSource;
+import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.tools.cli.LogsTool;
 
@@ -90,7 +91,8 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         final ImportSource source = copy.through() == 0 ?
             new ImportSource(upload.id(), sendEmpty(copy, log), Restore.ALL) :
             new ImportSource(upload.id(), send(copy.input(), log), copy.through());
-        awaitMembers(logs.create(copy.name(), source.addTo(copy.options())), copy);
+        final LogOptions options = new PartitionMarks(copy.name(), copy.options()).withCut(copy.through());
+        awaitMembers(logs.create(copy.name(), source.addTo(options)), copy);
         final long last = tool.await(logs.logAsync(copy.name()).thenCompose(OrderedLog::endSequence)) - 1;
         // A longer log is fine, because clients and state machines may have appended already.
         if (last < copy.through())

@@ -12,6 +12,7 @@ import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.catalog.Catalog;
+import io.synod.catalog.PartitionMarks;
 import io.synod.catalog.RestoredCatalog;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;
@@ -70,8 +71,9 @@ record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keep
         final RestoredCatalog catalog = new RestoredCatalog(members);
         for (final BackupSet.Log log : from.set().namedLogs())
         {
-            final LogOptions options =
+            final LogOptions retained =
                 keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
+            final LogOptions options = new PartitionMarks(log.name(), retained).withCut(endOf(log));
             final long founders = catalog.add(log.id(), log.name(), options);
             final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, options);
             if (MemberSet.contains(founders, config.memberId()))

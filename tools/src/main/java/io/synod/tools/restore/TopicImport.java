@@ -10,6 +10,7 @@ import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.SynodException;
 import io.synod.catalog.ImportSource;
+import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.store.KeyRange;
 import io.synod.store.Op;
@@ -18,6 +19,8 @@ import io.synod.store.Txn;
 import io.synod.tools.cli.LogsTool;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.KafkaNote;
+import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
@@ -160,8 +163,8 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
         try (Store store = Store.on(tool.await(steps.logs().logAsync(names.groups()))))
         {
             tool.await(store.commit(Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)))));
-            final List<Op> puts = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE)).offsets().stream()
-                .map(this::rewritten).toList();
+            final StoredGroups stored = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE));
+            final List<Op> puts = stored.offsets().stream().map(entry -> rewritten(stored, entry)).toList();
             for (int from = 0; from < puts.size(); from += OFFSETS_PER_COMMIT)
             {
                 tool.await(store.commit(Txn.of(
@@ -175,13 +178,19 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
      * added during the backup: the restored topic lacks that partition, and may later get a different one with the same
      * number.
      */
-    private Op rewritten(final StoredGroups.Entry entry)
+    private Op rewritten(final StoredGroups stored, final StoredGroups.Entry entry)
     {
         final GroupKeys keys = entry.keys();
         final int partition = entry.partition();
-        return partition < original.partitions() ?
-            keys.putOffset(partition, moved(entry.offset(), original.partition(partition).orElseThrow().id())) :
-            Txn.of(Op.delete(keys.offset(partition)), Op.delete(keys.position(partition)));
+        if (partition >= original.partitions())
+        {
+            return Txn.of(Op.delete(keys.offset(partition)), Op.delete(keys.position(partition)));
+        }
+        final LogInfo log = original.partition(partition).orElseThrow();
+        // Without its log id, a Kafka gateway judges an offset by the leader epoch in which it was stored.
+        final KafkaNote note = entry.offset().logId() == LogPosition.UNKNOWN_LOG ? stored.kafkaNote(entry) :
+            new KafkaNote(LeaderEpochs.of(PartitionMarks.of(log)).current(), -1, false);
+        return Txn.of(keys.putOffset(partition, moved(entry.offset(), log.id())), keys.putNote(partition, note));
     }
 
     /**

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+import io.synod.LogInfo;
+import io.synod.LogOptions;
+import io.synod.annotation.Internal;
+
+/**
+ * The properties that describe one partition of a topic, unlike those that all its partitions share. Their keys contain
+ * the partition's number, so they mean nothing in another partition to which release 0.2.0 has copied the options.
+ *
+ * @param log     the name of the partition's log.
+ * @param options the log's options.
+ */
+@Internal
+public record PartitionMarks(String log, LogOptions options)
+{
+    /** The property by which the module {@code partitions} marks a topic's partitions. */
+    private static final String PARTITIONS = "topic.partitions";
+    private static final String PREFIX = "topic.partition.";
+    private static final String CUT = "cut";
+    private static final String EPOCHS = "epochs";
+    private static final String DELETED = "deleted";
+    private static final Pattern INDEX = Pattern.compile("[0-9]{1,4}");
+    private static final Pattern SEQUENCE = Pattern.compile("[0-9]{1,18}");
+
+    public static PartitionMarks of(final LogInfo log)
+    {
+        return new PartitionMarks(log.name(), log.options());
+    }
+
+    /** Removes the marks of all partitions. */
+    public static LogOptions removeFrom(final LogOptions options)
+    {
+        LogOptions plain = options;
+        for (final String key : options.properties().keySet())
+        {
+            plain = key.startsWith(PREFIX) ? plain.withoutProperty(key) : plain;
+        }
+        return plain;
+    }
+
+    /** The last sequence that has survived a restore or a recovery, until a Kafka gateway has begun a new epoch. */
+    public OptionalLong cut()
+    {
+        return sequence(CUT);
+    }
+
+    /**
+     * Records that the sequences after this one may be used again. Returns the options unchanged unless the log is a
+     * partition.
+     */
+    public LogOptions withCut(final long lastSequence)
+    {
+        if (!isPartition())
+        {
+            return options;
+        }
+        final LogOptions lowered = deletedThrough() > lastSequence ? withDeletedThrough(lastSequence) : options;
+        try
+        {
+            return lowered.withProperty(key(CUT), Long.toString(Math.min(lastSequence, cut().orElse(lastSequence))));
+        }
+        catch (final IllegalArgumentException tooLong)
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "Kafka consumers will not notice that " +
+                "the log '" + log + "' has lost records, because its options are too long: reset their groups");
+            return lowered;
+        }
+    }
+
+    /** The leader epochs, in the Kafka gateway's format; empty if there are none. */
+    public String epochs()
+    {
+        return property(EPOCHS).orElse("");
+    }
+
+    /** Stores the leader epochs, which must account for the {@link #cut}, and removes that. */
+    public LogOptions withEpochs(final String epochs)
+    {
+        return options.withoutProperty(key(CUT)).withProperty(key(EPOCHS), epochs);
+    }
+
+    /** The last sequence that an application has deleted; 0 for none. */
+    public long deletedThrough()
+    {
+        return sequence(DELETED).orElse(0);
+    }
+
+    public LogOptions withDeletedThrough(final long sequence)
+    {
+        return options.withProperty(key(DELETED), Long.toString(sequence));
+    }
+
+    private boolean isPartition()
+    {
+        return options.property(PARTITIONS).isPresent() && INDEX.matcher(index()).matches();
+    }
+
+    private String index()
+    {
+        return log.substring(log.lastIndexOf('/') + 1);
+    }
+
+    private String key(final String name)
+    {
+        return PREFIX + index() + "." + name;
+    }
+
+    private Optional<String> property(final String name)
+    {
+        return isPartition() ? options.property(key(name)) : Optional.empty();
+    }
+
+    private OptionalLong sequence(final String name)
+    {
+        return property(name).filter(SEQUENCE.asMatchPredicate()).map(text -> OptionalLong.of(Long.parseLong(text)))
+            .orElse(OptionalLong.empty());
+    }
+}
