@@ -19,7 +19,7 @@ import io.synod.topics.Topics;
 import io.synod.transactions.PartitionedStore;
 
 /**
- * Wrote logs-0.1.0.zip, with release 0.1.0. The member ran with the options of ReleasedLogsTest. After this program,
+ * Wrote each logs-RELEASE.zip, with that release. The member ran with the options of ReleasedLogsTest. Afterwards,
  * 'synod backup' wrote the directory 'backup', and the member was killed, which left the directory 'data'.
  */
 public final class LogsWriter

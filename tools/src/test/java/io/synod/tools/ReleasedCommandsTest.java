@@ -45,8 +45,8 @@ class ReleasedCommandsTest
     @Test
     void exitCodesMeanWhatTheyMeant()
     {
-        assertEquals(List.of(0, 1, 2, 3, 127),
-            List.of(Exit.OK, Exit.FINDING, Exit.USAGE, Exit.UNREACHABLE, Exit.FAULT));
+        assertEquals(List.of(0, 1, 2, 3, 4, 5, 75, 127), List.of(Exit.OK, Exit.FINDING, Exit.USAGE, Exit.UNREACHABLE,
+            Exit.REMOVED, Exit.INCOMPLETE, Exit.LATER, Exit.FAULT));
     }
 
     private static void addAll(final String above, final CommandLine command, final Set<String> into)

@@ -8,22 +8,25 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import io.synod.Codec;
+import io.synod.LogProducer;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
@@ -37,6 +40,8 @@ import io.synod.testkit.LoopbackPorts;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
+import io.synod.topics.NumberedProducer;
+import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.Topics;
@@ -47,8 +52,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
- * Named logs that release 0.1.0 wrote open completely, and their readers and writers continue. The program
- * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots.
+ * Named logs that each release wrote open completely, and their readers and writers continue. The program
+ * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots. From 0.2.0
+ * on, there is also the data of {@code released/ProducersWriter.java}.
  */
 @Tag("slow")
 @Tag("once")
@@ -57,6 +63,7 @@ final class ReleasedLogsTest
 {
     private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int WRITTEN = 60;
+    private static final int PRODUCED = 20;
     private static final Map<String, String> OPTIONS = Map.of("namedLogs", "true", "segmentLength", "2m",
         "limits.maxBatchLength", "512k", "limits.maxCommandLength", "384k", "limits.windowBytes", "1m");
 
@@ -65,10 +72,15 @@ final class ReleasedLogsTest
     private final String members = FreePorts.members(1);
     private final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
 
-    @BeforeEach
-    void unpack() throws IOException
+    static List<String> releases()
     {
-        try (ZipInputStream entries = new ZipInputStream(Files.newInputStream(RELEASED.resolve("logs-0.1.0.zip"))))
+        return List.of("0.1.0", "0.2.0");
+    }
+
+    private void unpack(final String release) throws IOException
+    {
+        final Path archive = RELEASED.resolve("logs-" + release + ".zip");
+        try (ZipInputStream entries = new ZipInputStream(Files.newInputStream(archive)))
         {
             for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry())
             {
@@ -79,21 +91,25 @@ final class ReleasedLogsTest
         }
     }
 
-    @Test
-    void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics() throws Exception
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics(final String release) throws Exception
     {
+        unpack(release);
         try (SynodNode node = start("data"))
         {
-            checkAll(node);
+            checkAll(node, release);
             final String page = get("/metrics") + get("/metrics/logs");
             assertEquals(List.of(), Files.readAllLines(RELEASED.resolve("metrics.txt")).stream()
                 .filter(metric -> !page.contains("# TYPE " + metric + "\n")).toList(), "metrics that are gone");
         }
     }
 
-    @Test
-    void theBackupSetIsRestored() throws Exception
+    @ParameterizedTest
+    @MethodSource("releases")
+    void theBackupSetIsRestored(final String release) throws Exception
     {
+        unpack(release);
         final List<String> command = new ArrayList<>(List.of("restore", directory.resolve("backup").toString(),
             "--id", "0", "--members", members, "--dir", directory.resolve("restored").toString()));
         OPTIONS.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
@@ -101,7 +117,7 @@ final class ReleasedLogsTest
         assertEquals(0, run.exitCode(), run::toString);
         try (SynodNode node = start("restored"))
         {
-            checkAll(node);
+            checkAll(node, release);
         }
     }
 
@@ -112,7 +128,7 @@ final class ReleasedLogsTest
         return builder.start();
     }
 
-    private static void checkAll(final SynodNode node) throws Exception
+    private static void checkAll(final SynodNode node, final String release) throws Exception
     {
         assertTrue(node.awaitLeader(Duration.ofMinutes(1)));
         final Topic orders = Topics.on(node.logs()).open("orders").get();
@@ -124,6 +140,49 @@ final class ReleasedLogsTest
         assertReads(orders, ConsumerOptions.group("billing"), 40);
         checkStore(node.logs());
         checkAppender(node.logs());
+        if (!"0.1.0".equals(release))
+        {
+            checkProducer(node);
+            checkProducer(node.log("ledger"));
+            checkCustomers(Topics.on(node.logs()).open("customers").get());
+            assertEquals(OptionalLong.of(1L << 30),
+                node.logs().find("customers/1").get().orElseThrow().options().retentionMaxBytes());
+        }
+    }
+
+    private static void checkProducer(final OrderedLog log) throws Exception
+    {
+        try (LogProducer producer = log.openProducer("importer").get())
+        {
+            assertEquals(PRODUCED, producer.lastNumber());
+            assertEquals(PRODUCED + 1, producer.append(PRODUCED + 1, new byte[1]).get());
+        }
+    }
+
+    private static void checkCustomers(final Topic customers) throws Exception
+    {
+        assertEquals(2, customers.partitions());
+        final Map<Integer, String> expected = new TreeMap<>();
+        try (NumberedProducer<String> producer = customers.openProducer("importer", Codec.utf8()))
+        {
+            // All but the last are duplicates.
+            for (int i = 1; i <= PRODUCED + 1; i++)
+            {
+                final String value = i % 5 == 0 ? null : Integer.toString(i);
+                producer.send(i, ProducerRecord.of("key" + i, value).withTimestamp(Instant.ofEpochMilli(i))).get();
+                expected.put(i, "key" + i + "=" + value);
+            }
+        }
+        final Map<Integer, String> read = new TreeMap<>();
+        try (TopicConsumer consumer = customers.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> read.merge(
+            (int)record.timestamp().orElseThrow().toEpochMilli(), record.key() + "=" + record.value(), String::concat)))
+        {
+            while (read.size() < expected.size())
+            {
+                consumer.poll(PRODUCED, Duration.ofSeconds(1));
+            }
+        }
+        assertEquals(expected, read);
     }
 
     private static void checkStore(final NamedLogs logs) throws Exception
