@@ -33,11 +33,8 @@ public final class Installation
         final Path clients = Files.createDirectories(home.resolve("clients"));
         Files.copy(checkout.resolve("synod"), home.resolve("synod"), StandardCopyOption.COPY_ATTRIBUTES);
         copy(checkout.resolve("tools/target"), "synod\\.jar", home.resolve("lib"));
-        if (!isRelease)
-        {
-            copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
-        }
-        for (final String gateway : isRelease ? List.of("etcd", "zookeeper") : List.of("etcd", "zookeeper", "kafka"))
+        copy(checkout.resolve("config"), "jvm\\.flags", home.resolve("lib"));
+        for (final String gateway : List.of("etcd", "zookeeper", "kafka"))
         {
             final Path target = checkout.resolve("gateways/" + gateway + "/target");
             copy(target, "synod-" + gateway + "\\.jar", home.resolve("lib"));
@@ -92,12 +89,7 @@ public final class Installation
     {
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
-        // Use the JVM's class data archive to start faster. Pass the option from here, because the last release's synod
-        // script does so only for some commands.
-        final Path archive = home.resolve("lib/synod.jsa");
-        final boolean isShared = archive.toFile().length() > 0 && !arguments.get(0).equals("node");
-        builder.environment().put("SYNOD_JAVA_OPTS",
-            SMALL_JVM + (isShared ? " -Xlog:disable -XX:SharedArchiveFile=" + archive : ""));
+        builder.environment().put("SYNOD_JAVA_OPTS", SMALL_JVM);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
     }

@@ -101,7 +101,7 @@ public final class Member
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
             "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.addresses("etcd").get(gatewayIndex),
             "zookeeper.listen=" + cluster.addresses("zookeeper").get(gatewayIndex),
-            installation.isRelease() ? "" : "kafka.listen=" + cluster.addresses("kafka").get(gatewayIndex),
+            "kafka.listen=" + cluster.addresses("kafka").get(gatewayIndex),
             String.join("\n", lines)) + "\n");
     }
 

@@ -19,11 +19,6 @@ final class AddPartitions implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        if (rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  skipped: release 0.1.0 cannot alter topics");
-            return;
-        }
         final int total = Math.min(MAX_PARTITIONS, partitionsOfOrders(rig) + 1);
         final boolean areClientsStopped = rig.random().nextInt(3) == 0;
         if (areClientsStopped)

@@ -16,11 +16,6 @@ final class AlterTopic implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        if (rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  skipped: release 0.1.0 cannot alter topics");
-            return;
-        }
         alter(rig, "--retention-age 7d --retention-max-bytes 1g", 1 + rig.random().nextInt(2));
         rig.idle(1, 3);
         alter(rig, "--retention-age none --retention-max-bytes none", 3);

@@ -17,11 +17,6 @@ final class ExceedRights implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        if (!rig.areMembersUpgraded())
-        {
-            // The last release has no credentials with --grant.
-            return;
-        }
         final String other = Orders.GROUPS.get(0);
         // The name of the consumer's own group is a prefix of the other group's name.
         final Grant consumer =

@@ -9,14 +9,6 @@ final class RestoreStream extends Restore
     @Override
     void backUp(final Rig rig, final String backup) throws Exception
     {
-        if (rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  release 0.1.0 cannot stream named logs: writing a directory");
-            super.backUp(rig, backup);
-        }
-        else
-        {
-            rig.await(() -> Rig.problemOf(rig.cluster().synodInto(backup, "backup -")));
-        }
+        rig.await(() -> Rig.problemOf(rig.cluster().synodInto(backup, "backup -")));
     }
 }

@@ -21,11 +21,6 @@ final class RestoreThrough extends Restore
     void beforeBackup(final Rig rig) throws Exception
     {
         lastGood = 0;
-        if (rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  release 0.1.0 has no --through for named logs: restoring everything");
-            return;
-        }
         // Find the log's current end by backing it up. A backup contains every command acknowledged before it began.
         final String mark = rig.newName("mark");
         mistakeNs = System.nanoTime();

@@ -23,11 +23,6 @@ final class RestoreTopic implements Procedure
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        if (rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  skipped: release 0.1.0 cannot restore a topic");
-            return;
-        }
         final String backup = rig.newName("backup");
         final String copy = rig.newName("copy");
         final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));

@@ -28,10 +28,7 @@ final class TransferLeader implements Procedure
                 List.of());
             rig.synodUntilDone("member priority " + successor.id() + " 0");
         }
-        if (!rig.cluster().installation().isRelease())
-        {
-            transferTopic(rig);
-        }
+        transferTopic(rig);
     }
 
     private static void transferTopic(final Rig rig) throws Exception

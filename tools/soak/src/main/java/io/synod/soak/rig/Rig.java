@@ -179,16 +179,10 @@ public final class Rig
         clients = startClients();
     }
 
-    /** Notes the upgrade. From its next restart, the application uses credentials that only upgraded members accept. */
+    /** Notes the upgrade. From its next restart, the application uses its narrowest credentials. */
     public void onMembersUpgraded()
     {
         areMembersUpgraded = true;
-    }
-
-    /** Whether all members run the version under test. */
-    public boolean areMembersUpgraded()
-    {
-        return areMembersUpgraded;
     }
 
     public ClientProcess clients()

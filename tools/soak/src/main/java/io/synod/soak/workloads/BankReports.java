@@ -15,7 +15,7 @@ import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.Transaction;
 
 /**
- * Runs the store features that are new in release 0.2.0 against the {@link Bank}'s store. Its transfers use atomic
+ * Runs the advanced store features against the {@link Bank}'s store. Its transfers use atomic
  * adds, reverse scans and range deletes. Its reports use snapshot reads with read-only credentials.
  */
 public final class BankReports implements Workload
@@ -38,10 +38,6 @@ public final class BankReports implements Workload
     @Override
     public void start(final Application application)
     {
-        if (Application.isReleased())
-        {
-            return;
-        }
         final Random random = new Random(Application.setting("instance").hashCode() + 1L);
         repeat(application, "bank-adds", Bank.GRANT, bank ->
         {

@@ -17,8 +17,7 @@ import io.synod.topics.TopicListener;
 import io.synod.topics.Topics;
 
 /**
- * Copies each order into another topic exactly once, with {@code Topic.transform}. This workload is skipped while the
- * application uses the jars of the last release.
+ * Copies each order into another topic exactly once, with {@code Topic.transform}.
  */
 final class Copies implements Workload
 {
@@ -45,10 +44,6 @@ final class Copies implements Workload
     @Override
     public void start(final Application application)
     {
-        if (Application.isReleased())
-        {
-            return;
-        }
         Event.EXPECT.report(COPIES, Orders.TOPIC, Guarantee.EXACTLY_ONCE);
         application.run(GROUP, () ->
         {
@@ -67,6 +62,6 @@ final class Copies implements Workload
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        return Application.isReleased() ? Map.of() : Map.of(COPIES, Orders.readAll(auditor, COPIES));
+        return Map.of(COPIES, Orders.readAll(auditor, COPIES));
     }
 }

@@ -33,10 +33,6 @@ final class DeadLetters implements Workload
     @Override
     public void start(final Application application)
     {
-        if (Application.isReleased())
-        {
-            return;
-        }
         application.consume(GROUP, Orders.TOPIC, () ->
         {
             // The first listener stops only the partition that has failed, and reports the failure only as text. If

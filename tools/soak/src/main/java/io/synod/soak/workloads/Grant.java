@@ -5,7 +5,7 @@ package io.synod.soak.workloads;
  * The credentials of one client.
  *
  * @param name   the client's name.
- * @param rights the client's rights, as options of {@code synod keys client} that the last release supports.
+ * @param rights the client's rights before the upgrade, as options of {@code synod keys client}.
  * @param least  the options for the narrowest rights. They are used once no member or client runs the last release.
  */
 public record Grant(String name, String rights, String least)

@@ -55,7 +55,7 @@ final class Imports implements Workload
             final OrderedLog log = Application.await(application.client(GRANT).logs().logAsync(LOG));
             while (true)
             {
-                if (Application.isReleased() || !Epoch.tryRun(application, log))
+                if (!Epoch.tryRun(application, log))
                 {
                     final String id = application.newId();
                     Application.write(LOG, id, LOG, () -> Application.await(log.append(ALONE + id, Codec.utf8())));
@@ -64,7 +64,7 @@ final class Imports implements Workload
         });
     }
 
-    /** One opening of the producer. A separate class, so that it is not loaded with the last release's jars. */
+    /** One opening of the producer. */
     private static final class Epoch
     {
         /** Opens the producer, appends pairs and closes it. Returns false if a member is too old for producers. */

@@ -24,8 +24,7 @@ import io.synod.transport.keys.SaslLogin;
 
 /**
  * Runs an idempotent Kafka producer, and two Kafka consumers in a group. As the manual requires, these clients are
- * replaced after a restore and when their password has been retired. This workload is skipped while the application
- * uses the jars of the last release.
+ * replaced after a restore and when their password has been retired.
  */
 final class KafkaClicks implements Workload
 {
@@ -60,12 +59,9 @@ final class KafkaClicks implements Workload
     @Override
     public void start(final Application application)
     {
-        if (!Application.isReleased())
-        {
-            application.run(TOPIC, () -> produce(application));
-            application.consume(GROUP, TOPIC, this::consume);
-            application.run(GROUP + "-2", this::consume);
-        }
+        application.run(TOPIC, () -> produce(application));
+        application.consume(GROUP, TOPIC, this::consume);
+        application.run(GROUP + "-2", this::consume);
     }
 
     private static Map<String, Object> settings()
@@ -149,7 +145,7 @@ final class KafkaClicks implements Workload
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
         final long[] lastNumbers = new long[PARTITIONS];
-        return Application.isReleased() ? Map.of() : Map.of(TOPIC, Orders.readAll(auditor, TOPIC, record ->
+        return Map.of(TOPIC, Orders.readAll(auditor, TOPIC, record ->
         {
             final Receipt receipt = receipts.get(record.value());
             if (receipt != null)

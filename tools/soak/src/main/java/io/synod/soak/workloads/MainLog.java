@@ -59,7 +59,7 @@ final class MainLog implements Workload
         return text.startsWith(MARK) ? Optional.of(text.substring(MARK.length())) : Optional.empty();
     }
 
-    /** Returns the sequence of the next command, using only API that the last release has too. */
+    /** Returns the sequence of the next command. */
     static long endOf(final OrderedLog log)
     {
         try (Subscription now = log.subscribe(Start.now(), (sequence, timeNs, session, buffer, offset, length) -> {}))

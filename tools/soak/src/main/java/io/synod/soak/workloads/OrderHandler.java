@@ -61,7 +61,7 @@ final class OrderHandler<P>
         return new OrderHandler<>(reader, Assignment::seek, TopicRecord::logPosition, writer);
     }
 
-    /** Creates a handler that stores plain sequence numbers, as the manual of the last release describes. */
+    /** Creates a handler that stores plain sequence numbers, as applications written for 0.1.0 do. */
     static OrderHandler<Long> bySequence(final Function<String, Future<Long>> reader, final ResultWriter<Long> writer)
     {
         return new OrderHandler<>(

@@ -17,8 +17,7 @@ import io.synod.topics.Topic;
 
 /**
  * Runs a numbered producer that repeatedly simulates a crash. The producer closes with a record in flight, is opened
- * again under the same name, and resends its last records. This workload is skipped while the application uses the jars
- * of the last release.
+ * again under the same name, and resends its last records.
  */
 final class Outbox implements Workload
 {
@@ -42,19 +41,16 @@ final class Outbox implements Workload
     @Override
     public void start(final Application application)
     {
-        if (!Application.isReleased())
-        {
-            application.run(TOPIC, new Relay(application)::run);
-        }
+        application.run(TOPIC, new Relay(application)::run);
     }
 
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        return Application.isReleased() ? Map.of() : Map.of(TOPIC, Orders.readAll(auditor, TOPIC));
+        return Map.of(TOPIC, Orders.readAll(auditor, TOPIC));
     }
 
-    /** The producer's loop. It is a separate class, so that it is not loaded with the jars of the last release. */
+    /** The producer's loop. */
     private static final class Relay
     {
         private final Application application;
