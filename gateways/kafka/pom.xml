@@ -35,6 +35,12 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
+            <dependency>
+                <!-- Newer than Kafka's. The jar has a relocated copy, which users cannot upgrade. -->
+                <groupId>at.yawk.lz4</groupId>
+                <artifactId>lz4-java</artifactId>
+                <version>1.14.1</version>
+            </dependency>
         </dependencies>
     </dependencyManagement>
 
@@ -74,12 +80,12 @@
             <!-- This and Snappy are called directly, to bound what they allocate. -->
             <groupId>com.github.luben</groupId>
             <artifactId>zstd-jni</artifactId>
-            <version>1.5.7-17</version>
+            <version>1.6.0-1</version>
         </dependency>
         <dependency>
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>1.1.10.7</version>
+            <version>1.1.10.12</version>
         </dependency>
         <dependency>
             <!-- Makes certificates. -->

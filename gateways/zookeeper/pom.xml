@@ -90,7 +90,7 @@
             <!-- As above. -->
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>1.1.10.7</version>
+            <version>1.1.10.12</version>
             <scope>test</scope>
         </dependency>
         <dependency>

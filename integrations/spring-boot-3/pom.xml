@@ -14,8 +14,8 @@
     <description>Tests that run the starter with the class path of a Spring Boot 3 application</description>
 
     <properties>
-        <!-- Boot 3.5.7's version. The parent's would win, and does not fit Boot's other Jackson jars. -->
-        <jackson.version>2.19.2</jackson.version>
+        <!-- Boot 3.5.16's version. The parent's would win, and does not fit Boot's other Jackson jars. -->
+        <jackson.version>2.21.4</jackson.version>
         <maven.deploy.skip>true</maven.deploy.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <synod.moduleName>io.synod.spring.boot3</synod.moduleName>
@@ -26,7 +26,7 @@
             <dependency>
                 <groupId>org.springframework.boot</groupId>
                 <artifactId>spring-boot-dependencies</artifactId>
-                <version>3.5.7</version>
+                <version>3.5.16</version>
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>

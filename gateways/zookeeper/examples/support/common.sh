@@ -62,7 +62,7 @@ fetch_zookeeper() {
     $(dependency org.apache.zookeeper zookeeper $release "<classifier>tests</classifier>$plain")
     $(dependency org.slf4j slf4j-simple 2.0.13)
     $(dependency io.dropwizard.metrics metrics-core 4.2.30)
-    $(dependency org.xerial.snappy snappy-java 1.1.10.7)
+    $(dependency org.xerial.snappy snappy-java 1.1.10.12)
     $(dependency commons-cli commons-cli 1.5.0)
     $(dependency org.apache.commons commons-collections4 4.4)
     $(dependency org.junit.jupiter junit-jupiter 5.10.2)
