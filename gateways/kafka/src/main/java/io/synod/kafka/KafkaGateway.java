@@ -28,6 +28,7 @@ import io.synod.kafka.net.KafkaServer;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Throttle;
+import io.synod.kafka.records.EpochEndsApi;
 import io.synod.kafka.records.FetchApi;
 import io.synod.kafka.records.ListOffsetsApi;
 import io.synod.kafka.records.ProduceApi;
@@ -80,12 +81,13 @@ public final class KafkaGateway implements AutoCloseable
                 server.traffic())).addTo(apis);
             own(new FetchApi(topics, leaders, responseMemory)).addTo(apis);
             own(new ListOffsetsApi(logs, topics, leaders)).addTo(apis);
+            new EpochEndsApi(topics).addTo(apis);
             final TopicPolicy policy = new TopicPolicy(
                 config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
             new TopicsApi(node, brokers, topics, policy).addTo(apis);
             new ConfigsApi(node, brokers, topics, policy, listenerOf(node, config)).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
-            own(new GroupApis(logs, brokers, leaders)).addTo(apis);
+            own(new GroupApis(logs, brokers, leaders, topics)).addTo(apis);
             brokers.start();
             server.start();
             warnIfExposed(node, config);

@@ -16,6 +16,9 @@ import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataRequestData.MetadataRequestTopic;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
@@ -133,6 +136,14 @@ public final class Wire
                 return texts;
             }
         }
+    }
+
+    public static OffsetForLeaderEpochRequestData epochEnd(final String topic, final int epoch)
+    {
+        final OffsetForLeaderEpochRequestData request = new OffsetForLeaderEpochRequestData();
+        request.topics().add(new OffsetForLeaderTopic().setTopic(topic)
+            .setPartitions(List.of(new OffsetForLeaderPartition().setLeaderEpoch(epoch))));
+        return request;
     }
 
     public static MetadataRequestData metadata(final String topic)

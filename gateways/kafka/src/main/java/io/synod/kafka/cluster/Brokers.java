@@ -34,6 +34,8 @@ import io.synod.support.Daemon;
 public final class Brokers implements AutoCloseable
 {
     private static final String PREFIX = "brokers/";
+    /** The suffix of a second key, with which a gateway announces leader epochs. Release 0.2.0 ignores it. */
+    private static final String EPOCHS = "/epochs";
     private static final Duration LEASE_TTL = Duration.ofSeconds(6);
     private static final long RETRY_MS = 250;
     private static final long CLOSE_MS = 1000;
@@ -45,6 +47,7 @@ public final class Brokers implements AutoCloseable
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private volatile GatewayStore store;
     private volatile NavigableMap<Integer, Broker> brokers;
+    private volatile boolean haveEpochs;
 
     public Brokers(final NamedLogs logs, final Broker self)
     {
@@ -67,6 +70,15 @@ public final class Brokers implements AutoCloseable
     public NavigableMap<Integer, Broker> all()
     {
         return Collections.unmodifiableNavigableMap(brokers);
+    }
+
+    /**
+     * Returns the leader epoch to report: -1 until all running gateways know epochs. Clients would otherwise ignore the
+     * metadata of the older gateways.
+     */
+    public int reported(final int epoch)
+    {
+        return haveEpochs ? epoch : -1;
     }
 
     /** Completes when this gateway is registered for the first time. */
@@ -141,6 +153,7 @@ public final class Brokers implements AutoCloseable
     {
         try (HeldLease lease = shared.newLease(LEASE_TTL).get())
         {
+            shared.put(PREFIX + self.id() + EPOCHS, new byte[0], lease).get();
             shared.put(PREFIX + self.id(), self.address(), lease).get();
             final ReadResult listed = shared.read(Op.list(KeyRange.prefix(PREFIX)), Consistency.LINEARIZABLE).get();
             final Map<String, String> addresses = new HashMap<>();
@@ -165,6 +178,7 @@ public final class Brokers implements AutoCloseable
         addresses.forEach((key, address) -> Broker.parse(key.substring(PREFIX.length()), address)
             .ifPresent(broker -> all.put(broker.id(), broker)));
         all.put(self.id(), self);
+        haveEpochs = all.keySet().stream().allMatch(id -> addresses.containsKey(PREFIX + id + EPOCHS));
         brokers = all;
     }
 

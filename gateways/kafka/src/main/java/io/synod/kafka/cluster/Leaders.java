@@ -44,6 +44,12 @@ public final class Leaders
             .orElseGet(() -> !log.replicas().contains(self) && substituteFor(log) == self);
     }
 
+    /** See {@link Brokers#reported}. */
+    public int reported(final int epoch)
+    {
+        return brokers.reported(epoch);
+    }
+
     /** The id of the broker that serves a log, or {@link #NONE}. */
     public CompletableFuture<Integer> brokerOf(final LogInfo log)
     {

@@ -110,7 +110,7 @@ public final class MetadataApi
         if (asked == null || (asked.isEmpty() && request.version() == 0))
         {
             final List<KafkaTopic> all = visible(request);
-            return leaders.prepare(all.stream().flatMap(topic -> topic.partitions().stream()).toList())
+            return prepare(all.stream().flatMap(topic -> topic.partitions().stream()).toList())
                 .thenApply(prepared -> all.stream().map(topic -> describeKnown(topic, clusterId)).toList());
         }
         if (asked.size() > MAX_TOPICS)
@@ -169,7 +169,14 @@ public final class MetadataApi
 
     private CompletableFuture<MetadataResponseTopic> describe(final KafkaTopic topic, final Uuid clusterId)
     {
-        return leaders.prepare(topic.partitions()).thenApply(prepared -> describeKnown(topic, clusterId));
+        return prepare(topic.partitions()).thenApply(prepared -> describeKnown(topic, clusterId));
+    }
+
+    private CompletableFuture<Void> prepare(final List<LogInfo> partitions)
+    {
+        final CompletableFuture<Void> known = leaders.prepare(partitions);
+        return !topics.histories().beginPending(partitions) ? known : CompletableFuture.allOf(known,
+            topics.histories().settle().thenCompose(settled -> topics.sync()).exceptionally(ex -> null));
     }
 
     private MetadataResponseTopic describeKnown(final KafkaTopic topic, final Uuid clusterId)
@@ -185,10 +192,12 @@ public final class MetadataApi
      */
     private MetadataResponsePartition describe(final int index, final LogInfo log)
     {
-        final int broker = leaders.knownBrokerOf(log);
+        final History history = topics.histories().of(log);
+        final int broker = history.isPending() ? Leaders.NONE : leaders.knownBrokerOf(log);
         final Map<Boolean, List<Integer>> byGateway =
             log.replicas().stream().collect(Collectors.partitioningBy(brokers.all()::containsKey));
-        return new MetadataResponsePartition().setPartitionIndex(index).setLeaderId(broker).setLeaderEpoch(-1)
+        return new MetadataResponsePartition().setPartitionIndex(index).setLeaderId(broker)
+            .setLeaderEpoch(brokers.reported(history.epochs().current()))
             .setErrorCode((broker == Leaders.NONE ? Errors.LEADER_NOT_AVAILABLE : Errors.NONE).code())
             .setReplicaNodes(log.replicas()).setIsrNodes(byGateway.get(true)).setOfflineReplicas(byGateway.get(false));
     }

@@ -45,6 +45,7 @@ public final class TopicCache
     private final NamedLogs logs;
     private final LocalCatalog catalog;
     private final CatalogSync sync;
+    private final Histories histories;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
     /** The {@link Partition#acknowledgedEnd} of each open log. It outlasts a change of the log's topic. */
@@ -56,6 +57,22 @@ public final class TopicCache
         this.logs = logs;
         this.catalog = catalog;
         sync = new CatalogSync(catalog);
+        histories = new Histories(logs, catalog);
+    }
+
+    public Histories histories()
+    {
+        return histories;
+    }
+
+    /** Whether the member's copy of the catalog has been current. If not, this starts to find out. */
+    public boolean isCopyUsable()
+    {
+        if (!sync.isUsable())
+        {
+            final Future<?> unused = sync.recent();
+        }
+        return sync.isUsable();
     }
 
     /**
@@ -73,7 +90,7 @@ public final class TopicCache
     }
 
     /** Waits until the member's copy of the catalog is current. If the catalog is slow, it waits only briefly. */
-    CompletableFuture<Void> sync()
+    public CompletableFuture<Void> sync()
     {
         return sync.recent();
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.NamedLogs;
+import io.synod.kafka.cluster.History;
 import io.synod.store.Store;
 
 /** The environment of a group coordinator, provided by a real gateway or by the simulator. No method blocks. */
@@ -31,6 +32,12 @@ interface CoordinatorContext
 
     /** Returns the oldest retained sequence of each log with this prefix, by log name. Omits logs without a leader. */
     CompletableFuture<Map<String, Long>> firstSequences(String prefix);
+
+    /** Returns the histories of those partitions of a topic that have been cut, by partition. */
+    default Map<Integer, History> histories(final String topic)
+    {
+        return Map.of();
+    }
 
     void warn(String message);
 }

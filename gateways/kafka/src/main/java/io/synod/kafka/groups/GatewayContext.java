@@ -19,7 +19,9 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.NamedLogs;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.GatewayStore;
+import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Leaders;
+import io.synod.kafka.cluster.TopicCache;
 import io.synod.store.Store;
 import io.synod.support.Daemon;
 
@@ -32,14 +34,16 @@ final class GatewayContext implements CoordinatorContext
     private final NamedLogs logs;
     private final Brokers brokers;
     private final Leaders leaders;
+    private final TopicCache topics;
     private final CompletableFuture<Void> registered;
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
         1, new Daemon("synod-kafka-groups"), new ThreadPoolExecutor.DiscardPolicy());
     private final Set<String> warnings = new HashSet<>();
     private long warningsSinceNs = System.nanoTime();
 
-    GatewayContext(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
+    GatewayContext(final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics)
     {
+        this.topics = topics;
         this.logs = logs;
         this.brokers = brokers;
         this.leaders = leaders;
@@ -81,7 +85,14 @@ final class GatewayContext implements CoordinatorContext
     @Override
     public boolean isChosen()
     {
-        return registered.isDone() && leaders.isServedHere(brokers.store().join().info());
+        return registered.isDone() && leaders.isServedHere(brokers.store().join().info()) &&
+            topics.isCopyUsable();
+    }
+
+    @Override
+    public Map<Integer, History> histories(final String topic)
+    {
+        return topics.histories().ofTopic(topic);
     }
 
     @Override
@@ -91,7 +102,8 @@ final class GatewayContext implements CoordinatorContext
         {
             final Map<String, Long> sequences = new HashMap<>();
             described.forEach(log -> log.leader()
-                .ifPresent(leader -> sequences.put(log.info().name(), Math.max(1, leader.firstSequence()))));
+                .ifPresent(leader -> sequences.put(log.info().name(),
+                Math.max(topics.histories().of(log.info()).startOffset() + 1, leader.firstSequence()))));
             return sequences;
         });
     }

@@ -23,6 +23,7 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.NamedLogs;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.kafka.cluster.Leaders;
+import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Disconnect;
 import io.synod.kafka.protocol.Request;
@@ -37,11 +38,11 @@ public final class GroupApis implements AutoCloseable
     private final GatewayContext context;
     private final Coordinator coordinator;
 
-    public GroupApis(final NamedLogs logs, final Brokers brokers, final Leaders leaders)
+    public GroupApis(final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics)
     {
         brokerId = brokers.self().id();
         finder = new FindCoordinatorApi(brokers, leaders);
-        context = new GatewayContext(logs, brokers, leaders);
+        context = new GatewayContext(logs, brokers, leaders, topics);
         coordinator = new Coordinator(context, GroupLimits.DEFAULTS);
     }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ final class GroupFormat
         return new FieldWriter().writeByte(FORMAT).writeText(group.id)
             .writeAll(group.topics(), GroupFormat::writeText).writeAll(group.roster.all(), GroupFormat::write)
             .writeByte(group.state().ordinal()).writeText(group.protocolType())
-            .writeInt(generation.number()).writeText(generation.protocol()).writeText(generation.leader()).toBytes();
+            .writeInt(generation.number()).writeText(generation.protocol()).writeText(generation.leader())
+            .writeAll(group.roster.all(), (member, out) -> out.writeLong(member.stamp)).toBytes();
     }
 
     private static void writeText(final String text, final FieldWriter out)
@@ -56,6 +58,12 @@ final class GroupFormat
         in.readAll(from -> readMember(from, nowNs)).forEach(group.roster::add);
         group.restore(in.readOneOf(List.of(Group.State.values())), in.readText(),
             new Group.Generation(in.readInt(), in.readText(), in.readText()), nowNs);
+        // Release 0.2.0 has written none of the following fields.
+        final Iterator<Member> members = group.roster.all().iterator();
+        if (in.hasMore())
+        {
+            in.readAll(FieldReader::readLong).forEach(stamp -> members.next().stamp = stamp);
+        }
         return group;
     }
 

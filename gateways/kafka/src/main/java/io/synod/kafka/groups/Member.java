@@ -19,6 +19,8 @@ final class Member
     /** Whether the member has asked for its assignment in the current generation. */
     boolean hasSynced;
 
+    /** The {@link Cuts#stampOf stamp} of its topics when it joined. */
+    long stamp;
     private Profile profile;
     private long profileBytes;
     private long deadlineNs;

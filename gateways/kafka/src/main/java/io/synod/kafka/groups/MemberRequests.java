@@ -69,12 +69,14 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
                     "consumers of the topic '" + topic.get() + "' are using it: close them, or use another group id");
                 throw Errors.INCONSISTENT_GROUP_PROTOCOL.exception();
             }
+            final long stamp = term.cuts().stampOf(profile.topics());
             final Group group =
                 data.memberId().isEmpty() ? table.findOrCreate(data.groupId()) : existing(data.groupId());
             access.checkMembers(group);
+            term.cuts().checkMember(table, group, data.memberId());
             try
             {
-                return whenStored(group, join(request, group, profile));
+                return whenStored(group, join(request, group, profile, stamp));
             }
             finally
             {
@@ -84,7 +86,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     }
 
     private CompletableFuture<JoinGroupResponseData> join(
-        final Request<JoinGroupRequestData> request, final Group group, final Profile profile)
+        final Request<JoinGroupRequestData> request, final Group group, final Profile profile, final long stamp)
     {
         final String type = request.data().protocolType();
         final String sentId = request.data().memberId();
@@ -92,15 +94,18 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
         final long nowNs = term.nowNs();
         if (!sentId.isEmpty() && !group.roster.isIssued(sentId))
         {
-            return group.rejoin(sentId, type, profile, space, nowNs);
+            final CompletableFuture<JoinGroupResponseData> response = group.rejoin(sentId, type, profile, space, nowNs);
+            group.roster.find(sentId).ifPresent(member -> member.stamp = stamp);
+            return response;
         }
         final String id = sentId.isEmpty() ? newId(profile) : sentId;
         if (sentId.isEmpty() && profile.instanceId() == null && request.version() >= JOIN_WITH_ISSUED_ID)
         {
             return CompletableFuture.completedFuture(group.issueId(id, type, profile, space, nowNs));
         }
-        return group.add(
-            type, new Member(id, profile, nowNs), request.version() >= JOIN_WITH_SKIP_ASSIGNMENT, space, nowNs);
+        final Member member = new Member(id, profile, nowNs);
+        member.stamp = stamp;
+        return group.add(type, member, request.version() >= JOIN_WITH_SKIP_ASSIGNMENT, space, nowNs);
     }
 
     private String newId(final Profile profile)
@@ -134,6 +139,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
     {
         final HeartbeatRequestData data = request.data();
         check(request, data.groupId());
+        term.cuts().checkMember(table, existing(data.groupId()), data.memberId());
         return CompletableFuture.completedFuture(new HeartbeatResponseData().setErrorCode(existing(data.groupId())
             .heartbeat(data.memberId(), data.groupInstanceId(), data.generationId(), term.nowNs()).code()));
     }

@@ -23,6 +23,7 @@ import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;
+import io.synod.topics.format.LeaderEpochs;
 
 /** Serves OffsetCommit. The offsets are stored where a native Synod consumer group of that name keeps its own. */
 record OffsetCommits(GroupTable table, TopicStores stores, Term term)
@@ -98,7 +99,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             for (int index = 0; index < responses.size(); index++)
             {
                 final OffsetCommitRequestPartition offset = topic.partitions().get(index);
-                final Errors error = validate(offset, store.partitions());
+                final LeaderEpochs epochs = term.cuts().epochsOf(store.name, offset.partitionIndex());
+                final Errors error = validate(offset, store.partitions(), epochs);
                 responses.get(index).setErrorCode(error.code());
                 if (error == Errors.NONE)
                 {
@@ -109,7 +111,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
                     }
                     final Chunk chunk = chunks.get(chunks.size() - 1);
                     chunk.bytes += bytes;
-                    chunk.steps.addAll(stepsOf(keys, offset));
+                    chunk.steps.addAll(stepsOf(keys, offset, epochs.current()));
                     chunk.responses.add(responses.get(index));
                 }
             }
@@ -117,7 +119,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
         });
     }
 
-    private static Errors validate(final OffsetCommitRequestPartition offset, final int partitions)
+    private static Errors validate(
+        final OffsetCommitRequestPartition offset, final int partitions, final LeaderEpochs epochs)
     {
         if (offset.partitionIndex() < 0 || offset.partitionIndex() >= partitions)
         {
@@ -126,6 +129,12 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
         if (metadataOf(offset).length() > GroupLimits.MAX_METADATA_LENGTH)
         {
             return Errors.OFFSET_METADATA_TOO_LARGE;
+        }
+        if (offset.committedLeaderEpoch() >= 0 &&
+            offset.committedOffset() > epochs.endOf(offset.committedLeaderEpoch()))
+        {
+            // The client has read records that a restore has removed. Every client knows this error for a stale commit.
+            return Errors.UNKNOWN_MEMBER_ID;
         }
         return offset.committedOffset() == Long.MAX_VALUE ? Errors.OFFSET_OUT_OF_RANGE : Errors.NONE;
     }
@@ -140,7 +149,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
      * resets a group to the beginning. The stored offset has no log id, because a Kafka client does not know which log
      * it has read.
      */
-    private static List<Op> stepsOf(final GroupKeys keys, final OffsetCommitRequestPartition offset)
+    private static List<Op> stepsOf(final GroupKeys keys, final OffsetCommitRequestPartition offset, final int epoch)
     {
         final int partition = offset.partitionIndex();
         final boolean isUnresolved = offset.committedOffset() == ListOffsetsRequest.EARLIEST_TIMESTAMP;
@@ -149,7 +158,10 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             return List.of(keys.deleteOffset(partition));
         }
         final long sequence = isUnresolved ? GroupKeys.BEGINNING : offset.committedOffset() + 1;
-        final KafkaNote note = new KafkaNote(0, -1, isUnresolved);
+        // A client would wait forever for metadata with an epoch that was committed for another cluster.
+        final int clientEpoch =
+            offset.committedLeaderEpoch() > epoch ? -1 : Math.max(-1, offset.committedLeaderEpoch());
+        final KafkaNote note = new KafkaNote(epoch, clientEpoch, isUnresolved);
         final Op put = keys.putOffset(partition, GroupOffset.of(LogPosition.UNKNOWN_LOG, sequence));
         final Op text = keys.putMetadata(partition, sequence, metadataOf(offset));
         return note.equals(KafkaNote.NONE) ? List.of(put, text) : List.of(put, text, keys.putNote(partition, note));
@@ -164,6 +176,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
         final int generation = data.generationIdOrMemberEpoch();
         final Group group = generation < 0 ? table.findOrCreate(data.groupId()) :
             table.find(data.groupId()).orElseThrow(Errors.ILLEGAL_GENERATION::exception);
+        term.cuts().checkMember(table, group, data.memberId());
         group.checkCommit(data.memberId(), data.groupInstanceId(), generation, term.nowNs());
 
         // Store each topic in the group's topic list before writing offsets to it. Deleting the group could otherwise

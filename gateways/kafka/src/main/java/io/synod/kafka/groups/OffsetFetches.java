@@ -31,6 +31,7 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.KafkaNote;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
@@ -82,7 +83,8 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
         return new OffsetFetchResponseData().setTopics(topics.stream().map(topic ->
             new OffsetFetchResponseTopic().setName(topic.name()).setPartitions(topic.partitions().stream().map(each ->
             new OffsetFetchResponsePartition().setPartitionIndex(each.partitionIndex()).setErrorCode(each.errorCode())
-            .setCommittedOffset(each.committedOffset()).setMetadata(each.metadata())).toList())).toList());
+            .setCommittedOffset(each.committedOffset()).setMetadata(each.metadata())
+            .setCommittedLeaderEpoch(each.committedLeaderEpoch())).toList())).toList());
     }
 
     /** Fetches one group's offsets. {@code topics} is null if the client asks for all of them. */
@@ -157,11 +159,24 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
             final CompletableFuture<Map<String, Long>> starts = entries.stream().anyMatch(isAtStart) ?
                 term.call(() -> term.context.firstSequences(names.prefix())) :
                 CompletableFuture.completedFuture(Map.of());
-            return starts.thenApply(first -> entries.stream().map(entry -> offset(entry.partition(),
-                stored.kafkaNote(entry).isUnresolved() ? ListOffsetsRequest.EARLIEST_TIMESTAMP :
-                (isAtStart.test(entry) ? startOf(names.partition(entry.partition()), first) :
-                entry.offset().sequence()) - 1, stored.metadata(entry))).toList());
+            return starts.thenApply(first -> entries.stream().map(entry -> isAtStart.test(entry) ?
+                offset(entry.partition(), startOf(names.partition(entry.partition()), first) - 1,
+                stored.metadata(entry)) :
+                translate(topic, stored, entry)).toList());
         }).exceptionallyCompose(ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception()));
+    }
+
+    /** Converts one offset. If its partition has been cut below it since it was stored, it moves back to the cut. */
+    private OffsetFetchResponsePartitions translate(
+        final String topic, final StoredGroups stored, final StoredGroups.Entry entry)
+    {
+        final KafkaNote note = stored.kafkaNote(entry);
+        final long offset = note.isUnresolved() ? ListOffsetsRequest.EARLIEST_TIMESTAMP : entry.offset().sequence() - 1;
+        // An offset with a log id is a native client's, whose epoch is unknown.
+        final long end = entry.offset().logId() != LogPosition.UNKNOWN_LOG ? Long.MAX_VALUE :
+            term.cuts().epochsOf(topic, entry.partition()).endOf(note.epoch());
+        return offset > end ? offset(entry.partition(), end, "") :
+            offset(entry.partition(), offset, stored.metadata(entry)).setCommittedLeaderEpoch(note.clientEpoch());
     }
 
     /**

@@ -56,6 +56,11 @@ final class Term
         }).thenAccept(written -> revision = written);
     }
 
+    Cuts cuts()
+    {
+        return new Cuts(context);
+    }
+
     long nowNs()
     {
         return context.clock().nanoTime();

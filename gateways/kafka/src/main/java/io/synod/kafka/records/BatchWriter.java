@@ -77,15 +77,20 @@ final class BatchWriter
     /**
      * Opens the log producer for the Kafka producer that sent the first batch.
      *
+     * @param leaderEpoch  an idempotent producer has another name in each leader epoch. It is therefore unknown after a
+     *     restore, and can continue although some of its batches are lost.
      * @param isServedHere whether this gateway still serves the partition. It is checked once the log producer is open,
      *     in case this process was paused meanwhile.
      */
-    void open(final OrderedLog log, final Batch first, final Duration expiry, final BooleanSupplier isServedHere)
+    void open(
+        final OrderedLog log, final int leaderEpoch, final Batch first, final Duration expiry,
+        final BooleanSupplier isServedHere)
     {
+        final String name = NAME + "/" + first.producerId() + (leaderEpoch == 0 ? "" : "/" + leaderEpoch);
         final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry)
             .withStartAfter(firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
         open(() -> first.isIdempotent() ?
-            log.openProducer(NAME + "/" + first.producerId(), options.withEpoch(first.epoch() + 1L)) :
+            log.openProducer(name, options.withEpoch(first.epoch() + 1L)) :
             log.openProducer(NAME, options), first.isIdempotent(), isServedHere);
     }
 

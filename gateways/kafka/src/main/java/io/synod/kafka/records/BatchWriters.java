@@ -100,7 +100,8 @@ final class BatchWriters implements AutoCloseable
             new BatchWriter(epoch, old == null ? first : old.firstSequenceAfter(epoch, first), ballot);
         writers.byId.put(submission.writerId(), writer);
         count.incrementAndGet();
-        writer.open(partition.log(), batch, producerExpiry, () -> leaders.isServedHere(partition.info()));
+        writer.open(partition.log(), submission.leaderEpoch(), batch, producerExpiry,
+            () -> leaders.isServedHere(partition.info()));
         return writer.write(batch);
     }
 

@@ -17,6 +17,7 @@ import org.apache.kafka.common.requests.ListOffsetsRequest;
 
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
+import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
@@ -30,6 +31,7 @@ import io.synod.kafka.protocol.Request;
 public final class ListOffsetsApi implements AutoCloseable
 {
     private static final int MAX_VERSION = 10;
+    private static final int FIRST_WITH_EPOCH = 4;
     private static final int LAST_WITH_TWO_SPECIALS = 6;
     private static final long LEADER_SECONDS = 5;
 
@@ -72,10 +74,15 @@ public final class ListOffsetsApi implements AutoCloseable
                 throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
             }
             return topics.partition(name, asked.partitionIndex());
-        }).thenCompose(partition -> find(request, partition, asked.timestamp()).whenComplete((found, ex) ->
-            topics.onFailure(partition, ex))).handle((found, ex) -> ex == null ?
-            response.setOffset(found.offset()).setTimestamp(found.timestampMs()) :
-            response.setErrorCode(errorOf(ex).code()));
+        }).thenCompose(partition ->
+        {
+            final History history = topics.histories().of(partition.info()).check(asked.currentLeaderEpoch());
+            return find(request, partition, asked.timestamp(), history.startOffset() + 1)
+                .whenComplete((found, ex) -> topics.onFailure(partition, ex)).thenApply(found ->
+                response.setOffset(found.offset()).setTimestamp(found.timestampMs()).setLeaderEpoch(
+                found.offset() < 0 || request.version() < FIRST_WITH_EPOCH ? -1 :
+                leaders.reported(history.epochs().epochAt(found.offset()))));
+        }).exceptionally(ex -> response.setErrorCode(errorOf(ex).code()));
     }
 
     /** The versions 7, 8 and 9 each add one special timestamp: -3, -4 and -5. */
@@ -89,7 +96,7 @@ public final class ListOffsetsApi implements AutoCloseable
     }
 
     /** Maps a timeout to {@code LEADER_NOT_AVAILABLE}, after which clients retry. */
-    private static Errors errorOf(final Throwable failure)
+    static Errors errorOf(final Throwable failure)
     {
         final Errors error = KafkaErrors.of(failure);
         return error == Errors.REQUEST_TIMED_OUT ? Errors.LEADER_NOT_AVAILABLE : error;
@@ -97,18 +104,19 @@ public final class ListOffsetsApi implements AutoCloseable
 
     /** Finds the offset for a timestamp. Always asks for the partition's end first, to detect a dropped partition. */
     private CompletableFuture<TimeSearch.Found> find(
-        final Request<?> request, final Partition partition, final long timestampMs)
+        final Request<?> request, final Partition partition, final long timestampMs, final long startSequence)
     {
         return Futures.attempt(partition.log()::endSequence).orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .thenCompose(end -> find(partition, timestampMs, end, request.session().closed()::isDone));
+            .thenCompose(end -> find(partition, timestampMs, startSequence, end, request.session().closed()::isDone));
     }
 
     private CompletableFuture<TimeSearch.Found> find(
-        final Partition partition, final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
+        final Partition partition, final long timestampMs, final long startSequence, final long endSequence,
+        final BooleanSupplier isAbandoned)
     {
         if (timestampMs >= 0)
         {
-            return search.find(partition.log(), timestampMs, endSequence, isAbandoned);
+            return search.find(partition.log(), timestampMs, startSequence, endSequence, isAbandoned);
         }
         if (timestampMs == ListOffsetsRequest.LATEST_TIMESTAMP)
         {
@@ -118,7 +126,8 @@ public final class ListOffsetsApi implements AutoCloseable
         {
             return CompletableFuture.completedFuture(TimeSearch.NOTHING);
         }
-        return firstSequenceOf(partition.info()).thenCompose(first -> timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
+        return firstSequenceOf(partition.info()).thenApply(first -> Math.max(first, startSequence))
+            .thenCompose(first -> timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
             search.findHighest(partition.log(), first, endSequence, isAbandoned) :
             CompletableFuture.completedFuture(new TimeSearch.Found(first - 1, -1)));
     }

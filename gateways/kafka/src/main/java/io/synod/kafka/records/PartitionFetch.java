@@ -19,6 +19,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 import io.synod.Subscription;
+import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Partition;
 import io.synod.logs.LocalReplica;
 
@@ -31,7 +32,10 @@ final class PartitionFetch
     private final FetchPartition request;
     private final CompletableFuture<Partition> found;
     private Partition partition;
+    private History history = History.NONE;
     private Cursor cursor;
+    /** The offset at which the batch must end, because another leader epoch begins there. */
+    private long epochEnd = Long.MAX_VALUE;
     private MemoryRecordsBuilder batch;
     private int bytes;
     private boolean isFull;
@@ -65,7 +69,8 @@ final class PartitionFetch
             {
                 throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
             }
-            if (request.fetchOffset() < 0 || request.fetchOffset() == Long.MAX_VALUE)
+            history = context.topics().histories().of(partition.info()).check(request.currentLeaderEpoch());
+            if (request.fetchOffset() < history.startOffset() || request.fetchOffset() == Long.MAX_VALUE)
             {
                 throw Errors.OFFSET_OUT_OF_RANGE.exception();
             }
@@ -98,7 +103,8 @@ final class PartitionFetch
         {
             if (isWaiting())
             {
-                isFull = !cursor.read(record -> add(record, isFirst && bytes == 0 ? Integer.MAX_VALUE : limit));
+                isFull = !cursor.read(
+                    record -> add(context, record, isFirst && bytes == 0 ? Integer.MAX_VALUE : limit));
             }
             if (cursor != null && knowsEnd() && highWatermark(context) < request.fetchOffset())
             {
@@ -112,18 +118,21 @@ final class PartitionFetch
         return bytes - before;
     }
 
-    private boolean add(final SimpleRecord record, final int limit)
+    private boolean add(final Fetch.Context context, final SimpleRecord record, final int limit)
     {
         final int length = (bytes == 0 ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0) +
             DefaultRecord.sizeInBytes(0, 0, record.key(), record.value(), record.headers());
-        if ((long)bytes + length > limit)
+        if ((long)bytes + length > limit || cursor.currentOffset() >= epochEnd)
         {
             return false;
         }
         if (batch == null)
         {
-            batch = MemoryRecords.builder(ByteBuffer.allocate(Math.max(INITIAL_CAPACITY, length)), Compression.NONE,
-                TimestampType.CREATE_TIME, cursor.currentOffset());
+            final int epoch = history.epochs().epochAt(cursor.currentOffset());
+            epochEnd = history.epochs().endOf(epoch);
+            batch = MemoryRecords.builder(ByteBuffer.allocate(Math.max(INITIAL_CAPACITY, length)),
+                RecordBatch.MAGIC_VALUE_V2, Compression.NONE, TimestampType.CREATE_TIME, cursor.currentOffset(),
+                RecordBatch.NO_TIMESTAMP, context.leaders().reported(epoch));
         }
         final ByteBuffer buffer = batch.buffer();
         if (buffer.remaining() < length + DefaultRecord.MAX_RECORD_OVERHEAD)
@@ -220,7 +229,8 @@ final class PartitionFetch
         }
         final long end = highWatermark(context);
         data.setHighWatermark(end).setLastStableOffset(end).setRecords(records())
-            .setLogStartOffset(localReplica(context).map(LocalReplica::firstSequence).orElse(1L) - 1);
+            .setLogStartOffset(Math.max(history.startOffset(),
+            localReplica(context).map(LocalReplica::firstSequence).orElse(1L) - 1));
         context.cursors().giveBack(cursor, nowNs);
         cursor = null;
         return data;

@@ -206,12 +206,13 @@ public final class ProduceApi implements AutoCloseable
             throw Errors.INVALID_TOPIC_EXCEPTION.exception(
                 "the topic is the target of an atomic appender, so Kafka clients can only read it");
         }
+        final int epoch = topics.histories().of(partition.info()).check(-1).epochs().current();
         final Batch batch = parser.parse(part.data.records(), request.version(), System.currentTimeMillis());
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();
         memory.take(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
-        return Futures.attempt(() -> writers.write(new Submission(partition, batch, start, isAbandoned)))
+        return Futures.attempt(() -> writers.write(new Submission(partition, epoch, batch, start, isAbandoned)))
             .whenComplete((offset, ex) ->
             {
                 memory.release(heapBytes);
@@ -243,8 +244,8 @@ public final class ProduceApi implements AutoCloseable
         if (partition != null)
         {
             // Without the log start offset, the Java producer would retry UNKNOWN_PRODUCER_ID forever.
-            response.setLogStartOffset(
-                leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1);
+            response.setLogStartOffset(Math.max(topics.histories().of(partition.info()).startOffset(),
+                leaders.localReplica(partition.info()).map(LocalReplica::firstSequence).orElse(1L) - 1));
         }
         return part.offset.handle((offset, ex) -> ex == null ?
             response.setBaseOffset(offset >= 0 || request.session().isJavaClient() ? offset : NO_OFFSETS) :

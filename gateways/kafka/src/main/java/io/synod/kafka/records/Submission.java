@@ -9,10 +9,12 @@ import io.synod.kafka.cluster.Partition;
 /**
  * A batch on its way to a partition.
  *
+ * @param leaderEpoch   the partition's current leader epoch.
  * @param firstSequence returns the sequence number at which the producer starts, if the log does not know it.
  * @param isAbandoned   whether the client no longer waits for the batch, so that it must not be started.
  */
-record Submission(Partition partition, Batch batch, IntSupplier firstSequence, BooleanSupplier isAbandoned)
+record Submission(
+    Partition partition, int leaderEpoch, Batch batch, IntSupplier firstSequence, BooleanSupplier isAbandoned)
 {
     /** Identifies the batch's writer in its partition. All non-idempotent producers share one. */
     long writerId()

@@ -60,14 +60,15 @@ final class TimeSearch implements AutoCloseable
     }
 
     /**
-     * Searches the records before {@code endSequence}.
+     * Searches the records from {@code startSequence} to before {@code endSequence}.
      *
      * @param isAbandoned whether the client has gone, which ends the search.
      */
     CompletableFuture<Found> find(
-        final OrderedLog log, final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
+        final OrderedLog log, final long timestampMs, final long startSequence, final long endSequence,
+        final BooleanSupplier isAbandoned)
     {
-        final Scan scan = new Scan(timestampMs, endSequence, isAbandoned);
+        final Scan scan = new Scan(timestampMs, startSequence, endSequence, isAbandoned);
         return CompletableFuture.supplyAsync(() -> search(log, scan), threads);
     }
 
@@ -146,12 +147,15 @@ final class TimeSearch implements AutoCloseable
     {
         final long startNs = System.nanoTime();
         final long timestampMs;
+        final long startSequence;
         final long endSequence;
         final BooleanSupplier isAbandoned;
         Found found = NOTHING;
 
-        Scan(final long timestampMs, final long endSequence, final BooleanSupplier isAbandoned)
+        Scan(
+            final long timestampMs, final long startSequence, final long endSequence, final BooleanSupplier isAbandoned)
         {
+            this.startSequence = startSequence;
             this.isAbandoned = isAbandoned;
             this.timestampMs = timestampMs;
             this.endSequence = endSequence;
@@ -170,7 +174,7 @@ final class TimeSearch implements AutoCloseable
             final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
             final int length)
         {
-            if (found.equals(NOTHING))
+            if (found.equals(NOTHING) && sequence >= startSequence)
             {
                 final long recordMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
                 found = recordMs >= timestampMs ? new Found(sequence - 1, recordMs) : NOTHING;

@@ -36,6 +36,8 @@ import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
+import io.synod.kafka.Wire;
+
 /** A request for each row of {@code rights.txt}, for the highest version that is served. */
 final class SampleRequests
 {
@@ -64,6 +66,7 @@ final class SampleRequests
             case "ListOffsets" -> new ListOffsetsRequestData().setTopics(List.of(
                 new ListOffsetsRequestData.ListOffsetsTopic().setName(TOPIC)
                 .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition().setTimestamp(-1)))));
+            case "OffsetForLeaderEpoch" -> Wire.epochEnd(TOPIC, 0);
             case "Produce" -> produce();
             case "Fetch" -> new FetchRequestData().setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC)
                 .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1000)))));
