@@ -27,7 +27,8 @@ import org.agrona.DirectBuffer;
 public interface ReplicatedStateMachine
 {
     /**
-     * Called once, before the first command.
+     * Called once at each startup, before any snapshot is restored. A snapshot replaces all timers, so schedule a timer
+     * here only if every version of the state machine has done so. Otherwise {@link Timers#schedule} throws.
      *
      * @param timers schedules timers; keep it for later use.
      */
@@ -127,8 +128,8 @@ public interface ReplicatedStateMachine
 
     /**
      * Returns a checksum of the state: equal for equal states, and almost certainly different otherwise. Members
-     * compare their digests, and a member that differs from the majority stops. This is called after every command, so
-     * maintain the value incrementally.
+     * compare their digests, and a member that differs from the majority stops. This is called after every command, and
+     * at other times between commands, so maintain the value incrementally.
      *
      * @return any number; a constant disables the comparison.
      */
@@ -281,7 +282,8 @@ public interface ReplicatedStateMachine
          *
          * @param buffer contains the result, which is copied before the call returns.
          * @param offset where the result starts in the buffer.
-         * @param length from 0 to {@link #MAX_LENGTH}.
+         * @param length from 0 to {@link #MAX_LENGTH}. A longer result fails the client's request, although a command is
+         *               still applied.
          * @throws IllegalStateException if no command or query is running, or it already has a result.
          */
         void reply(DirectBuffer buffer, int offset, int length);
@@ -290,7 +292,10 @@ public interface ReplicatedStateMachine
         int MAX_LENGTH = 1 << 20;
     }
 
-    /** Timers in replicated time. */
+    /**
+     * Timers in replicated time. They are part of the replicated state, so both methods throw {@link
+     * IllegalStateException} in a query, and wherever else only one member would call them.
+     */
     interface Timers
     {
         /**

@@ -149,7 +149,7 @@ public final class MachineFaultsRun
         awaitOutvoted(victim);
     }
 
-    /** A member restarts with a wrong state, and tries to lead as soon as it can. */
+    /** A member restarts with a wrong state, and tries to lead. In some runs, its peers are slow to compare. */
     private void restartCorrupt()
     {
         final SimMember victim = cluster.member(otherThan(MemberSet.NOBODY));
@@ -157,12 +157,18 @@ public final class MachineFaultsRun
         machines.corruptAtStart = MemberSet.of(victim.memberId);
         victim.crash(random.between(0, SECOND_NS));
         await("V2", "a member does not restart", LIMIT_NS, victim::isAlive);
+        if (random.chance(0.7))
+        {
+            machines.blocked = MemberSet.without(all, victim.memberId);
+            cluster.events.after(SECOND_NS, () -> machines.blocked = MemberSet.EMPTY);
+        }
         cluster.events.runFor(random.between(0, cluster.options.timing().heartbeatIntervalNs()));
         if (machines.outvoted == MemberSet.EMPTY)
         {
             victim.input(() -> victim.replica().campaign());
         }
         awaitOutvoted(victim.memberId);
+        cluster.events.runFor(SECOND_NS);
         Violation.check(client.corruptAnswers == 0, "H5", "a member answers with the wrong state that it started with",
             victim.memberId);
     }

@@ -81,6 +81,7 @@ final class SnapshotCommandTest
         final Run verify = Processes.synod("snapshot", "verify", directory.resolve("snapshots").toString());
         assertEquals(0, verify.exitCode(), verify.out() + verify.err());
         assertEquals(2, verify.out().lines().filter(line -> line.startsWith("sound: snapshot ")).count(), verify.out());
+        assertHolds(verify.out(), "not whether a state machine can restore");
         findsDamage();
     }
 

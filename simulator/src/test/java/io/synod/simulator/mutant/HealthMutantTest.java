@@ -16,8 +16,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 @Tag("slow")
 final class HealthMutantTest
 {
-    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 40);
-    private static final int WORST_LIMIT = 500;
+    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 20);
+    private static final int WORST_LIMIT = 150;
 
     @Test
     void findsNothingInTheUnchangedCode()

@@ -14,7 +14,8 @@ import io.synod.tools.cli.Exit;
 /** Checks every byte of the snapshots of a member. */
 @Command(
     name = "verify",
-    description = "Verifies every checksum in a member's snapshots. The member can be running or stopped.",
+    description = "Verifies every checksum in a member's snapshots. The member can be running or stopped. " +
+        "It does not check that your state machine can restore them.",
     footer = {"", "Exit codes: 0 all are intact, or there are none; 1 one is damaged; 2 usage error."})
 final class SnapshotVerifyCommand extends SnapshotFilesTool
 {
@@ -32,6 +33,10 @@ final class SnapshotVerifyCommand extends SnapshotFilesTool
             for (final SnapshotInfo info : store.list())
             {
                 exitCode = Math.max(exitCode, verify(store, info));
+            }
+            if (!store.list().isEmpty())
+            {
+                out().println("checked: checksums only, not whether a state machine can restore these snapshots");
             }
         }
         if (omitsNamedLogs())
