@@ -190,9 +190,4 @@ final class ClockExchange
     {
         return nowNs - links[peer].connectedNs < PATIENCE_NS;
     }
-
-    long refusedFrames()
-    {
-        return channel.refused();
-    }
 }

@@ -225,11 +225,6 @@ public final class ClusterClock implements ExpiryClock
         return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs);
     }
 
-    public long refusedFrames()
-    {
-        return exchange == null ? 0 : exchange.refusedFrames();
-    }
-
     // Called by any thread.
 
     /** The node's time, in milliseconds since 1970. */

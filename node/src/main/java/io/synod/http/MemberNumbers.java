@@ -130,7 +130,7 @@ public final class MemberNumbers
                 out.add(peer(id), MemberSet.contains(value, id) ? 1 : 0);
             }
         }
-        else if (metric.unit() == Unit.TIME && value > 0)
+        else if (metric.unit() == Unit.DURATION || metric.unit() == Unit.TIME && value > 0)
         {
             out.add(Map.of(), value / 1000.0);
         }

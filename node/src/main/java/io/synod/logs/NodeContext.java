@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import io.synod.applier.DivergenceReports;
 import io.synod.applier.HeapBudget;
+import io.synod.clock.ClusterClock;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
 
@@ -17,6 +18,7 @@ import io.synod.member.config.MemberConfig;
  * @param reports     receives errors that do not stop the node.
  * @param nodeFaults  receives errors that stop the node.
  * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
+ * @param clock       the node's time, for the replica thread.
  */
 public record NodeContext(
     MemberConfig node,
@@ -25,6 +27,7 @@ public record NodeContext(
     DivergenceReports divergences,
     Consumer<Throwable> reports,
     Consumer<Throwable> nodeFaults,
-    AtomicBoolean isUpgraded)
+    AtomicBoolean isUpgraded,
+    ClusterClock clock)
 {
 }

@@ -32,7 +32,6 @@ public final class ReplicaRouter
     private final MemberMetrics nodes;
     private final Scheduler[] otherThreads;
     private boolean isActive;
-    private long timeNs;
     private long undecidedSlots;
 
     /** The configuration and the metrics are those of log 0. */
@@ -78,10 +77,9 @@ public final class ReplicaRouter
         return !(replicas.task(id) instanceof ReplicaTask replica) || replica.onClientFrame(buffer, offset, length);
     }
 
-    /** Runs replicas; {@code wallClockNs} is for replicated time. Returns 0 only if none has work left. */
-    public int doWork(final long nowNs, final long wallClockNs)
+    /** Runs replicas. Returns 0 only if none has work left. */
+    public int doWork(final long nowNs)
     {
-        timeNs = wallClockNs;
         undecidedSlots = 0;
         final int workCount = starts.work(nowNs) + replicas.work(nodes.get(Metric.MEMBERS), nowNs);
         // Wake the other threads only at the end of the step, so that one fsync covers the records of all logs.
@@ -103,11 +101,6 @@ public final class ReplicaRouter
         final boolean wasActive = isActive;
         isActive = false;
         return wasActive;
-    }
-
-    long timeNs()
-    {
-        return timeNs;
     }
 
     void onUndecided(final long slots)

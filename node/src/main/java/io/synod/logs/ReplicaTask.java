@@ -211,7 +211,7 @@ final class ReplicaTask extends SleepingTask implements FrameSink, StartQueue.En
     private int stepMember(final long nowNs)
     {
         final MemberDuty current = duty;
-        final int workCount = current.prepare(nowNs) + current.doWork(nowNs, router.timeNs());
+        final int workCount = current.prepare(nowNs) + current.doWork(nowNs);
         if (current.tailPosition() != tailPosition)
         {
             tailPosition = current.tailPosition();

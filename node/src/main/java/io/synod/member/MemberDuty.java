@@ -95,13 +95,10 @@ public final class MemberDuty
         return startup.work(nowNs) + (state == null ? 0 : state.onDurable());
     }
 
-    /**
-     * The second half of an iteration: runs the replica and sends responses. {@code timeNs} is the wall clock in
-     * nanoseconds since 1970, for replicated time.
-     */
-    public int doWork(final long nowNs, final long timeNs)
+    /** The second half of an iteration: runs the replica and sends responses. */
+    public int doWork(final long nowNs)
     {
-        final int workCount = state == null ? form() : state.work(nowNs, timeNs) + member.links.work();
+        final int workCount = state == null ? form() : state.work(nowNs) + member.links.work();
         if (isLeaving)
         {
             leave(nowNs);

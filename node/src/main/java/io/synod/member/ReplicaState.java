@@ -40,6 +40,7 @@ import io.synod.server.ClientService;
 import io.synod.server.MemberServices;
 import io.synod.server.RightsCheck;
 import io.synod.session.Claimant;
+import io.synod.transport.ClockChannel;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
@@ -129,6 +130,11 @@ final class ReplicaState
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
         logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
         damage = new DamageReport(member, retention, this::wakeReaders);
+        retention.expireBy(member.wiring.clock());
+        if (!config.isNamed())
+        {
+            member.wiring.clock().connect(view, identity, peers, peerAdapter::versionOf);
+        }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null : new MachineBridge(
             mailbox, replica, service, identity, peers, peerAdapter::versionOf, SystemNanoClock.INSTANCE);
@@ -174,6 +180,10 @@ final class ReplicaState
                 bridge.onFrame(buffer, offset, length);
             }
         }
+        else if (templateId == ClockChannel.TEMPLATE_ID && !config.isNamed())
+        {
+            member.wiring.clock().onFrame(buffer, offset, length);
+        }
         else if (SnapshotAdapter.takes(templateId))
         {
             snapshotAdapter.onFrame(buffer, offset, length);
@@ -205,7 +215,7 @@ final class ReplicaState
         return 1;
     }
 
-    int work(final long nowNs, final long timeNs)
+    int work(final long nowNs)
     {
         final boolean hadPassedQueries = hasPassedQueries;
         final LiveOptions options = member.takeChanged();
@@ -218,7 +228,8 @@ final class ReplicaState
         membership.work(nowNs);
         limit.onClusterVersion(clusterVersion());
         final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
-        final int replicaWork = machineWork + replica.doWork(nowNs, timeNs) + membership.carryOutOrders();
+        final int replicaWork = machineWork +
+            member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) + membership.carryOutOrders();
         final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
         damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);

@@ -10,8 +10,8 @@
  *          ---&gt; LocalSubscription, on an application's thread
  * </pre>
  *
- * May import: its subpackages, applier, server, retention, machine, feed, handle, runtime, and the modules that this
- * module depends on.
+ * May import: its subpackages, applier, server, retention, machine, feed, clock, handle, runtime, and the modules
+ * that this module depends on.
  */
 @Internal
 package io.synod.member;

@@ -440,6 +440,13 @@ public final class SynodNode extends MainLog
         addedMetrics.forEach(source -> source.accept(visitor));
     }
 
+    /** The time in milliseconds since 1970: this member's clock, or the majority's time if that clock is wrong. */
+    @Internal
+    public long currentTimeMs()
+    {
+        return process.member().wiring().clock().currentTimeMs();
+    }
+
     /** Adds the metrics of a gateway to this member's, until the returned action is run. */
     @Internal
     public Runnable addMetrics(final Consumer<MetricVisitor> source)

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
+import io.synod.clock.ClusterClock;
 import io.synod.logs.ReplicaRouter;
 import io.synod.member.MemberDuty;
 import io.synod.member.clients.NodeStreams;
@@ -48,7 +48,7 @@ final class DutyCycle implements Agent
     private final FrameHandler peerFrames;
     private final ControlledFrameHandler clientFrames;
     private final BatchDelay batchDelay = new BatchDelay();
-    private final EpochNanoClock epochClock;
+    private final ClusterClock clock;
     private final String name;
     private final AtomicLong steps = new AtomicLong();
     private volatile Path threadPath;
@@ -63,7 +63,7 @@ final class DutyCycle implements Agent
         final NodeStreams streams,
         final MemberDuty main,
         final ReplicaRouter named,
-        final EpochNanoClock epochClock,
+        final ClusterClock clock,
         final String name)
     {
         this.driver = driver;
@@ -73,7 +73,7 @@ final class DutyCycle implements Agent
         this.named = named;
         peerFrames = named == null ? main::onPeerFrame : this::onPeerFrame;
         clientFrames = named == null ? main::onClientFrame : this::onClientFrame;
-        this.epochClock = epochClock;
+        this.clock = clock;
         this.name = name;
     }
 
@@ -137,9 +137,8 @@ final class DutyCycle implements Agent
 
     private int runReplicas(final long nowNs)
     {
-        final long timeNs = epochClock.nanoTime();
         peerFragments = peers.poll(peerFrames, FRAGMENT_LIMIT);
-        int workCount = peerFragments + main.prepare(nowNs);
+        int workCount = peerFragments + clock.work(nowNs) + main.prepare(nowNs);
         if (main.takesPart())
         {
             isGathering = batchDelay.isWaiting(nowNs, undecidedSlots());
@@ -147,8 +146,8 @@ final class DutyCycle implements Agent
             batchDelay.onPolled(nowNs, frames);
             workCount += frames;
         }
-        workCount += main.doWork(nowNs, timeNs);
-        return named == null ? workCount : workCount + named.doWork(nowNs, timeNs);
+        workCount += main.doWork(nowNs);
+        return named == null ? workCount : workCount + named.doWork(nowNs);
     }
 
     private long undecidedSlots()

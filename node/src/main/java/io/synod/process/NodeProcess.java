@@ -23,10 +23,10 @@ import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentRunner;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
-import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.OffsetEpochNanoClock;
 import org.agrona.concurrent.SystemEpochClock;
+import org.agrona.concurrent.SystemNanoClock;
 import org.agrona.concurrent.errors.DistinctErrorLog;
 
 import io.synod.ReplicatedStateMachine;
@@ -34,6 +34,7 @@ import io.synod.StateTable;
 import io.synod.SynodException;
 import io.synod.applier.ApplierMailbox;
 import io.synod.applier.HeapBudget;
+import io.synod.clock.ClusterClock;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.journal.Durability;
@@ -142,14 +143,15 @@ public final class NodeProcess implements AutoCloseable
             machine == null ? null : new MachineReport(mailbox.health(), member.metrics().alarms(), errorLog::record);
         journal.syncer().onNeeded(member.syncer()::wake);
         duty = member.newDuty(mailbox);
-        final EpochNanoClock wallClock =
-            new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS);
+        final ClusterClock clock = member.wiring().clock();
         manager = config.hasNamedLogs() ? newReplicaManager() : null;
         final DutyCycle cycle = new DutyCycle(
-            driver, streams, duty, manager == null ? null : manager.router(), wallClock, "synod-replica-" + memberId);
+            driver, streams, duty, manager == null ? null : manager.router(), clock, "synod-replica-" + memberId);
         stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver();
+        observer.onTick(
+            new ClockReport(clock, SystemNanoClock.INSTANCE, member.metrics(), text -> log.write(Level.WARNING, text)));
         if (driver.keyFile() != null)
         {
             final KeyFileReport keyFile =
@@ -183,7 +185,7 @@ public final class NodeProcess implements AutoCloseable
         }
         return new ReplicaManager(
             new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError, member.wiring().isUpgraded()), member.metrics(), replica);
+            faults::onError, member.wiring().isUpgraded(), member.wiring().clock()), member.metrics(), replica);
     }
 
     private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
@@ -318,7 +320,8 @@ public final class NodeProcess implements AutoCloseable
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
-                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT, new AtomicBoolean()));
+                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT, new AtomicBoolean(),
+                newClock(memberConfig.memberId())));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;
@@ -335,6 +338,12 @@ public final class NodeProcess implements AutoCloseable
                 process.close();
             }
         }
+    }
+
+    private static ClusterClock newClock(final int memberId)
+    {
+        return new ClusterClock(memberId, SystemNanoClock.INSTANCE,
+            new OffsetEpochNanoClock(WALL_CLOCK_TRIES, WALL_CLOCK_ERROR_NS, WALL_CLOCK_INTERVAL_NS));
     }
 
     private void startThreads()

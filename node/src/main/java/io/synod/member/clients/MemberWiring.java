@@ -4,6 +4,7 @@ package io.synod.member.clients;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import io.synod.clock.ClusterClock;
 import io.synod.member.storage.SnapshotThreads;
 import io.synod.server.LogScope;
 import io.synod.transport.FrameSink;
@@ -19,6 +20,7 @@ import io.synod.transport.aeron.Sleeper;
  * @param reports    receives errors that do not stop the member.
  * @param scope      determines which credentials grant access to the log.
  * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
+ * @param clock      the node's time, for the replica thread.
  */
 public record MemberWiring(
     NodeStreams streams,
@@ -28,6 +30,7 @@ public record MemberWiring(
     SnapshotThreads writers,
     Consumer<Throwable> reports,
     LogScope scope,
-    AtomicBoolean isUpgraded)
+    AtomicBoolean isUpgraded,
+    ClusterClock clock)
 {
 }

@@ -62,7 +62,11 @@ public enum Metric
     DAMAGE_TIME("damageTime: When a damaged record or snapshot was last found, as Unix time.", Unit.TIME),
     UNREPAIRED_DAMAGE("unrepairedDamage: Damaged entries and files that are not repaired yet."),
     BYTES_SCANNED("bytesScanned: Bytes of all logs that the background scan has read.", Unit.TOTAL),
-    SCAN_TIME("scanTime: When the background scan last finished a pass over all logs, as Unix time.", Unit.TIME);
+    SCAN_TIME("scanTime: When the background scan last finished a pass over all logs, as Unix time.", Unit.TIME),
+    CLOCK_SKEW("clockSkew: How far this member's wall clock is ahead of the majority's; negative if it is behind.",
+        Unit.DURATION),
+    LOG_TIME_LEAD("logTimeLead: How far the replicated time of any of its logs is ahead of the majority's clocks.",
+        Unit.DURATION);
 
     /** A metric's unit, with its suffix by Prometheus conventions. */
     public enum Unit
@@ -70,6 +74,8 @@ public enum Metric
         NUMBER(""), TOTAL("_total"), BYTES("_bytes"), BYTES_PER_SECOND("_bytes_per_second"),
         /** Milliseconds since 1970, exported to Prometheus as seconds; 0 for never. */
         TIME("_timestamp_seconds"),
+        /** Milliseconds, possibly negative, exported to Prometheus as seconds. */
+        DURATION("_seconds"),
         /** One bit for each member. */
         MEMBERS("");
 

@@ -97,7 +97,13 @@ public enum AlarmKind
     SNAPSHOT_UNRESTORABLE(
         "writes snapshots that cannot be restored",
         "it discards them, so its log is not truncated, and grows until the disk is full",
-        "fix the state machine's snapshot() or restore(), and restart the member");
+        "fix the state machine's snapshot() or restore(), and restart the member"),
+
+    /** The wall clock differs from those of the other members. */
+    CLOCK_SKEW(
+        "has a wrong clock",
+        "its logs use the majority's time instead; but if most clocks are wrong, records expire and timers fire early",
+        "compare the date and the time service (NTP) on the machines of all members; no restart is needed");
 
     private static final AlarmKind[] ALL = values();
 
