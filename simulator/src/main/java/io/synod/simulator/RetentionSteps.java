@@ -129,8 +129,9 @@ final class RetentionSteps
         return journal.firstPositionKept() <= journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
     }
 
-    /** The first slot with a command that the limits still require a member to keep. */
-    static long firstSlotNeeded(final Limits limits, final Replica replica, final SimJournal simulated)
+    /** The first slot with a command that the limits still require a member to keep at a given time. */
+    static long firstSlotNeeded(
+        final Limits limits, final Replica replica, final SimJournal simulated, final long timeNs)
     {
         final MappedJournal journal = simulated.mapped;
         final long cappedBefore = journal.tailPosition() - limits.maxBytes() + journal.segmentLength();
@@ -147,7 +148,7 @@ final class RetentionSteps
             // Size limits apply to whole files. A slot that was written late, after higher slots, counts as part of the
             // earliest file that contains a higher slot.
             filePosition = Math.min(filePosition, journal.positionOf(slot) & -journal.segmentLength());
-            final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= replica.timeNs() - limits.ageNs();
+            final boolean isYoung = limits.ageNs() != ALL && entry.timeNs() >= timeNs - limits.ageNs();
             final boolean isKept = filePosition > cappedBefore && (filePosition > keptFrom || isYoung);
             needed = isKept && entry.commandCount() > 0 && slot <= replica.decidedThrough() ? slot : needed;
         }

@@ -22,6 +22,7 @@ import io.synod.replica.ReplicaView;
 import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
+import io.synod.transport.ClockChannel;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
@@ -45,6 +46,8 @@ final class SimMember extends SimPart
     private final ReplicaConfig config;
     private final long restoredSlot;
     final SimClock clock;
+    /** Null if the replica uses its wall clock unchecked. */
+    private final WrongClocks clocks;
     final LeaderWatch leaderWatch;
     final SimClientService clientSide;
 
@@ -81,6 +84,7 @@ final class SimMember extends SimPart
         this.checker = checker;
         this.clientSide = clientSide;
         clock = node == null ? new SimClock(options, events, random) : node.clock;
+        clocks = cluster.nodes == null ? null : cluster.nodes.clocks;
         leaderWatch = new LeaderWatch(memberId, options);
         config = ReplicaConfig.defaults(memberId, options.membership())
             .withTiming(options.timing())
@@ -211,6 +215,10 @@ final class SimMember extends SimPart
             clientSide.onStart(this, journal, identity);
             snapshots.start(replica, journal, clientSide.machineSnapshots(), identity, wire);
             adapter = new PeerAdapter(identity, replica.inbox());
+            if (clocks != null)
+            {
+                clocks.onStart(this, identity, adapter);
+            }
         }
         catch (final CrashNow died)
         {
@@ -315,7 +323,7 @@ final class SimMember extends SimPart
     {
         clientSide.poll();
         clientSide.begin(clock.localNs());
-        final int workCount = replica.doWork(clock.localNs(), clock.wallNs());
+        final int workCount = clocks == null ? replica.doWork(clock.localNs(), clock.wallNs()) : clocks.work(this);
         if (replica.decidedThrough() > decidedBefore)
         {
             // Check new decisions before clients are notified, because the member may crash while notifying them.
@@ -438,6 +446,10 @@ final class SimMember extends SimPart
         else if (MachineBridge.takes(templateId))
         {
             clientSide.onDigests(frame, length);
+        }
+        else if (templateId == ClockChannel.TEMPLATE_ID)
+        {
+            clocks.onFrame(this, frame, length);
         }
         else if (adapter.onFrame(frame, 0, length) && wire.network().isMeasured())
         {

@@ -18,6 +18,8 @@ final class SimNodes
     final Trace trace;
     final List<SimNode> all = new ArrayList<>();
     final List<SimCluster> logs = new ArrayList<>();
+    /** Null if replicas use their wall clocks unchecked. Set this before adding logs. */
+    WrongClocks clocks;
 
     /** Starts the nodes. Without a write-ahead file, each member syncs its own journal and can crash alone. */
     SimNodes(final SimOptions options, final EventQueue events, final boolean hasWriteAhead)

@@ -3,11 +3,13 @@ package io.synod.simulator;
 
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongSupplier;
 
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.clock.ExpiryClock;
 import io.synod.feed.EntryReader;
 import io.synod.journal.Durability;
 import io.synod.memory.MemoryRecord;
@@ -59,6 +61,8 @@ final class SimSnapshots extends SimPart
 
     /** The retention limits that an operator has set while the member ran; null if there are none. */
     private RetentionSteps.Limits altered;
+    /** The time by which commands may expire. */
+    private LongSupplier expiryTimeNs = () -> replica.timeNs();
 
     SimSnapshots(final SimCluster cluster, final int memberId, final CrashPoint crashPoint)
     {
@@ -132,6 +136,13 @@ final class SimSnapshots extends SimPart
         altered = limits;
         retention.retain(new RetentionConfig(limits.bytes(), limits.ageNs(), options.disks().snapshotInterval(),
             options.disks().heldLength()), limits.maxBytes());
+    }
+
+    /** Makes the running member expire commands by a clock, and checks that by another. */
+    void expireBy(final ExpiryClock clock, final LongSupplier latestNs)
+    {
+        retention.expireBy(clock);
+        expiryTimeNs = latestNs;
     }
 
     RetentionSteps.Limits altered()
@@ -413,8 +424,8 @@ final class SimSnapshots extends SimPart
 
         private boolean truncateAndCheck(final Runnable truncation, final long neededPosition)
         {
-            final long keptFrom =
-                isAltered() ? RetentionSteps.firstSlotNeeded(altered, replica, journal) : Long.MAX_VALUE;
+            final long keptFrom = isAltered() ?
+                RetentionSteps.firstSlotNeeded(altered, replica, journal, expiryTimeNs.getAsLong()) : Long.MAX_VALUE;
             final long before = journal.firstSlotKept();
             final long sequenceBefore = firstSequence();
             final boolean wasFull = isOutOfSpace();
