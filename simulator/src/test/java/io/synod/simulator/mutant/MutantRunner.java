@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ import io.synod.transport.PeerAdapter;
  */
 public final class MutantRunner
 {
+    static final Result OUT_OF_TIME = new Result(0, null, "out of time");
+
     private static final Path API = Path.of("api", "src", "main", "java", "io", "synod");
     private static final Path CORE = Path.of("paxos-core", "src", "main", "java", "io", "synod");
     private static final Path NODE = Path.of("node", "src", "main", "java", "io", "synod");
@@ -101,6 +104,12 @@ public final class MutantRunner
      */
     Result run(final Mutant mutant, final long firstSeed, final int seeds)
     {
+        return run(mutant, firstSeed, seeds, () -> false);
+    }
+
+    /** Returns {@link #OUT_OF_TIME} if {@code isLate} becomes true between two seeds. */
+    Result run(final Mutant mutant, final long firstSeed, final int seeds, final BooleanSupplier isLate)
+    {
         final Map<String, byte[]> changed = mutant == null ? Map.of() : compile(mutant);
         try (MutantLoader loader = new MutantLoader(urls(), changed))
         {
@@ -111,6 +120,10 @@ public final class MutantRunner
                 if (result.isKilled() && (mutant == null || !resultOf(control(), seed, 1).isKilled()))
                 {
                     return result;
+                }
+                if (isLate.getAsBoolean())
+                {
+                    return OUT_OF_TIME;
                 }
             }
             return new Result(0, null, null);

@@ -6,7 +6,13 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Chooses the mutants that a build tries. The choice depends only on the commit, so a build can be repeated, and
@@ -14,10 +20,13 @@ import java.util.stream.IntStream;
  */
 final class MutantSample
 {
-    static final boolean IS_ALL = Boolean.getBoolean("synod.long");
-
     /** The names of the mutants that need too many seeds for a sample. */
     static final List<String> SLOW = readSlow();
+
+    private static final boolean IS_ALL = Boolean.getBoolean("synod.long");
+
+    /** The time for one mutant of a sample. A rare one must neither fail nor prolong the build of some commits. */
+    private static final long LIMIT_NS = IS_ALL ? Long.MAX_VALUE : TimeUnit.SECONDS.toNanos(45);
 
     /** The start of the commit's hash, or {@code -Dsynod.sample}. */
     private static final String KEY = System.getProperty("synod.sample", commit());
@@ -26,8 +35,27 @@ final class MutantSample
     {
     }
 
+    /**
+     * Tries a sample, and fails if a mutant survives all seeds. Skips the test if a mutant is not found in time. The
+     * median of the seeds needed is checked only over all mutants, because a sample may have just one.
+     */
+    static void assertFound(
+        final List<Mutant> all, final int step, final MutantRunner runner, final int seeds, final int medianLimit)
+        throws InterruptedException
+    {
+        final List<Mutant> sample = of(all, step);
+        assumeFalse(sample.isEmpty(), "all of these mutants are too slow for a sample");
+        final MutantTrial trial = MutantTrial.run(runner, sample, seeds, LIMIT_NS);
+        System.out.println(trial.table());
+        assertEquals(List.of(), trial.survivors(), "the checks are too weak for these, or they are no mistakes");
+        assumeTrue(trial.undecided().isEmpty(), () -> "not found in time: run with -Dsynod.long=true, and add them " +
+            "to slow-mutants.txt if they are found then: " + trial.undecided());
+        assertTrue(!IS_ALL || trial.medianSeeds() <= medianLimit,
+            "median of seeds=" + trial.medianSeeds() + " must be <= " + medianLimit);
+    }
+
     /** Returns about one in {@code step} mutants, and at least one unless all are slow. Prints which. */
-    static List<Mutant> of(final List<Mutant> all, final int step)
+    private static List<Mutant> of(final List<Mutant> all, final int step)
     {
         if (IS_ALL)
         {

@@ -7,10 +7,15 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import io.synod.simulator.DiskTorture;
+import io.synod.testkit.Replayed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+@Tag("slow")
 final class MutantSampleTest
 {
     private static List<Mutant> mutants(final int count)
@@ -38,6 +43,20 @@ final class MutantSampleTest
             Mutant.of(MutantSample.SLOW.get(0), "rule", "A.java", "a", "b"), mutants(1).get(0).shownBy(77));
 
         assertEquals(List.of(), samplesOf(all).flatMap(List::stream).toList());
+    }
+
+    @Test
+    void aMutantThatRunsOutOfTimeIsUndecidedAndOneThatPassesAllSeedsSurvives() throws InterruptedException
+    {
+        final MutantRunner runner = new MutantRunner(DiskTorture.class, Replayed.class);
+        final List<Mutant> harmless = List.of(
+            Mutant.of("harmless", "none", "protocol/Ballot.java", "package io.synod", "package  io.synod"));
+
+        final MutantTrial late = MutantTrial.run(runner, harmless, 1, 0);
+        final MutantTrial complete = MutantTrial.run(runner, harmless, 1);
+
+        assertEquals(List.of(List.of("harmless"), List.of()), List.of(late.undecided(), late.survivors()));
+        assertEquals(List.of(List.of(), List.of("harmless")), List.of(complete.undecided(), complete.survivors()));
     }
 
     @Test

@@ -171,17 +171,7 @@ class MutantTest
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
         throws InterruptedException
     {
-        final List<Mutant> mutants = MutantSample.of(all, STEP);
-        Assumptions.assumeFalse(mutants.isEmpty(), "all of them are too slow for a sample");
-
-        final MutantTrial trial = MutantTrial.run(runner, mutants, WORST_LIMIT);
-
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors(), "the simulator is too weak for these, or they are no mistakes");
-        final int median = trial.medianSeeds();
-        // The median of a sample of one or two says nothing.
-        assertTrue(!MutantSample.IS_ALL || median <= medianLimit,
-            "median of seeds=" + median + " must be <= " + medianLimit);
+        MutantSample.assertFound(all, STEP, runner, WORST_LIMIT, medianLimit);
     }
 
     /** A build runs few of them, and would not notice. */

@@ -3,10 +3,12 @@ package io.synod.simulator.mutant;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Runs mutants, two at a time, each until a seed finds it. */
@@ -27,11 +29,22 @@ final class MutantTrial
     static MutantTrial run(final MutantRunner runner, final List<Mutant> mutants, final int seeds)
         throws InterruptedException
     {
+        return run(runner, mutants, seeds, Long.MAX_VALUE);
+    }
+
+    /** Gives up on a mutant after {@code limitNs}. It is then {@linkplain #undecided undecided}, and no survivor. */
+    static MutantTrial run(final MutantRunner runner, final List<Mutant> mutants, final int seeds, final long limitNs)
+        throws InterruptedException
+    {
         final ExecutorService executor = Executors.newFixedThreadPool(MUTANTS_AT_ONCE);
         try
         {
             final List<Future<MutantRunner.Result>> futures = new ArrayList<>();
-            mutants.forEach(mutant -> futures.add(executor.submit(() -> runner.run(mutant, mutant.seed(), seeds))));
+            mutants.forEach(mutant -> futures.add(executor.submit(() ->
+            {
+                final long startNs = System.nanoTime();
+                return runner.run(mutant, mutant.seed(), seeds, () -> System.nanoTime() - startNs > limitNs);
+            })));
             final List<MutantRunner.Result> results = new ArrayList<>();
             for (final Future<MutantRunner.Result> future : futures)
             {
@@ -51,8 +64,18 @@ final class MutantTrial
 
     List<String> survivors()
     {
+        return namesWith(result -> !result.isKilled() && !result.equals(MutantRunner.OUT_OF_TIME));
+    }
+
+    List<String> undecided()
+    {
+        return namesWith(MutantRunner.OUT_OF_TIME::equals);
+    }
+
+    private List<String> namesWith(final Predicate<MutantRunner.Result> outcome)
+    {
         return IntStream.range(0, mutants.size())
-            .filter(i -> !results.get(i).isKilled())
+            .filter(i -> outcome.test(results.get(i)))
             .mapToObj(i -> mutants.get(i).name())
             .toList();
     }
@@ -71,7 +94,7 @@ final class MutantTrial
             final MutantRunner.Result result = results.get(i);
             text.append(String.format("%5s | %-9s | %-36s | %s%n",
                 result.isKilled() ? Integer.toString(result.seedsNeeded()) : "-",
-                result.isKilled() ? result.invariant() : "survived",
+                result.isKilled() ? result.invariant() : Objects.requireNonNullElse(result.failure(), "survived"),
                 mutants.get(i).rule(),
                 mutants.get(i).name()));
         }

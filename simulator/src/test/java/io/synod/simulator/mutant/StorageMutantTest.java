@@ -12,9 +12,7 @@ import io.synod.simulator.DiskTorture;
 import io.synod.simulator.WriteAheadTorture;
 import io.synod.testkit.Replayed;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What the journal's lives on bad disks find: each mistake of {@link StorageMutants}. */
 @Tag("slow")
@@ -55,16 +53,9 @@ class StorageMutantTest
 
     private static void assertFound(final List<Mutant> all, final Class<?> torture) throws InterruptedException
     {
-        final List<Mutant> mutants = MutantSample.of(all, STEP);
         final MutantRunner runner = new MutantRunner(torture, Replayed.class);
         // Otherwise a class that the mutants' loader cannot find would kill them all.
         assertNull(runner.run(null, 1, 1).failure());
-        final MutantTrial trial = MutantTrial.run(runner, mutants, WORST_LIMIT);
-
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors(), "the torture is too weak for these, or they are no mistakes");
-        final int median = trial.medianSeeds();
-        assertTrue(!MutantSample.IS_ALL || median <= MEDIAN_LIMIT,
-            "median of seeds=" + median + " must be <= " + MEDIAN_LIMIT);
+        MutantSample.assertFound(all, STEP, runner, WORST_LIMIT, MEDIAN_LIMIT);
     }
 }
