@@ -86,6 +86,13 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: {app: synod}
+      topologySpreadConstraints:
+        # Three zones let the cluster survive the loss of one. With fewer, the pods still start.
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: {app: synod}
       containers:
         - name: synod
           image: synod:0.3.0
@@ -94,6 +101,7 @@ spec:
             - --service
             - --config=/etc/synod/config/synod.properties
             - --id=$(MEMBER)
+            - --set=zone=$(ZONE)
             # Clients in any namespace can resolve this name. It has no effect without kafka.listen.
             - --set=kafka.advertise=synod-$(MEMBER).synod.$(NAMESPACE).svc:9092
           env:
@@ -103,6 +111,10 @@ spec:
             - name: MEMBER
               valueFrom:
                 fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}
+            # Kubernetes 1.35 and later copy this label from the node. Without it, the member has no zone.
+            - name: ZONE
+              valueFrom:
+                fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}
             # This heap holds about 2,400 replicas of named logs. All 16,384 need -Xmx4g, and more memory below.
             - {name: SYNOD_JAVA_OPTS, value: -Xmx512m}
           ports:
