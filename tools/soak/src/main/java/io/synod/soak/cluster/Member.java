@@ -108,10 +108,25 @@ public final class Member
     /** Runs {@code synod node}, and does not wait for it. */
     public void start(final String... flags) throws IOException
     {
+        cluster.launcher.start(id, command(flags));
+    }
+
+    /** Like {@link #start}, and returns the port for {@link Debugger#attach}. */
+    public int startForDebugger() throws IOException
+    {
+        final int debuggerPort = LoopbackPorts.find(1)[0];
+        final ProcessBuilder command = command();
+        command.environment().merge("SYNOD_JAVA_OPTS", " " + Debugger.flagFor(debuggerPort), String::concat);
+        cluster.launcher.start(id, command);
+        return debuggerPort;
+    }
+
+    private ProcessBuilder command(final String... flags) throws IOException
+    {
         final List<String> arguments = new ArrayList<>(List.of("node", "--config", configure().toString()));
         arguments.addAll(List.of(flags));
         cluster.shell().note("starting member " + id + " " + String.join(" ", flags));
-        cluster.launcher.start(id, installation.synod(arguments));
+        return installation.synod(arguments);
     }
 
     /** Sends SIGTERM, and requires an orderly exit. */
@@ -155,7 +170,8 @@ public final class Member
         return names == null ? Set.of() : Set.of(names);
     }
 
-    void awaitExit(final int exitCode)
+    /** Waits for the process to exit, and requires this exit code. */
+    public void awaitExit(final int exitCode)
     {
         if (process().awaitExitCode(EXIT_SECONDS) != exitCode)
         {

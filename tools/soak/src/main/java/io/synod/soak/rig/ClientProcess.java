@@ -65,7 +65,7 @@ public final class ClientProcess extends JavaProcess
         return Optional.of(answer).filter(failure -> !failure.isEmpty());
     }
 
-    void require(final String order) throws IOException, InterruptedException
+    public void require(final String order) throws IOException, InterruptedException
     {
         final Optional<String> failure = order(order);
         if (failure.isPresent())

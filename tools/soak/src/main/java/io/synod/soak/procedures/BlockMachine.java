@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.util.List;
+
+import io.synod.soak.cluster.Debugger;
+import io.synod.soak.cluster.Member;
+import io.synod.soak.cluster.Outcome;
+import io.synod.soak.rig.Rig;
+
+/**
+ * Blocks the stores of the main log's leader in their next query. The member must hand over, and say where it is stuck.
+ * See docs/programming/failing-state-machines.md.
+ */
+final class BlockMachine implements Procedure
+{
+    @Override
+    public void apply(final Rig rig) throws Exception
+    {
+        final Member member = rig.anyMember();
+        member.stop();
+        final int port = member.startForDebugger();
+        rig.awaitHealthy();
+        rig.synodUntilDone("member transfer " + member.id());
+
+        try (Debugger debugger = Debugger.attach(port))
+        {
+            debugger.block("io.synod.store.StoreMachine", "onQuery");
+            // The audit reads the stores with linearizable queries. They go to the leaders, and must all succeed.
+            rig.clients().require("audit");
+            rig.await(() ->
+            {
+                final Outcome doctor = rig.cluster().synod("doctor --timeout 2s --pause 500ms");
+                return doctor.output().replaceAll("\\s+", " ").matches(".*member " + member.id() +
+                    " has a stuck state machine.*onQuery of the state machine.*") ?
+                    List.of() : List.of(doctor.toString());
+            });
+            if (member.isReady() || rig.leader().equals(member))
+            {
+                rig.ledger().violate("a stuck member is ready, or leads", "member " + member.id());
+            }
+        }
+    }
+}
