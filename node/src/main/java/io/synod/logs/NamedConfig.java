@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.agrona.BitUtil;
 
 import io.synod.LogOptions;
+import io.synod.catalog.PartitionMarks;
 import io.synod.journal.JournalConfig;
 import io.synod.member.Member;
 import io.synod.member.config.LiveOptions;
@@ -61,7 +62,7 @@ public final class NamedConfig
             journal(node.journal(), node.replica().limits(), plan.id()),
             node.desk(),
             node.transport(),
-            live(node.live(), plan.options()),
+            live(node.live(), plan),
             // Forming the log requires all founders. The catalog decides which members are admitted later.
             new StartRules(plan.isJoining(), false, false, 0),
             node.readLeaseNs());
@@ -79,13 +80,16 @@ public final class NamedConfig
     }
 
     /** Returns the node's options, with the retention settings replaced by those of the log. */
-    static LiveOptions live(final LiveOptions node, final LogOptions options)
+    static LiveOptions live(final LiveOptions node, final LogPlan plan)
     {
+        final LogOptions options = plan.options();
         // Unlike other logs with a state machine, an atomic appender's target keeps everything unless it has a limit.
         final boolean isTarget = options.machine().orElse("").equals(ATOMIC_TARGET);
         final long bytes = options.retentionBytes().orElse(isTarget ? EVERYTHING : RetentionConfig.ALL);
         final boolean isPlaceholder = bytes >= EVERYTHING && options.retentionAge().isPresent();
-        final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL));
+        final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL))
+            .withDeletedThrough(
+            options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough() : 0);
         return capped.withRetention(new RetentionConfig(
             isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),

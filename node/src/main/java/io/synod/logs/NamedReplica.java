@@ -403,7 +403,7 @@ public final class NamedReplica
         plan = new LogPlan(plan.id(), plan.name(), plan.founders(), plan.isJoining(), options);
         if (member != null && !ended.isDone())
         {
-            member.use(NamedConfig.live(nodeOptions, options));
+            member.use(NamedConfig.live(nodeOptions, plan));
             wake();
         }
     }

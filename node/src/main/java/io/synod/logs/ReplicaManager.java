@@ -221,7 +221,7 @@ public final class ReplicaManager
             {
                 preparation.run();
                 log.open(NamedConfig.of(context.node(), plan, directories.of(plan.id())), factory.apply(log));
-                log.member().use(NamedConfig.live(options, plan.options()));
+                log.member().use(NamedConfig.live(options, plan));
             }
             catch (final Throwable ex)
             {
@@ -365,7 +365,7 @@ public final class ReplicaManager
         {
             if (log.takesPart())
             {
-                log.member().use(NamedConfig.live(newOptions, log.plan().options()));
+                log.member().use(NamedConfig.live(newOptions, log.plan()));
                 log.wake();
             }
         }

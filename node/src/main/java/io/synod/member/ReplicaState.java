@@ -221,6 +221,7 @@ final class ReplicaState
         final LiveOptions options = member.takeChanged();
         if (options != null)
         {
+            retention.deleteThrough(options.deletedThrough());
             retention.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
         }

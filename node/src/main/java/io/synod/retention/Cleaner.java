@@ -32,6 +32,8 @@ final class Cleaner extends RetentionPart
 
     /** The slot that a snapshot must cover before the next deletion. */
     private long wantedSlot = Slot.NONE;
+    /** The last sequence that an application has deleted; 0 for none. */
+    private long deletedSequence;
     private boolean isErasing;
     private long erasedPosition;
     private long checkedState;
@@ -61,10 +63,27 @@ final class Cleaner extends RetentionPart
         expiredNs = LONG_AGO_NS;
     }
 
+    void deleteThrough(final long sequence)
+    {
+        deletedSequence = sequence;
+    }
+
+    boolean isDeleting()
+    {
+        return deletedSequence > 0;
+    }
+
+    /** The last slot, at most the given one, that has only commands which an application has deleted. */
+    private long deletedThrough(final long slot)
+    {
+        return isDeleting() ?
+            truncation.safeThrough(Math.min(slot, expiry.lastBefore(deletedSequence + 1))) : Slot.NONE;
+    }
+
     private boolean isActive()
     {
         final boolean hasReason = isExpiring() || truncation.isCapped() || reviewSlot != Slot.NONE || isErasing;
-        return hasReason && !(machine != null && machine.isUnsupported());
+        return (hasReason || isDeleting()) && !(machine != null && machine.isUnsupported());
     }
 
     private boolean isExpiring()
@@ -115,6 +134,11 @@ final class Cleaner extends RetentionPart
         {
             reviewSlot = Slot.NONE;
         }
+        final long deleted = deletedThrough(replica.decidedThrough());
+        if (isDeleting() && deleted > expiry.emptyThrough())
+        {
+            return deleted;
+        }
         if (isExpiring() && untilExpiryNs() == 0)
         {
             final long expired = truncation.unneededThrough(expiry.expiredThrough(ageNs));
@@ -155,6 +179,13 @@ final class Cleaner extends RetentionPart
         final long covered = snapshots.coveredThrough();
         wantedSlot = Slot.NONE;
         isErasing |= truncation.run(covered);
+        final long deleted = deletedThrough(covered);
+        if (isDeleting() && deleted > expiry.emptyThrough())
+        {
+            log.dropThrough(deleted);
+            log.truncate(deleted, Long.MAX_VALUE);
+            isErasing = true;
+        }
         if (isExpiring() && untilExpiryNs() == 0)
         {
             final long expired = truncation.unneededThrough(Math.min(covered, expiry.expiredThrough(ageNs)));

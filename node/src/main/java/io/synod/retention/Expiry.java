@@ -76,7 +76,8 @@ final class Expiry extends RetentionPart
         return log.readHeader(slot, entry) ? lastBefore(entry.nextSequence()) : emptyThrough();
     }
 
-    private long lastBefore(final long sequence)
+    /** The last decided slot whose commands all precede this sequence. */
+    long lastBefore(final long sequence)
     {
         searchedSequence = sequence;
         return withoutCommands.last(log.firstSlotKept(), replica.decidedThrough());

@@ -89,6 +89,12 @@ public final class RetentionManager extends RetentionPart
         truncation.expiry.clock(clock);
     }
 
+    /** Deletes the commands up to a sequence, whatever the retention is; 0 for none. Call {@link #retain} next. */
+    public void deleteThrough(final long sequence)
+    {
+        cleaner.deleteThrough(sequence);
+    }
+
     /** Applies a new retention, and caps the log at {@code maxBytes}: see {@link SizeCap}. */
     public void retain(final RetentionConfig newConfig, final long maxBytes)
     {
@@ -203,7 +209,7 @@ public final class RetentionManager extends RetentionPart
 
     private boolean isLimited()
     {
-        return config.isLimited() || truncation.isCapped();
+        return config.isLimited() || truncation.isCapped() || cleaner.isDeleting();
     }
 
     /** Number of snapshots that were due since the last one succeeded; 0 if none are wanted. */

@@ -134,7 +134,7 @@ final class Truncation extends RetentionPart
     }
 
     /** The last slot that this member can safely delete, regardless of its options. */
-    private long safeThrough(final long snapshotSlot)
+    long safeThrough(final long snapshotSlot)
     {
         // A slow state machine may lag behind snapshots that were copied from peers.
         final long applied = machine == null ? Long.MAX_VALUE : machine.appliedThrough();

@@ -229,6 +229,32 @@ public final class Topics
     }
 
     /**
+     * Deletes the oldest records of a partition, whatever its retention is.
+     * <pre>{@code
+     * topics.deleteBefore("orders", 0, 1000).get();
+     * }</pre>
+     * Kafka clients no longer get these records once the future completes. The members delete them within seconds, but
+     * keep those that share a log entry with a remaining record. A consumer that has not read them reacts as to their
+     * deletion by retention. This needs the rights {@code administer} and {@code read}.
+     *
+     * @param name      the topic's name.
+     * @param partition the partition's number.
+     * @param sequence  the first record to keep, from 1 to the partition's end sequence; or {@link Long#MAX_VALUE} to
+     *     delete all records.
+     * @return the sequence below which records are deleted, which is higher if an earlier call has deleted more. The
+     *     future fails with {@link Reason#INVALID_POSITION} if the sequence is beyond the end, and with {@link
+     *     Reason#REJECTED} if the partition has a state machine, as the target of an atomic appender does.
+     */
+    public CompletableFuture<Long> deleteBefore(final String name, final int partition, final long sequence)
+    {
+        if (sequence < 1)
+        {
+            throw new IllegalArgumentException("sequence=" + sequence + " must be at least 1");
+        }
+        return new RecordDeletion(new TopicAssembly(logs, new TopicLogs(name)), partition).before(sequence);
+    }
+
+    /**
      * Replaces the missing logs of a topic with empty ones, and so accepts that their data is lost. Consumer groups
      * cannot read a replaced partition until {@link ConsumerGroup#resetToUnread} is called. If the log of the groups
      * was missing, all groups begin again at their {@linkplain ConsumerOptions#withStart start}, and fencing tokens

@@ -15,6 +15,7 @@ import org.agrona.CloseHelper;
 import io.synod.NamedLogs;
 import io.synod.connections.CurrentTls;
 import io.synod.kafka.admin.ConfigsApi;
+import io.synod.kafka.admin.DeleteRecordsApi;
 import io.synod.kafka.admin.LogDirsApi;
 import io.synod.kafka.admin.TopicPolicy;
 import io.synod.kafka.admin.TopicsApi;
@@ -86,8 +87,9 @@ public final class KafkaGateway implements AutoCloseable
                 config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
             new TopicsApi(node, brokers, topics, policy).addTo(apis);
             new ConfigsApi(node, brokers, topics, policy, listenerOf(node, config)).addTo(apis);
+            new DeleteRecordsApi(logs, topics).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
-            own(new GroupApis(logs, brokers, leaders, topics)).addTo(apis);
+            own(new GroupApis(logs, brokers, leaders, topics, config.offsetRetention())).addTo(apis);
             brokers.start();
             server.start();
             warnIfExposed(node, config);

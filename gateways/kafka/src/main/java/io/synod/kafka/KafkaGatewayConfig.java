@@ -16,6 +16,7 @@ import io.synod.transport.keys.Grants;
 public final class KafkaGatewayConfig
 {
     private static final int MAX_PORT = 65_535;
+    private static final int MAX_RETENTION_DAYS = 3660;
     private static final Duration MAX_PRODUCER_EXPIRY = Duration.ofDays(366);
 
     private final InetSocketAddress address;
@@ -24,6 +25,7 @@ public final class KafkaGatewayConfig
     private int defaultPartitions = 1;
     private int maxConnections = 4096;
     private Duration producerExpiry = Duration.ofDays(1);
+    private Duration offsetRetention;
     private boolean acceptsCompacted;
     private PemFiles tls;
     private Grants anonymousGrants;
@@ -51,6 +53,7 @@ public final class KafkaGatewayConfig
         copy.defaultPartitions = defaultPartitions;
         copy.maxConnections = maxConnections;
         copy.producerExpiry = producerExpiry;
+        copy.offsetRetention = offsetRetention;
         copy.acceptsCompacted = acceptsCompacted;
         copy.tls = tls;
         copy.anonymousGrants = anonymousGrants;
@@ -107,6 +110,23 @@ public final class KafkaGatewayConfig
         check(expiry != null && expiry.toSeconds() >= 1 && expiry.compareTo(MAX_PRODUCER_EXPIRY) <= 0,
             "the expiry of producers is " + expiry + ", must be from 1 second to 366 days");
         return with(copy -> copy.producerExpiry = expiry);
+    }
+
+    /**
+     * Deletes a group and its offsets when it has had neither members nor commits for this long, like Kafka's {@code
+     * offsets.retention.minutes}. By default, offsets never expire.
+     */
+    public KafkaGatewayConfig withOffsetRetention(final Duration retention)
+    {
+        check(retention != null && retention.toSeconds() >= 1 && retention.toDays() <= MAX_RETENTION_DAYS,
+            "the retention of offsets is " + retention + ", must be from 1 second to " + MAX_RETENTION_DAYS + " days");
+        return with(copy -> copy.offsetRetention = retention);
+    }
+
+    /** Null unless {@link #withOffsetRetention} was called. */
+    Duration offsetRetention()
+    {
+        return offsetRetention;
     }
 
     /**

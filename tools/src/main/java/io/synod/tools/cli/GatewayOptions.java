@@ -93,6 +93,9 @@ public final class GatewayOptions
     public static final Option<Long> KAFKA_PRODUCER_EXPIRY = add(Option.of("kafka.producerExpiry", DURATION,
         "How long a partition remembers an unused idempotent producer.")
         .byDefault(TimeUnit.DAYS.toNanos(1)).range("1s", "366d"));
+    public static final Option<Long> KAFKA_OFFSET_RETENTION = add(Option.of("kafka.offsetRetention", DURATION,
+        "Deletes a Kafka group and its offsets when it has had neither members nor commits for this long.")
+        .range("1s", "3660d"));
 
     public static final Option<Path> CERT_FILE = add(Option.of("gateway.certFile", PATH,
         "PEM certificate. Enables TLS on the gateways."));

@@ -27,7 +27,7 @@ import io.synod.topics.format.TopicLogs;
     subcommands = {
         TopicCommand.Create.class, TopicCommand.ListAll.class, TopicCommand.Repair.class, TopicCommand.Drop.class,
         TopicAlterCommand.class, ProduceCommand.class, ConsumeCommand.class, TopicRestoreCommand.class,
-        TopicDescribeCommand.class
+        TopicDescribeCommand.class, TopicTrimCommand.class
     },
     footer = {
         "",

@@ -47,6 +47,10 @@ public final class KafkaMemberGateway implements MemberGateway
             final InetSocketAddress advertised = options.get(GatewayOptions.KAFKA_ADVERTISE);
             config = config.withAdvertisedAddress(advertised.getHostString(), advertised.getPort());
         }
+        if (options.isSet(GatewayOptions.KAFKA_OFFSET_RETENTION))
+        {
+            config = config.withOffsetRetention(Duration.ofNanos(options.get(GatewayOptions.KAFKA_OFFSET_RETENTION)));
+        }
         if (options.isSet(GatewayOptions.KAFKA_ANONYMOUS_GRANTS))
         {
             config = config.withAnonymousGrants(options.get(GatewayOptions.KAFKA_ANONYMOUS_GRANTS).toString());

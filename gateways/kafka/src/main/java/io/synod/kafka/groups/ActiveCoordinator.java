@@ -62,6 +62,8 @@ final class ActiveCoordinator
         repeat(Duration.ofSeconds(30), () -> stores.closeUnused(announcements.topics()));
         repeatAsync(Duration.ofMinutes(1), () -> table.deleteUnused(term.nowNs()));
         repeatAsync(Duration.ofMinutes(10), deletions::forgetDroppedTopics);
+        term.context.offsetRetention().map(retention -> new OffsetExpiry(term, table, stores, retention))
+            .ifPresent(expiry -> repeatAsync(expiry.interval(), expiry::run));
     }
 
     private void repeatAsync(final Duration interval, final Supplier<CompletableFuture<Void>> task)

@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -37,6 +39,12 @@ interface CoordinatorContext
     default Map<Integer, History> histories(final String topic)
     {
         return Map.of();
+    }
+
+    /** How long an unused group keeps its offsets; empty for forever. */
+    default Optional<Duration> offsetRetention()
+    {
+        return Optional.empty();
     }
 
     void warn(String message);

@@ -2,9 +2,11 @@
 package io.synod.kafka.groups;
 
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -35,14 +37,18 @@ final class GatewayContext implements CoordinatorContext
     private final Brokers brokers;
     private final Leaders leaders;
     private final TopicCache topics;
+    private final Duration offsetRetention;
     private final CompletableFuture<Void> registered;
     private final ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
         1, new Daemon("synod-kafka-groups"), new ThreadPoolExecutor.DiscardPolicy());
     private final Set<String> warnings = new HashSet<>();
     private long warningsSinceNs = System.nanoTime();
 
-    GatewayContext(final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics)
+    GatewayContext(
+        final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics,
+        final Duration offsetRetention)
     {
+        this.offsetRetention = offsetRetention;
         this.topics = topics;
         this.logs = logs;
         this.brokers = brokers;
@@ -87,6 +93,12 @@ final class GatewayContext implements CoordinatorContext
     {
         return registered.isDone() && leaders.isServedHere(brokers.store().join().info()) &&
             topics.isCopyUsable();
+    }
+
+    @Override
+    public Optional<Duration> offsetRetention()
+    {
+        return Optional.ofNullable(offsetRetention);
     }
 
     @Override

@@ -67,6 +67,9 @@ final class Group
     private long version;
     /** The deadline of the current join or sync phase. Members that miss it are removed. */
     private long phaseDeadlineNs;
+    /** For how long the group had been unused when that was last stored. */
+    private long storedIdleNs;
+    private boolean wasUsed;
 
     Group(final String id)
     {
@@ -102,6 +105,32 @@ final class Group
     long version()
     {
         return version;
+    }
+
+    long storedIdleNs()
+    {
+        return storedIdleNs;
+    }
+
+    void storeIdleNs(final long idleNs)
+    {
+        version += idleNs == storedIdleNs ? 0 : 1;
+        storedIdleNs = idleNs;
+    }
+
+    /** Notes a commit or a join. */
+    void onUsed()
+    {
+        wasUsed = true;
+        storeIdleNs(0);
+    }
+
+    /** Returns whether the group is in use, or has been since the last call. */
+    boolean takeUse()
+    {
+        final boolean isUsed = wasUsed || roster.size() > 0;
+        wasUsed = roster.size() > 0;
+        return isUsed;
     }
 
     List<String> topics()

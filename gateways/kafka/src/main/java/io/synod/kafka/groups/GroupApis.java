@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -38,11 +39,14 @@ public final class GroupApis implements AutoCloseable
     private final GatewayContext context;
     private final Coordinator coordinator;
 
-    public GroupApis(final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics)
+    /** {@code offsetRetention} is null if offsets never expire. */
+    public GroupApis(
+        final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics,
+        final Duration offsetRetention)
     {
         brokerId = brokers.self().id();
         finder = new FindCoordinatorApi(brokers, leaders);
-        context = new GatewayContext(logs, brokers, leaders, topics);
+        context = new GatewayContext(logs, brokers, leaders, topics, offsetRetention);
         coordinator = new Coordinator(context, GroupLimits.DEFAULTS);
     }
 

@@ -25,7 +25,8 @@ final class GroupFormat
             .writeAll(group.topics(), GroupFormat::writeText).writeAll(group.roster.all(), GroupFormat::write)
             .writeByte(group.state().ordinal()).writeText(group.protocolType())
             .writeInt(generation.number()).writeText(generation.protocol()).writeText(generation.leader())
-            .writeAll(group.roster.all(), (member, out) -> out.writeLong(member.stamp)).toBytes();
+            .writeAll(group.roster.all(), (member, out) -> out.writeLong(member.stamp))
+            .writeLong(group.storedIdleNs()).toBytes();
     }
 
     private static void writeText(final String text, final FieldWriter out)
@@ -64,6 +65,7 @@ final class GroupFormat
         {
             in.readAll(FieldReader::readLong).forEach(stamp -> members.next().stamp = stamp);
         }
+        group.storeIdleNs(in.hasMore() ? in.readLong() : 0);
         return group;
     }
 

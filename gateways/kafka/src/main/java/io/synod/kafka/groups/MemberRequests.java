@@ -74,6 +74,7 @@ record MemberRequests(Term term, GroupLimits limits, GroupTable table, Announcem
                 data.memberId().isEmpty() ? table.findOrCreate(data.groupId()) : existing(data.groupId());
             access.checkMembers(group);
             term.cuts().checkMember(table, group, data.memberId());
+            group.onUsed();
             try
             {
                 return whenStored(group, join(request, group, profile, stamp));

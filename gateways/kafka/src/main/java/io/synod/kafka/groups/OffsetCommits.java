@@ -178,6 +178,12 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             table.find(data.groupId()).orElseThrow(Errors.ILLEGAL_GENERATION::exception);
         term.cuts().checkMember(table, group, data.memberId());
         group.checkCommit(data.memberId(), data.groupInstanceId(), generation, term.nowNs());
+        final boolean wasIdle = group.storedIdleNs() > 0;
+        group.onUsed();
+        if (wasIdle)
+        {
+            return table.onChanged(group).thenCompose(stored -> write(data, chunks));
+        }
 
         // Store each topic in the group's topic list before writing offsets to it. Deleting the group could otherwise
         // miss those offsets.

@@ -10,6 +10,9 @@ import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsPartition;
+import org.apache.kafka.common.message.DeleteRecordsRequestData.DeleteRecordsTopic;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
@@ -73,6 +76,8 @@ final class SampleRequests
             case "DescribeConfigs" -> describeConfigs(TOPIC_TYPE, TOPIC);
             case "DescribeConfigs broker" -> describeConfigs(ConfigResource.Type.BROKER.id(), "0");
             case "DescribeLogDirs listing" -> new DescribeLogDirsRequestData().setTopics(null);
+            case "DeleteRecords" -> new DeleteRecordsRequestData().setTopics(
+                List.of(new DeleteRecordsTopic().setName(TOPIC).setPartitions(List.of(new DeleteRecordsPartition()))));
             case "CreateTopics" -> createTopics();
             case "AlterConfigs" -> alterConfigs();
             case "IncrementalAlterConfigs" -> incrementalAlterConfigs();

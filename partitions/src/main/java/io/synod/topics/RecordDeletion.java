@@ -1,0 +1,61 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.topics;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.synod.LogInfo;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.catalog.PartitionMarks;
+import io.synod.failure.Reason;
+import io.synod.topics.format.TopicLogs;
+
+/** Deletes the oldest records of a partition, by storing the last deleted sequence in its options. */
+record RecordDeletion(TopicAssembly assembly, int partition)
+{
+    /** See {@link Topics#deleteBefore}. */
+    CompletableFuture<Long> before(final long sequence)
+    {
+        final String name = assembly.names().partition(partition);
+        return assembly.logs().find(name).thenCompose(found ->
+        {
+            final LogInfo log = found.filter(each -> TopicLogs.partitionsOf(each) > partition).orElseThrow(() ->
+                new SynodException(Reason.NO_SUCH_LOG, "there is no partition '" + name + "': see 'synod topic list'"));
+            if (log.options().machine().isPresent())
+            {
+                throw new SynodException(Reason.REJECTED, "the records of '" + name + "' cannot be deleted, because " +
+                    "it has a state machine, as the target of an atomic appender does: set a retention instead");
+            }
+            return assembly.logs().logAsync(name).thenCompose(OrderedLog::endSequence)
+                .thenCompose(end -> store(log, checked(name, sequence, end) - 1));
+        });
+    }
+
+    private static long checked(final String name, final long sequence, final long end)
+    {
+        if (sequence > end && sequence != Long.MAX_VALUE)
+        {
+            throw new SynodException(Reason.INVALID_POSITION, "nothing was deleted, because the sequence " + sequence +
+                " is beyond the end of '" + name + "': use at most " + end);
+        }
+        return Math.min(sequence, end);
+    }
+
+    private CompletableFuture<Long> store(final LogInfo log, final long lastSequence)
+    {
+        return new TopicSettings(assembly).alter(log, options ->
+        {
+            final PartitionMarks marks = new PartitionMarks(log.name(), options);
+            return lastSequence > marks.deletedThrough() ? marks.withDeletedThrough(lastSequence) : options;
+        }).thenCompose(altered -> altered.id() == log.id() ?
+            CompletableFuture.completedFuture(PartitionMarks.of(altered).deletedThrough() + 1) : undo(altered));
+    }
+
+    /** Removes the mark from a log that has replaced the listed one meanwhile, where it would delete new records. */
+    private CompletableFuture<Long> undo(final LogInfo other)
+    {
+        return assembly.logs().alter(other.name(),
+            options -> new PartitionMarks(other.name(), options).withDeletedThrough(0))
+            .thenCompose(undone -> CompletableFuture.failedFuture(assembly.droppedMeanwhile()));
+    }
+}
