@@ -113,3 +113,18 @@ tests:
           - {labels: '{alertname="SynodZoneRisk", job="sick"}', value: 1}
           - {labels: '{alertname="SynodLogsFillDisk", job="sick"}', value: 1}
           - {labels: '{alertname="SynodManyLogElections", job="sick"}', value: 1}
+  - name: damage warns for an hour, and is critical only if it is not repaired
+    interval: 1m
+    input_series:
+      - {series: 'synod_damage_timestamp_seconds{job="repaired", instance="a"}', values: '4000x70'}
+      - {series: 'synod_alarm{job="repaired", instance="a", kind="damaged_data"}', values: '1x70'}
+      - {series: 'synod_unrepaired_damage{job="repaired", instance="a"}', values: '0x66 1 0x3'}
+      - {series: 'synod_named_damage_timestamp_seconds{job="lost", instance="a"}', values: '60x70'}
+      - {series: 'synod_named_unrepaired_damage{job="lost", instance="a"}', values: '1x70'}
+      - {series: 'synod_named_damage_timestamp_seconds{job="fine", instance="a"}', values: '0x70'}
+    promql_expr_test:
+      - expr: count by (alertname, job) (ALERTS{alertstate="firing"})
+        eval_time: 70m
+        exp_samples:
+          - {labels: '{alertname="SynodDiskDamage", job="repaired"}', value: 1}
+          - {labels: '{alertname="SynodUnrepairedDamage", job="lost"}', value: 1}

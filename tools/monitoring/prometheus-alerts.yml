@@ -20,11 +20,26 @@ groups:
           summary: "{{ $labels.job }} has no leader, or no member answers: nothing can be appended"
           todo: "run 'synod doctor'. A majority of the members must be running and able to reach each other"
       - alert: SynodAlarm
-        expr: synod_alarm{kind!="errors"} == 1
+        expr: synod_alarm{kind!~"errors|damaged_data"} == 1
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} has the alarm {{ $labels.kind }}"
+          todo: "run 'synod doctor' for the cause and the fix"
+      - alert: SynodDiskDamage
+        expr: >
+          time() - synod_damage_timestamp_seconds < 3600
+          or time() - (synod_named_damage_timestamp_seconds > 0) < 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has found damaged data on its disk"
+          todo: "run 'synod doctor' for the log and the file, and check 'dmesg' and the disk's health"
+      - alert: SynodUnrepairedDamage
+        expr: synod_unrepaired_damage > 0 or synod_named_unrepaired_damage > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot repair damaged data"
           todo: "run 'synod doctor' for the cause and the fix"
       - alert: SynodStandsStill
         expr: synod_stalled_seconds > 5

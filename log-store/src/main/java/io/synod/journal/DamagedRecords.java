@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.NavigableSet;
+import java.util.TreeSet;
+
 import io.synod.annotation.Internal;
 import io.synod.port.JournalRepairs;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 import org.agrona.collections.LongHashSet;
-
-import java.util.NavigableSet;
-import java.util.TreeSet;
 
 /**
  * Tracks and repairs the damage that is found in a journal while the member runs ({@code docs/internals/damage.md}).

@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import io.synod.protocol.Entry;
-import io.synod.protocol.Slot;
-import org.agrona.concurrent.UnsafeBuffer;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.stream.IntStream;
+
+import io.synod.protocol.Entry;
+import io.synod.protocol.Slot;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 

@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
 import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
@@ -15,10 +19,6 @@ import org.agrona.CloseHelper;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.SystemNanoClock;
-
-import java.io.IOException;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A member's write-ahead log, stored in memory-mapped segment files ({@code docs/internals/journal.md}). One thread,

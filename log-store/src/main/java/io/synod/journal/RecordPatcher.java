@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.nio.ByteBuffer;
+
 import io.synod.protocol.Entry;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.nio.ByteBuffer;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;

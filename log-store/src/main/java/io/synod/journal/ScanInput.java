@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.io.IOException;
+
 import io.synod.annotation.Internal;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.io.IOException;
 
 /** Reads the files of one directory for the background scan, one file at a time. Not thread-safe. */
 @Internal

@@ -1,13 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import com.sun.nio.file.ExtendedOpenOption;
-import io.synod.annotation.Internal;
-import org.agrona.BitUtil;
-import org.agrona.BufferUtil;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.UnsafeBuffer;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +8,13 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.IntConsumer;
+
+import com.sun.nio.file.ExtendedOpenOption;
+import io.synod.annotation.Internal;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads files with direct I/O. The page cache would hide damage on the disk, and filling it with old records would

@@ -1,10 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.snapshot;
 
-import io.synod.journal.ScanInput;
-import io.synod.journal.StorageFault;
-import io.synod.snapshot.SnapshotStorage.SnapshotFile;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -13,6 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongConsumer;
+
+import io.synod.journal.ScanInput;
+import io.synod.journal.StorageFault;
+import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 /**
  * Manages a member's snapshot files. A snapshot is listed only once it is complete and durable. Thread-safe: one thread

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.stream.LongStream;
+
 import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-
-import java.util.stream.LongStream;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -213,6 +213,8 @@ public final class NamedLogsView
                         "state machine, and restart the members; 'synod status --dir DIR' has the stack trace");
                 case DIVERGED -> new Wording("states differ", AlarmKind.STATES_DIFFER.meaning(),
                     AlarmKind.STATES_DIFFER.remedy());
+                case DAMAGED ->
+                    new Wording("damaged data", AlarmKind.DAMAGED_DATA.meaning(), AlarmKind.DAMAGED_DATA.remedy());
                 case ALARM, READER_STOPPED, UNKNOWN_LAG, LAG -> new Wording("alarm",
                     "the log rejects or delays some commands",
                     "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +

@@ -50,7 +50,7 @@ public final class LogSurvey implements Runnable
     /** The alarms that are reported for each log. Log 0 reports the other kinds, which concern the whole node. */
     private static final Set<AlarmKind> OWN_ALARMS =
         EnumSet.of(AlarmKind.DISK_FULL, AlarmKind.DIRECTORY_GONE, AlarmKind.STATE_FULL,
-        AlarmKind.SNAPSHOT_UNRESTORABLE, AlarmKind.DAMAGED_DATA);
+        AlarmKind.SNAPSHOT_UNRESTORABLE);
 
     /** The prefix of a property key that marks a log as part of a topic. */
     private static final String TOPIC_PROPERTY = "topic.";
@@ -158,6 +158,9 @@ public final class LogSurvey implements Runnable
         all.stream().map(log -> troubleOf(log, nowNs, leaderless)).filter(Objects::nonNull).forEach(notes::add);
         leaderlessSinceNs = leaderless;
         checkLags(running, notes, nowNs);
+        running.forEach(log -> log.metrics().alarms().now().stream()
+            .filter(alarm -> alarm.kind() == AlarmKind.DAMAGED_DATA)
+            .forEach(alarm -> notes.add(new LogNote(LogNote.Kind.DAMAGED, log.plan().name(), alarm.cause(), 0))));
         if (manager.threads().appliers.isExhausted())
         {
             notes.add(new LogNote(LogNote.Kind.ALARM, ALL_LOGS, "all " + ApplierThreads.MAX_THREADS +

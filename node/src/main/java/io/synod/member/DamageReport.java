@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+
 import io.synod.journal.DamagedRecords;
 import io.synod.member.metrics.Metric;
 import io.synod.replica.Replica;
@@ -9,9 +12,6 @@ import io.synod.snapshot.SnapshotDamage;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.SnapshotOutcome;
-
-import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Publishes the damage that is found in a log's files as an alarm, as metrics and in the error log, and has a damaged
@@ -163,7 +163,7 @@ final class DamageReport
         isRaised = cause != null;
     }
 
-    /** Each text includes the next step, because the alarms of named logs are shown without their kind. */
+    /** Describes the most serious damage, and what to do besides checking the disk; null if there is none. */
     private String causeOf(final int entries, final String lostFile, final long nowNs)
     {
         final String damaged = entries + (entries == 1 ? " entry is" : " entries are") + " damaged on disk";
@@ -171,21 +171,21 @@ final class DamageReport
         {
             return damaged + (isNoCopy ?
                 ", and no other member has a copy: restore a backup, or have readers start after the damage" :
-                ", and waiting for a copy from another member: check the disk, and that all members are running");
+                ", and waiting for a copy from another member: check that all members are running");
         }
         if (lostFile != null)
         {
             return Member.JOURNAL + '/' + lostFile + " is damaged beyond repair, so this replica cannot start " +
-                "again: check the disk, and " + (member.config.isNamed() ?
+                "again: " + (member.config.isNamed() ?
                 "restart the member, which then copies the log from the other replicas" : "replace the member");
         }
         if (isSnapshotDue)
         {
             return Member.SNAPSHOTS + '/' + snapshotDamage.file() + " is damaged on disk, and no new snapshot has " +
-                "replaced it yet: check the disk";
+                "replaced it yet";
         }
         return lastFile == null || nowNs - foundNs >= SUSPECT_NS ? null :
             lastFile + " was damaged on disk and has been repaired (" + (foundRecords + foundSnapshots) +
-            " found since startup): check the disk";
+            " found since startup)";
     }
 }

@@ -1,6 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
@@ -47,12 +53,6 @@ import io.synod.transport.aeron.Sleeper;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.SystemNanoClock;
-
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 
 /**
  * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no threads.

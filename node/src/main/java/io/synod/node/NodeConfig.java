@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Properties;
+import java.util.concurrent.TimeUnit;
+
 import io.synod.desk.DeskConfig;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
@@ -19,11 +24,6 @@ import io.synod.transport.aeron.MemberAddresses;
 import io.synod.transport.aeron.TransportConfig;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MachineReplies;
-
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Properties;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The basic configuration of a node. Prefer {@link SynodNode#builder}, which can set every option.

@@ -1,19 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.process;
 
-import io.synod.journal.UncachedInput;
-import io.synod.logs.NamedReplica;
-import io.synod.logs.ReplicaManager;
-import io.synod.member.Member;
-import io.synod.member.metrics.Metric;
-import io.synod.support.Daemon;
-
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+
+import io.synod.journal.UncachedInput;
+import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
+import io.synod.member.Member;
+import io.synod.member.metrics.Metric;
+import io.synod.support.Daemon;
 
 /**
  * The background scan: a thread that reads the journals and snapshots of all logs of a node, one after the other and at

@@ -278,7 +278,7 @@ class DamageTest
         final Path replica = home(1).resolve("logs/" + logId);
         damage(replica);
 
-        awaitFinding("log orders: .*, seen by member 1: .*has been repaired \\(1 found.*");
+        awaitFinding("log orders: damaged data, seen by member 1: .*has been repaired \\(1 found.*");
         assertTrue(find(segmentOf(replica), TEXT) > 0);
         assertMetric(1, "synod_named_damage_timestamp_seconds [1-9].*");
         assertMetric(0, "synod_scan_timestamp_seconds .*");

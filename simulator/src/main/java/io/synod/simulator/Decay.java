@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
 import io.synod.journal.MappedJournal;
 import io.synod.journal.ScanInput;
 import io.synod.journal.memory.BlockStorage;
@@ -8,10 +12,6 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.simulator.check.Violation;
 import org.agrona.concurrent.UnsafeBuffer;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.List;
 
 /**
  * Damages the records of running members with bad disks, and runs their background scans. {@link SimJournal} checks

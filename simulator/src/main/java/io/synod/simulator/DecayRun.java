@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.Consumer;
+
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Quorum;
-
-import java.util.function.Consumer;
 
 /** A {@link SimRun} in which records are damaged while their members run; see {@link Decay}. */
 @Internal

@@ -4,9 +4,6 @@ package io.synod.simulator;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
-
 import io.synod.applier.MachineHealth;
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
@@ -14,7 +11,6 @@ import io.synod.feed.FeedTable;
 import io.synod.feed.TimeSearch;
 import io.synod.journal.Durability;
 import io.synod.memory.MemoryRecord;
-import io.synod.port.Journal;
 import io.synod.protocol.Entry;
 import io.synod.replica.Replica;
 import io.synod.retention.SnapshotSource;
@@ -29,6 +25,8 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The client-facing side of a simulated member. It contains the member's ends of the client links, the production
@@ -80,7 +78,7 @@ final class SimClientService implements ResponseLinks, Feeds
         links.add(link);
     }
 
-    void onStart(final SimMember member, final Journal journal, final PeerIdentity identity)
+    void onStart(final SimMember member, final SimJournal journal, final PeerIdentity identity)
     {
         replica = member.replica();
         entries = new Entries(journal, replica);
@@ -116,12 +114,12 @@ final class SimClientService implements ResponseLinks, Feeds
     }
 
     /** The member's journal, for subscriptions. */
-    private record Entries(Journal journal, Replica replica) implements EntryReader
+    private record Entries(SimJournal journal, Replica replica) implements EntryReader
     {
         @Override
         public boolean read(final long slot, final Entry into)
         {
-            return journal.read(slot, into);
+            return journal.readDecided(slot, into);
         }
 
         @Override

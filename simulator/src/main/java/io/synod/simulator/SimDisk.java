@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
@@ -17,10 +21,6 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongHashSet;
-
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.util.function.Consumer;
 
 /**
  * One machine's disk, with the production journal on it. A step of the member that writes records is followed by an

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
 import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.memory.MemoryJournal;
@@ -12,11 +17,6 @@ import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
 import io.synod.simulator.check.Violation;
 import org.agrona.MutableDirectBuffer;
-
-import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Runs the production journal on a simulated disk alongside a simple in-memory reference journal, and checks that both

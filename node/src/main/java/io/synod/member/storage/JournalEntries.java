@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.storage;
 
+import java.util.function.LongSupplier;
+
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.feed.EntryReader;
 import io.synod.journal.JournalReader;
 import io.synod.protocol.Entry;
-
-import java.util.function.LongSupplier;
 
 /**
  * Reads the member's journal for subscriptions and the state machine. This record does not close the {@link

@@ -33,6 +33,9 @@ public record LogNote(Kind kind, String log, String text, long value)
         MISSING,
         /** The member's replica lacks commands that were decided more than ten seconds ago. */
         BEHIND,
+
+        /** The member has found damaged data in its replica's files. It may have repaired it since. */
+        DAMAGED,
         /** A reader, such as a consumer group, that has stopped at a record. The log itself is not affected. */
         READER_STOPPED,
         /** A reader whose lag cannot be measured at present. */

@@ -51,6 +51,7 @@ public final class KafkaErrors
             case LOG_EXISTS -> Errors.TOPIC_ALREADY_EXISTS;
             case TOO_LONG -> Errors.MESSAGE_TOO_LARGE;
             case TRUNCATED -> Errors.OFFSET_OUT_OF_RANGE;
+            case DAMAGED -> Errors.CORRUPT_MESSAGE;
             case DISK_FULL -> Errors.KAFKA_STORAGE_ERROR;
             case LIMIT_REACHED, REJECTED -> Errors.POLICY_VIOLATION;
             case UNSUPPORTED -> Errors.UNSUPPORTED_VERSION;
