@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 
 import io.synod.LogInfo;
 import io.synod.LogSurvivors;
+import io.synod.PartitionMarks;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 

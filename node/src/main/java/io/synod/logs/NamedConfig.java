@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import org.agrona.BitUtil;
 
 import io.synod.LogOptions;
-import io.synod.catalog.PartitionMarks;
+import io.synod.PartitionMarks;
 import io.synod.journal.JournalConfig;
 import io.synod.member.Member;
 import io.synod.member.config.LiveOptions;

@@ -5,8 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogInfo;
 import io.synod.OrderedLog;
+import io.synod.PartitionMarks;
 import io.synod.SynodException;
-import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.topics.format.TopicLogs;
 

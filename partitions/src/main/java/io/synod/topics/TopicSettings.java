@@ -8,7 +8,7 @@ import java.util.function.UnaryOperator;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
-import io.synod.catalog.PartitionMarks;
+import io.synod.PartitionMarks;
 import io.synod.messaging.TargetRetention;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;

@@ -29,7 +29,8 @@ final class LayerRules
      * listeners, the validation of positions, and the parts of the store on which its state machines are built.
      */
     private static final Pattern SHARED_WITH_PARTITIONS = Pattern.compile(
-        "io\\.synod\\.(support\\.\\w+|Attempts|ErrorReports|FromPosition|store\\.(KeyFolders|engine\\.\\w+))");
+        "io\\.synod\\.(support\\.\\w+|Attempts|ErrorReports|FromPosition|PartitionMarks|" +
+        "store\\.(KeyFolders|engine\\.\\w+))");
     private static final Pattern TYPE = Pattern.compile("\\bio\\.synod(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*");
     /** The annotation on a top-level type or a package. */
     private static final Pattern INTERNAL = Pattern.compile("(?m)^@Internal\\b");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
-import io.synod.catalog.PartitionMarks;
+import io.synod.PartitionMarks;
 import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;

@@ -13,12 +13,12 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.PartitionMarks;
 import io.synod.SynodException;
 import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.catalog.ImportSource;
-import io.synod.catalog.PartitionMarks;
 import io.synod.failure.Reason;
 import io.synod.tools.cli.LogsTool;
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.synod.LogOptions;
+import io.synod.PartitionMarks;
 import io.synod.backup.BackupInput;
 import io.synod.backup.Restore;
 import io.synod.backup.SyntheticBackup;
 import io.synod.catalog.Catalog;
-import io.synod.catalog.PartitionMarks;
 import io.synod.catalog.RestoredCatalog;
 import io.synod.logs.LogDirectories;
 import io.synod.logs.LogPlan;

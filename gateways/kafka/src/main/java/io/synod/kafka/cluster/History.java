@@ -3,7 +3,7 @@ package io.synod.kafka.cluster;
 
 import org.apache.kafka.common.protocol.Errors;
 
-import io.synod.catalog.PartitionMarks;
+import io.synod.PartitionMarks;
 import io.synod.topics.format.LeaderEpochs;
 
 /**

@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.catalog;
+package io.synod;
 
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-import io.synod.LogInfo;
-import io.synod.LogOptions;
 import io.synod.annotation.Internal;
 
 /**
