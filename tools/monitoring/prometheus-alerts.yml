@@ -123,7 +123,7 @@ groups:
           summary: "at least {{ $value }} named logs of {{ $labels.job }} have no leader: nothing can be appended to them"
           todo: "run 'synod doctor'. Start their members, or run 'synod log recover NAME' if a majority is lost for good"
       - alert: SynodReplicasFailed
-        expr: synod_named_problems{kind=~"stopped|stuck|alarm"} > 0
+        expr: synod_named_problems{kind=~"stopped|stuck|diverged|alarm"} > 0
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -21,6 +21,7 @@ import io.synod.machine.ReplyCache;
 import io.synod.machine.SkipList;
 import io.synod.protocol.MemberSet;
 import io.synod.snapshot.SnapshotStore;
+import io.synod.transport.client.MachineMethod;
 
 /**
  * Runs a state machine on the applier thread: applies decided commands, passes replies to the replica thread, and
@@ -120,6 +121,9 @@ public final class ApplierAgent implements Agent
         turn.lock();
         try
         {
+            calls.enter(MachineMethod.SNAPSHOT);
+            snapshots.trial().start();
+            calls.exit();
             snapshots.restoreNewest();
             onApplied.accept(history.lastSequence());
             isReady = true;

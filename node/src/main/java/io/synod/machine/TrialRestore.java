@@ -36,11 +36,7 @@ public final class TrialRestore
     /** A snapshot of the spare instance at startup; null if it could not take one. */
     private byte[] empty;
 
-    /**
-     * Starts the spare instance. Call this before the real instance has restored or applied anything.
-     *
-     * @param machine an unused instance of the state machine, or null to make no trial.
-     */
+    /** {@code machine} is an unused instance of the state machine, or null to make no trial. */
     TrialRestore(final ReplicatedStateMachine machine, final LongSupplier freeHeap, final Consumer<Throwable> reports)
     {
         this.freeHeap = freeHeap;
@@ -49,6 +45,14 @@ public final class TrialRestore
         {
             spare = new Applier((slot, entry) -> false, machine, NO_CLIENTS, DigestHistory.small(), SkipList.empty(),
                 new ReplyCache(1));
+        }
+    }
+
+    /** Records the state of the spare instance. Call this before the real instance restores or applies anything. */
+    public void start()
+    {
+        if (spare != null)
+        {
             empty = snapshotOfSpare();
         }
     }

@@ -70,6 +70,7 @@ final class TrialRestoreTest
     {
         final TrialRestore trial =
             new TrialRestore(new Value(spareState), () -> freeHeap, problem -> reports.add(problem.getMessage()));
+        trial.start();
         realState.set(7);
         return trial;
     }

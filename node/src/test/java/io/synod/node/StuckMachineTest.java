@@ -183,6 +183,11 @@ final class StuckMachineTest implements MachineKind
     @Override
     public ReplicatedStateMachine create(final MachineContext context)
     {
+        if (context.isTrial())
+        {
+            // A spare instance would block in its snapshot or in the trial restore, before the test gets that far.
+            return null;
+        }
         contexts.put(context.logName(), context);
         return new Blocking(context.logName());
     }

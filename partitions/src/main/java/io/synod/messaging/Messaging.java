@@ -94,7 +94,8 @@ public final class Messaging
 
     /**
      * Creates a state machine with an outbox. Use it to implement {@link MachineKind#create} in a class of your own,
-     * for example for the {@link java.util.ServiceLoader}.
+     * for example for the {@link java.util.ServiceLoader}, or to return null for a {@linkplain MachineContext#isTrial
+     * spare instance}.
      *
      * @param context the replica's context.
      * @param factory creates an empty state machine.
