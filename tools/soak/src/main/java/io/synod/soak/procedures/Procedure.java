@@ -21,6 +21,7 @@ public interface Procedure
             new Recover(), new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(),
             new ResetGroup(), new AlterFullTopic(), new ExpireTopic(), new AlterTopic(), new AddPartitions(),
             new Split(), new CrashDatabase(), new ExceedRights(), new SetZones(),
+            new BlockMachine(), new DivergeMember(),
             new DamageRecords());
     }
 
