@@ -173,13 +173,7 @@ public final class ClusterClock implements ExpiryClock
     /** Chooses between clocks that disagree. The logs are a witness: their time was the majority's not long ago. */
     private long guess(final long ownOffsetNs)
     {
-        if (readings.isEmpty())
-        {
-            return ownOffsetNs;
-        }
-        final long logOffsetNs = logTimeNs - nowNs;
-        final boolean isLatestNearer = readings.latestNs() - logOffsetNs < logOffsetNs - readings.earliestNs();
-        return isLatestNearer ? readings.latestNs() : readings.earliestNs();
+        return readings.isEmpty() ? ownOffsetNs : readings.offsetNearestTo(logTimeNs - nowNs);
     }
 
     private void publish(final long ownOffsetNs)

@@ -110,6 +110,17 @@ final class Readings
         return hasMajority() ? Math.min(mayBeWrong, count - 1 - mayBeWrong) : 0;
     }
 
+    /** The clock from {@link #earliestNs} to {@link #latestNs} that is nearest to an offset. */
+    long offsetNearestTo(final long offsetNs)
+    {
+        int at = margin();
+        while (at < count - 1 - margin() && offsetsNs[at + 1] - offsetNs < offsetNs - offsetsNs[at])
+        {
+            at++;
+        }
+        return offsetsNs[at];
+    }
+
     /** The index of the clock that is farthest from an offset. */
     private int farthestFrom(final long offsetNs)
     {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.simulation.MachineLeaseSeeds;
 import io.synod.simulation.MachineSeeds;
+import io.synod.simulator.ClocksRun;
 import io.synod.simulator.ManyLogsRun;
 import io.synod.simulator.ProducersRun;
 import io.synod.simulator.RetentionRun;
@@ -36,7 +37,7 @@ class MutantTest
     static final List<Mutant> ALL = Stream.of(Mutants.ALL, RetentionMutants.ALL, FullDiskMutants.ALL,
         MembershipMutants.ALL, ReadMutants.ALL, ReadMutants.LEASES, ReplyMutants.ALL, WideAreaMutants.ALL,
         StartMutants.ALL, WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, ProducerMutants.ALL,
-        List.of(FullDiskMutants.GREEDY_PROMISES)).flatMap(List::stream).toList();
+        ClockMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES)).flatMap(List::stream).toList();
 
     private static final int STEP = 16;
     private static final int MEDIAN_LIMIT = 50;
@@ -166,6 +167,14 @@ class MutantTest
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
         assertAllFound(ExpiryMutants.ALL, new MutantRunner(RetentionRun.class), MEDIAN_LIMIT);
+    }
+
+    @Test
+    void findsEveryMistakeWithWrongClocks() throws InterruptedException
+    {
+        Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes what tests find");
+
+        assertAllFound(ClockMutants.ALL, new MutantRunner(ClocksRun.class), MEDIAN_LIMIT);
     }
 
     private static void assertAllFound(final List<Mutant> all, final MutantRunner runner, final int medianLimit)
