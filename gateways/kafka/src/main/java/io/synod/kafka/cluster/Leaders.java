@@ -80,4 +80,10 @@ public final class Leaders
         return log.replicas().stream().filter(running::contains).findFirst()
             .orElse(running.get(log.id() % running.size()));
     }
+
+    /** The time by which this member stamps commands when it leads. It is right even if the member's clock is wrong. */
+    public long currentTimeMs()
+    {
+        return node.currentTimeMs();
+    }
 }

@@ -38,13 +38,14 @@ public final class ListOffsetsApi implements AutoCloseable
     private final NamedLogs logs;
     private final TopicCache topics;
     private final Leaders leaders;
-    private final TimeSearch search = new TimeSearch();
+    private final TimeSearch search;
 
     public ListOffsetsApi(final NamedLogs logs, final TopicCache topics, final Leaders leaders)
     {
         this.logs = logs;
         this.topics = topics;
         this.leaders = leaders;
+        search = new TimeSearch(leaders::currentTimeMs);
     }
 
     public void addTo(final Apis apis)

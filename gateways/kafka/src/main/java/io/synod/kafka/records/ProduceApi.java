@@ -207,7 +207,7 @@ public final class ProduceApi implements AutoCloseable
                 "the topic is the target of an atomic appender, so Kafka clients can only read it");
         }
         final int epoch = topics.histories().of(partition.info()).check(-1).epochs().current();
-        final Batch batch = parser.parse(part.data.records(), request.version(), System.currentTimeMillis());
+        final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs());
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();
         memory.take(heapBytes);

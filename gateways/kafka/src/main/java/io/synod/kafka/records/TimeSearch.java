@@ -13,6 +13,7 @@ import java.util.function.BooleanSupplier;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.EpochClock;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.CommandHandler;
@@ -51,11 +52,13 @@ final class TimeSearch implements AutoCloseable
     /** The progress of the last search in each log, from which a later search can resume. */
     private final Map<OrderedLog, Bound> bounds = new ConcurrentHashMap<>();
     private final HighestTimestamps highest = new HighestTimestamps();
+    private final EpochClock clock;
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(THREADS, THREADS, 1, TimeUnit.MINUTES,
         new LinkedBlockingQueue<>(MAX_QUEUED), new DefaultThreadFactory("synod-kafka-search", true));
 
-    TimeSearch()
+    TimeSearch(final EpochClock clock)
     {
+        this.clock = clock;
         threads.allowCoreThreadTimeOut(true);
     }
 
@@ -117,7 +120,7 @@ final class TimeSearch implements AutoCloseable
     {
         // Treat a time in the future as the present, because a subscription from a future time would wait for new
         // commands.
-        final long fromMs = Math.min(scan.timestampMs, System.currentTimeMillis()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
+        final long fromMs = Math.min(scan.timestampMs, clock.time()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
         final Subscription byTime = log.subscribe(Start.time(Instant.ofEpochMilli(Math.max(0, fromMs))), scan);
         final Bound bound = bounds.get(log);
         if (bound == null || bound.timestampMs > scan.timestampMs || bound.sequence <= byTime.nextSequence())
