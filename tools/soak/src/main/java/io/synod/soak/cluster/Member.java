@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import io.synod.testkit.FakeClock;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
@@ -109,6 +110,12 @@ public final class Member
     public void start(final String... flags) throws IOException
     {
         cluster.launcher.start(id, command(flags));
+    }
+
+    /** Like {@link #start}, with a wall clock that the caller can set. */
+    public void startWith(final FakeClock clock) throws IOException
+    {
+        cluster.launcher.start(id, clock.install(command()));
     }
 
     /** Like {@link #start}, and returns the port for {@link Debugger#attach}. */

@@ -20,7 +20,7 @@ public interface Procedure
             new RestoreStream(), new RestoreThrough(), new RestoreTopic(), new DamageReplica(), new RecoverLog(),
             new Recover(), new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(),
             new ResetGroup(), new AlterFullTopic(), new ExpireTopic(), new AlterTopic(), new AddPartitions(),
-            new Split(), new CrashDatabase(), new ExceedRights(), new SetZones(),
+            new Split(), new CrashDatabase(), new ExceedRights(), new SetZones(), new WrongClock(),
             new BlockMachine(), new DivergeMember(),
             new DamageRecords());
     }
