@@ -26,6 +26,9 @@ tests:
       - {series: 'synod_command_seconds_bucket{job="slow", instance="a", le="+Inf"}', values: '0+10x80'}
       - {series: 'synod_keys_fingerprint{job="keys", instance="a"}', values: '7x80'}
       - {series: 'synod_keys_fingerprint{job="keys", instance="b"}', values: '7x10 8x70'}
+      - {series: 'synod_clock_skew_seconds{job="clocks", instance="a"}', values: '0x40 -60x40'}
+      - {series: 'synod_clock_skew_seconds{job="clocks", instance="b"}', values: '0.3x80'}
+      - {series: 'synod_log_time_lead_seconds{job="clocks", instance="a"}', values: '0x40 3600x40'}
       - {series: 'synod_missed_snapshots{job="snapshots", instance="a"}', values: '0x40 3x40'}
       - {series: 'synod_backup_timestamp_seconds{job="backups", instance="a"}', values: '-200000x80'}
     promql_expr_test:
@@ -40,6 +43,8 @@ tests:
           - {labels: '{alertname="SynodBehind"}', value: 1}
           - {labels: '{alertname="SynodLinkCut"}', value: 1}
           - {labels: '{alertname="SynodKeyFilesDiffer"}', value: 1}
+          - {labels: '{alertname="SynodClockSkew"}', value: 1}
+          - {labels: '{alertname="SynodLogTimeAhead"}', value: 1}
           - {labels: '{alertname="SynodManyElections"}', value: 1}
           - {labels: '{alertname="SynodSlowDisk"}', value: 1}
           - {labels: '{alertname="SynodSlowCommands"}', value: 1}

@@ -20,7 +20,7 @@ groups:
           summary: "{{ $labels.job }} has no leader, or no member answers: nothing can be appended"
           todo: "run 'synod doctor'. A majority of the members must be running and able to reach each other"
       - alert: SynodAlarm
-        expr: synod_alarm{kind!~"errors|damaged_data"} == 1
+        expr: synod_alarm{kind!~"errors|damaged_data|clock_skew"} == 1
         for: 1m
         labels: {severity: critical}
         annotations:
@@ -76,6 +76,20 @@ groups:
         annotations:
           summary: "the members of {{ $labels.job }} use different key files"
           todo: "copy the current key file to every member; 'synod doctor' shows which ones differ"
+      - alert: SynodClockSkew
+        expr: abs(synod_clock_skew_seconds) > 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} off"
+          todo: "run 'synod doctor', and check the time service (NTP) on the machines of all members"
+      - alert: SynodLogTimeAhead
+        expr: max by (job) (synod_log_time_lead_seconds) > 10
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "the time of a log of {{ $labels.job }} is {{ $value | humanizeDuration }} ahead of the clocks"
+          todo: "check the clocks of all members. If they are right, the log's timers run at half speed until they catch up"
       - alert: SynodManyElections
         expr: sum by (job) (increase(synod_elections_total[15m])) > 3
         labels: {severity: warning}
