@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * Reads Surefire's reports after a build. It uses only the JDK, because the build runs it as a source file:
  * <ul>
  * <li>{@code slow ROOT SINCE} names the classes that took too long for the quick tier;</li>
- * <li>{@code skipped ROOT SINCE} names the tests that lacked a program or a permission, and exits with 1 if there are
- * any. Their assumptions have a message that begins with "needs".</li>
+ * <li>{@code skipped ROOT SINCE [TESTS]} names the tests that lacked a program or a permission, and the classes in
+ * TESTS, a value of {@code -Dtest}, that ran nothing. It exits with 1 if there are any. Such tests' assumptions have a
+ * message that begins with "needs".</li>
  * </ul>
  * SINCE is the start of the build, such as 2026-01-01T00:00:00Z: older reports are ignored.
  */
@@ -39,7 +40,9 @@ public final class TestReports
     {
         final List<String> reports = read(Path.of(args[1]), Instant.parse(args[2]));
         final boolean isSlow = "slow".equals(args[0]);
-        final List<String> findings = isSlow ? slowClasses(reports) : unmetNeeds(reports);
+        final List<String> findings = isSlow ? slowClasses(reports) :
+            Stream.concat(unmetNeeds(reports).stream(), notRun(reports, args.length > 3 ? args[3] : "").stream())
+                .toList();
         findings.forEach(System.out::println);
         System.exit(isSlow || findings.isEmpty() ? 0 : 1);
     }
@@ -74,6 +77,24 @@ public final class TestReports
             .flatMap(report -> NEED.matcher(report).results()
                 .map(need -> suite(report).group(1) + " was skipped: it " + need.group(1)))
             .distinct().toList();
+    }
+
+    /** Checks each name or pattern in a value of {@code -Dtest}. At least one of its tests must not be skipped. */
+    static List<String> notRun(final List<String> reports, final String named)
+    {
+        final List<String> run = reports.stream().filter(report -> count(report, "tests") > count(report, "skipped"))
+            .map(report -> suite(report).group(1).replaceAll(".*\\.|\\$.*", "")).toList();
+        return Stream.of(named.split(",")).filter(name -> !name.isEmpty() && !name.startsWith("!"))
+            .filter(name -> run.stream().noneMatch(
+                Pattern.compile(name.replaceAll("#.*", "").replace("*", ".*")).asMatchPredicate()))
+            .map(name -> name + " was named, but ran no test: it does not exist, is excluded, or skipped itself")
+            .toList();
+    }
+
+    private static int count(final String report, final String attribute)
+    {
+        final Matcher count = Pattern.compile("<testsuite [^>]*\\b" + attribute + "=\"([0-9]+)\"").matcher(report);
+        return count.find() ? Integer.parseInt(count.group(1)) : 0;
     }
 
     private static Matcher suite(final String report)

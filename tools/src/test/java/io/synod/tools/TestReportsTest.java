@@ -47,6 +47,20 @@ final class TestReportsTest
     }
 
     @Test
+    void namesTheRequestedClassesThatRanNothing()
+    {
+        final List<String> reports = List.of(
+            report("io.synod.RanTest", "1", ""),
+            report("io.synod.PartlyTest", "1", "").replace("tests=\"1\"", "tests=\"2\" skipped=\"1\""),
+            report("io.synod.SkippedTest", "1", "").replace("tests=\"1\"", "tests=\"1\" skipped=\"1\""));
+
+        assertEquals(List.of("SkippedTest", "GoneTest", "*Mutant*"),
+            TestReports.notRun(reports, "RanTest#one,PartlyTest,SkippedTest,GoneTest,*Test,*Mutant*,!Other").stream()
+                .map(finding -> finding.substring(0, finding.indexOf(' '))).toList());
+        assertEquals(List.of(), TestReports.notRun(reports, ""));
+    }
+
+    @Test
     void ignoresReportsOfEarlierBuilds(@TempDir final Path root) throws IOException
     {
         final Instant start = Instant.parse("2020-01-01T00:00:00Z");
