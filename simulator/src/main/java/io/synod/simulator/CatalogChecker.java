@@ -62,7 +62,10 @@ final class CatalogChecker
     void onFormed(final int id, final SimCluster formation, final Group group)
     {
         final DecidedState state = stateOf(id);
-        final boolean hasCommands = id == Catalog.ID ? revision > 0 : state.acknowledged > 0;
+        // Simulated clients leave a formation as soon as it is replaced, so an acknowledgement cannot show that two
+        // formations serve one log. Instead, the replaced one must not have decided a command, acknowledged or not.
+        final boolean hasCommands = id == Catalog.ID ? revision > 0 :
+            state.acknowledged > 0 || state.formation != null && state.formation.order.commandCount() > 0;
         Violation.check(!hasCommands || dropped.contains(id), "C1", "a log with commands is formed again", id);
         state.formation = formation;
         state.group = group;
