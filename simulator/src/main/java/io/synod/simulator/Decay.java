@@ -8,8 +8,10 @@ import java.util.List;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.ScanInput;
 import io.synod.journal.memory.BlockStorage;
+import io.synod.port.JournalRepairs;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Slot;
 import io.synod.simulator.check.Violation;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -20,30 +22,38 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class Decay
 {
-    private static final int MAX_STRIKES = 60;
+    private static final int MAX_STRIKES = 40;
+
+    /** Most of these miss, because few entries stay undecided for long. */
+    private static final int MAX_AIMED_STRIKES = 300;
+    private static final int FINAL_STRIKES = 12;
     private static final int TIMEOUTS_TO_REPAIR = 30;
-    private static final long SLOW_ROUNDS_NS = 10_000_000_000L;
+    private static final long SLOW_ROUNDS_NS = 60_000_000_000L;
 
     final SimCluster cluster;
     private final SimRandom random;
-    private final long rotten;
 
     /** The members in which a header may be beyond repair. */
     private long wiped = MemberSet.EMPTY;
+    private final boolean mayWipe;
     private long strikes;
 
     Decay(final SimCluster cluster)
     {
         this.cluster = cluster;
         random = new SimRandom(cluster.options.seed(), "decay");
-        rotten = cluster.options.disks().rotten();
-        final boolean mayWipe = random.chance(0.5);
+        final long rotten = cluster.options.disks().rotten();
+        mayWipe = random.chance(0.5);
         for (int id = MemberSet.first(rotten); id != MemberSet.NOBODY; id = MemberSet.next(rotten, id))
         {
             final int memberId = id;
             for (int i = random.between(1, MAX_STRIKES); i > 0; i--)
             {
-                cluster.events.after(anyTimeNs(), () -> strike(cluster.member(memberId), mayWipe));
+                cluster.events.after(anyTimeNs(), () -> strike(cluster.member(memberId), false));
+            }
+            for (int i = random.chance(0.7) ? MAX_AIMED_STRIKES : 0; i > 0; i--)
+            {
+                cluster.events.after(anyTimeNs(), () -> strike(cluster.member(memberId), true));
             }
             for (int i = random.between(0, 4); i > 0; i--)
             {
@@ -63,11 +73,18 @@ final class Decay
         return strikes;
     }
 
-    private void strike(final SimMember member, final boolean mayWipe)
+    private void strike(final SimMember member, final boolean isAtUndecided)
     {
-        final Rot.Harm harm = random.chance(0.7) ? Rot.Harm.BODY :
+        if (!member.isAlive())
+        {
+            return;
+        }
+        final MappedJournal journal = member.disk.journal().mapped;
+        final long from =
+            isAtUndecided ? journal.positionOf(member.replica().decidedThrough() + 1) : journal.firstPositionKept() + 1;
+        final Rot.Harm harm = random.chance(0.6) ? Rot.Harm.BODY :
             mayWipe ? random.pick(List.of(Rot.Harm.values())) : Rot.Harm.HEADER_BYTE;
-        if (member.isAlive() && member.disk.decay(harm))
+        if (from > 0 && member.disk.decay(harm, from))
         {
             strikes++;
             wiped |= harm == Rot.Harm.BODY || harm == Rot.Harm.HEADER_BYTE ? 0 : MemberSet.of(member.memberId);
@@ -93,14 +110,23 @@ final class Decay
         }
     }
 
-    /** Heals all links and scans the bad disks. They must then be repaired, without a restart. */
+    /** Heals all links, and damages and scans every disk. They must then be repaired, without a restart. */
     void checkRepaired()
     {
         cluster.network.calm(cluster.setOf(member -> true));
         cluster.members.forEach(SimMember::mend);
-        final List<SimMember> members = cluster.membersOf(rotten).toList();
+        final List<SimMember> members = List.copyOf(cluster.members);
         final long timeoutNs = cluster.options.timing().leaderTimeoutNs();
         final long limitNs = cluster.events.nowNs() + TIMEOUTS_TO_REPAIR * timeoutNs + SLOW_ROUNDS_NS;
+        cluster.events.runFor(timeoutNs);
+        for (int i = 0; i < FINAL_STRIKES; i++)
+        {
+            members.forEach(member -> strike(member, false));
+        }
+        if (random.chance(0.5))
+        {
+            members.stream().filter(SimMember::isAlive).forEach(Decay::readAll);
+        }
         members.forEach(Decay::scan);
         cluster.events.runFor(timeoutNs);
         // Wait without reading, because a read would report damage that the scan has missed.
@@ -111,9 +137,27 @@ final class Decay
         members.stream().filter(SimMember::isAlive).forEach(this::checkRepaired);
     }
 
+    private static void readAll(final SimMember member)
+    {
+        for (long slot = member.disk.journal().firstSlotKept(); slot <= member.replica().decidedThrough(); slot++)
+        {
+            isIntact(member, slot);
+        }
+    }
+
     private boolean isRepairing(final SimMember member)
     {
-        return member.isAlive() && member.disk.journal().mapped.repairs().damagedCount() > 0;
+        if (!member.isAlive())
+        {
+            return false;
+        }
+        final JournalRepairs repairs = member.disk.journal().repairs();
+        long slot = repairs.nextDamaged(Slot.FIRST);
+        while (slot != Slot.NONE && !hasCopy(slot))
+        {
+            slot = repairs.nextDamaged(slot + 1);
+        }
+        return slot != Slot.NONE;
     }
 
     private void checkRepaired(final SimMember member)

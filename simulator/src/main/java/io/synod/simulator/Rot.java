@@ -100,12 +100,13 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
     }
 
     /**
-     * Damages a record of a running member that ends at or before {@code limit}, without touching a header twice.
+     * Damages a record of a running member that ends in {@code (after, limit]}, without touching a header twice.
      * Returns false if nothing was changed.
      */
     boolean decay(
         final LongArrayList ends,
         final MemoryJournal memory,
+        final long after,
         final long limit,
         final Harm harm,
         final LongHashSet struckHeaders)
@@ -115,11 +116,17 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
         {
             records++;
         }
-        if (records == 0)
+        int oldest = 0;
+        while (oldest < records && ends.getLong(oldest) <= after)
+        {
+            oldest++;
+        }
+        if (records == oldest)
         {
             return false;
         }
-        final int record = random.between(random.chance(0.6) ? Math.max(0, records - RECENT_RECORDS) : 0, records - 1);
+        final int first = random.chance(0.6) ? Math.max(oldest, records - RECENT_RECORDS) : oldest;
+        final int record = random.between(first, records - 1);
         final long start = startOf(ends, memory, record);
         final int bodyLength = bodyLengthOf(memory.records().get(record));
         if (!isThere(start) || bodyLength > MAX_DECAYING_LENGTH ||

@@ -179,10 +179,10 @@ final class SimDisk extends SimPart
      * Damages a record of the running member, other than one that the replica thread still trusts. A crash before a
      * header's repair has reached the disk leaves the member unable to start. Returns false if nothing was changed.
      */
-    boolean decay(final Rot.Harm harm)
+    boolean decay(final Rot.Harm harm, final long fromPosition)
     {
         final long limit = Math.min(rot.durableMark(ends, memory, durableRecords), mapped.repairs().trustedFrom());
-        final boolean isStruck = rot.decay(ends, memory, limit, harm, struckHeaders);
+        final boolean isStruck = rot.decay(ends, memory, fromPosition, limit, harm, struckHeaders);
         isLost |= isStruck && harm != Rot.Harm.BODY;
         if (isStruck)
         {
