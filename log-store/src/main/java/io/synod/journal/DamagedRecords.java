@@ -4,11 +4,12 @@ package io.synod.journal;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
+import org.agrona.collections.LongHashSet;
+
 import io.synod.annotation.Internal;
 import io.synod.port.JournalRepairs;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
-import org.agrona.collections.LongHashSet;
 
 /**
  * Tracks and repairs the damage that is found in a journal while the member runs ({@code docs/internals/damage.md}).

@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.stream.IntStream;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 

@@ -5,6 +5,11 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.agrona.CloseHelper;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.LongHashSet;
+import org.agrona.concurrent.SystemNanoClock;
+
 import io.synod.annotation.Internal;
 import io.synod.port.AcceptorState;
 import io.synod.port.Journal;
@@ -15,10 +20,6 @@ import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
-import org.agrona.CloseHelper;
-import org.agrona.MutableDirectBuffer;
-import org.agrona.collections.LongHashSet;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * A member's write-ahead log, stored in memory-mapped segment files ({@code docs/internals/journal.md}). One thread,

@@ -3,8 +3,9 @@ package io.synod.journal;
 
 import java.nio.ByteBuffer;
 
-import io.synod.protocol.Entry;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.Entry;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;

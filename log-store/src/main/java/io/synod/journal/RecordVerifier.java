@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
-import io.synod.protocol.Entry;
-import io.synod.protocol.EntryChecksum;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.Entry;
+import io.synod.protocol.EntryChecksum;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 

@@ -3,8 +3,9 @@ package io.synod.journal;
 
 import java.io.IOException;
 
-import io.synod.annotation.Internal;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.annotation.Internal;
 
 /** Reads the files of one directory for the background scan, one file at a time. Not thread-safe. */
 @Internal

@@ -10,11 +10,12 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.IntConsumer;
 
 import com.sun.nio.file.ExtendedOpenOption;
-import io.synod.annotation.Internal;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.annotation.Internal;
 
 /**
  * Reads files with direct I/O. The page cache would hide damage on the disk, and filling it with old records would

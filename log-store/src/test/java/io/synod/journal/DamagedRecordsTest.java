@@ -3,11 +3,12 @@ package io.synod.journal;
 
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import io.synod.journal.memory.BlockStorage;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client;
 
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableDirectByteBuffer;
+
 import io.synod.CommandHandler;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
@@ -9,8 +12,6 @@ import io.synod.transport.client.CommandsInbox;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.Refusals;
 import io.synod.transport.client.SubscriptionCredit;
-import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
 
 /**
  * A client's subscription, which reads the log from one member. If that member is silent, lags or cannot read the

@@ -7,6 +7,10 @@ import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import org.agrona.CloseHelper;
+import org.agrona.concurrent.Agent;
+import org.agrona.concurrent.SystemNanoClock;
+
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
@@ -50,9 +54,6 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.HelloWriter;
 import io.synod.transport.aeron.Sleeper;
-import org.agrona.CloseHelper;
-import org.agrona.concurrent.Agent;
-import org.agrona.concurrent.SystemNanoClock;
 
 /**
  * A member of one replicated log: its journal, its connections to clients, and its state machine. It has no threads.

@@ -17,6 +17,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.OrderedLog;
@@ -30,11 +36,6 @@ import io.synod.diagnosis.Symptom;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.transport.client.SnapshotOutcome;
-import org.agrona.CloseHelper;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import static io.synod.node.TestCluster.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;

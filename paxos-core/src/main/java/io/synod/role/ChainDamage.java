@@ -6,7 +6,7 @@ import io.synod.protocol.Slot;
 
 /**
  * Tracks the first damaged entry in an acceptor's chain (the consecutive slots that it has accepted at one ballot).
- * Nothing from that slot on is acknowledged until the entry is replaced. This covers the damage that the replay finds at
+ * Nothing from that slot on is acknowledged until the entry is replaced. This covers the damage that is found at
  * startup. Later damage may follow the acknowledgement anyway, and is repaired without the leader's stream.
  */
 final class ChainDamage

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 
+import org.agrona.concurrent.UnsafeBuffer;
+
 import io.synod.journal.MappedJournal;
 import io.synod.journal.ScanInput;
 import io.synod.journal.memory.BlockStorage;
@@ -13,7 +15,6 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Slot;
 import io.synod.simulator.check.Violation;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Damages the records of running members with bad disks, and runs their background scans. {@link SimJournal} checks

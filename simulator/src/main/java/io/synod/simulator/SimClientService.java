@@ -4,6 +4,9 @@ package io.synod.simulator;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2ObjectHashMap;
+
 import io.synod.applier.MachineHealth;
 import io.synod.desk.DeskConfig;
 import io.synod.feed.EntryReader;
@@ -25,8 +28,6 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.RequestAdapter;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The client-facing side of a simulated member. It contains the member's ends of the client links, the production

@@ -5,6 +5,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.function.Consumer;
 
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.LongArrayList;
+import org.agrona.collections.LongHashSet;
+
 import io.synod.backup.Restore;
 import io.synod.journal.Durability;
 import io.synod.journal.Incarnation;
@@ -17,10 +22,6 @@ import io.synod.memory.MemoryRecord;
 import io.synod.port.Journal;
 import io.synod.simulator.check.Violation;
 import io.synod.snapshot.SnapshotStore;
-import org.agrona.CloseHelper;
-import org.agrona.DirectBuffer;
-import org.agrona.collections.LongArrayList;
-import org.agrona.collections.LongHashSet;
 
 /**
  * One machine's disk, with the production journal on it. A step of the member that writes records is followed by an

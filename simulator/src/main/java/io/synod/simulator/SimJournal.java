@@ -6,6 +6,8 @@ import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import org.agrona.MutableDirectBuffer;
+
 import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.memory.MemoryJournal;
@@ -16,7 +18,6 @@ import io.synod.port.JournalRepairs;
 import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
 import io.synod.simulator.check.Violation;
-import org.agrona.MutableDirectBuffer;
 
 /**
  * Runs the production journal on a simulated disk alongside a simple in-memory reference journal, and checks that both

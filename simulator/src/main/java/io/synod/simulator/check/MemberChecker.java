@@ -230,8 +230,8 @@ public final class MemberChecker
         {
             // Damage that is found while the member runs may have followed the acknowledgement.
             final boolean isLate = journal.repairs().nextDamaged(slot) == slot;
-            Violation.check(
-                isLate || !journal.isFaulty(slot), "I6", "vouched for an entry that was damaged", memberId, ballot, slot);
+            Violation.check(isLate || !journal.isFaulty(slot), "I6", "vouched for an entry that was damaged",
+                memberId, ballot, slot);
         }
     }
 }

@@ -4,20 +4,21 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.synod.simulator.DecayRun;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.simulator.DecayRun;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** The simulator must find the {@link DecayMutants}: all with {@code -Dsynod.long=true}, else every fourth. */
+/** The simulator must find the {@link DecayMutants}: all with {@code -Dsynod.long=true}, else every third. */
 @Tag("once")
 @Tag("slow")
 class DecayMutantTest
 {
-    private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 4;
-    private static final int WORST_LIMIT = Integer.getInteger("synod.seeds", 2000);
+    private static final int STEP = Boolean.getBoolean("synod.long") ? 1 : 3;
+    private static final int WORST_LIMIT = 2000;
 
     @Test
     void findsEveryMistakeWithDamagedRecords() throws InterruptedException

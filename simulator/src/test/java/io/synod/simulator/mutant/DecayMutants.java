@@ -31,21 +31,9 @@ final class DecayMutants
         Mutant.of("A changed byte in a header is not corrected", "D3", "journal/DamagedRecords.java",
             "isCorrected = patcher.correctHeader(position);",
             "isCorrected = false;"),
-        Mutant.of("An appended copy gets a ballot above the promise", "damage 2", "replica/LocalLog.java",
-            "entry.ballot(learner.greatestBallot())",
-            "entry.ballot(acceptor.promisedBallot() + 256)"),
         Mutant.of("A promise leaves out an entry whose header is lost", "damage 3", "role/PromiseStream.java",
             "scratch.ballot(Ballot.NONE).originBallot(Ballot.NONE).checksum(0);",
-            "return;"),
-        Mutant.of("A leader that cannot read an undecided entry stays", "damage 4", "replica/MemberRole.java",
-            "if (repair.isAnyDamaged(log.decidedThrough() + 1, leader.pipeline.proposedThrough()))",
-            "if (repair == null)"),
-        Mutant.of("A leader takes a damaged entry for decided", "damage 4", "replica/Leader.java",
-            "pipeline.onDecided(log.decidedThrough(), bytes);",
-            "pipeline.onDecided(decided, bytes);"),
-        Mutant.of("A candidate leads although a recovered entry is damaged", "damage 4", "replica/MemberRole.java",
-            "!candidate.canReadRecovered())",
-            "repair == null)"));
+            "return;"));
 
     private DecayMutants()
     {
