@@ -21,6 +21,7 @@ import io.synod.node.NodeConfig;
 import io.synod.protocol.MemberSet;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
+import io.synod.topics.format.TopicLogs;
 
 /**
  * Creates the data directory of one new member from a {@link BackupSet}. Nothing is written until {@link #run()}.
@@ -59,6 +60,17 @@ record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keep
         return shortened.stream().filter(each -> each.id() == log.id()).findFirst().orElse(log).through();
     }
 
+    /** Marks where a topic's partition ends. Only the log's own backup knows that, unless the log is shortened. */
+    private LogOptions withCut(final BackupSet.Log log, final LogOptions options) throws IOException
+    {
+        if (TopicLogs.partitionsOf(log.info()) == 0)
+        {
+            return options;
+        }
+        final long last = endOf(log) == 0 ? 0 : Math.min(endOf(log), from.verify(log).lastSequence());
+        return new PartitionMarks(log.name(), options).withCut(last);
+    }
+
     private BackupInput synthesize(final Path synthetic, final List<byte[]> commands) throws IOException
     {
         SyntheticBackup.write(synthetic, from.set().writtenMs(), commands);
@@ -73,7 +85,7 @@ record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keep
         {
             final LogOptions retained =
                 keepsExpired && LogCopy.expires(log.options()) ? LogCopy.retainingAll(log.options()) : log.options();
-            final LogOptions options = new PartitionMarks(log.name(), retained).withCut(endOf(log));
+            final LogOptions options = withCut(log, retained);
             final long founders = catalog.add(log.id(), log.name(), options);
             final LogPlan plan = new LogPlan(log.id(), log.name(), founders, false, options);
             if (MemberSet.contains(founders, config.memberId()))

@@ -62,7 +62,7 @@ final class Connection extends ChannelInboundHandlerAdapter
     {
         this.channel = channel;
         this.traffic = traffic;
-        session = new Session((InetSocketAddress)channel.remoteAddress(), channel.eventLoop(),
+        session = new Session((InetSocketAddress)channel.remoteAddress(), this::runAfterIo,
             reason -> channel.eventLoop().execute(() -> fail(Level.WARNING, reason)));
         this.apis = apis;
         this.requestMemory = requestMemory;
@@ -71,6 +71,12 @@ final class Connection extends ChannelInboundHandlerAdapter
         frames = new FrameReader(requestMemory, channel.eventLoop(), this::advance);
         watchdog = channel.eventLoop()
             .scheduleWithFixedDelay(this::checkProgress, stallNs / 4, stallNs / 4, TimeUnit.NANOSECONDS);
+    }
+
+    /** Unlike an executed task, a scheduled one waits until the event loop has served its other sockets. */
+    private void runAfterIo(final Runnable task)
+    {
+        final Future<?> unused = channel.eventLoop().schedule(task, 0, TimeUnit.NANOSECONDS);
     }
 
     Session session()

@@ -172,7 +172,7 @@ final class BatchWriter
      */
     static long baseOf(final short epoch, final long lastNumberBeforeEpoch)
     {
-        return lastNumberBeforeEpoch >>> EPOCH_SHIFT == epoch + 1L ?
+        return (lastNumberBeforeEpoch >>> EPOCH_SHIFT) == epoch + 1L ?
             (epoch + 1L) << EPOCH_SHIFT : lastNumberBeforeEpoch;
     }
 

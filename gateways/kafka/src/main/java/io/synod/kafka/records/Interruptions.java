@@ -54,7 +54,7 @@ final class Interruptions
     {
         final int first = failed.getOrDefault(batch.stream, batch.sequence);
         // The shift makes the comparison hold when the sequence numbers wrap around at 2^31.
-        return (batch.sequence - first) << 1 > 0 ? first : batch.sequence;
+        return ((batch.sequence - first) << 1) > 0 ? first : batch.sequence;
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.kafka.protocol.MemoryBudget;
 
@@ -16,6 +17,9 @@ import io.synod.kafka.protocol.MemoryBudget;
  */
 final class Pipeline
 {
+    /** After a batch that took this long to parse, the thread serves its other connections first. */
+    private static final long MAX_SLICE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+
     private record Step(CompletableFuture<?> ready, Runnable submit)
     {
     }
@@ -58,7 +62,13 @@ final class Pipeline
             }
             else
             {
+                final long startNs = System.nanoTime();
                 steps.remove().submit.run();
+                if (System.nanoTime() - startNs > MAX_SLICE_NS)
+                {
+                    isWaiting = true;
+                    executor.execute(this::resume);
+                }
             }
         }
     }
