@@ -13,7 +13,9 @@ import io.synod.annotation.Internal;
  *
  * @param log     the name of the partition's log.
  * @param options the log's options.
+ * @hidden
  */
+@SuppressWarnings("InvalidBlockTag")
 @Internal
 public record PartitionMarks(String log, LogOptions options)
 {
