@@ -282,8 +282,8 @@ public interface ReplicatedStateMachine
          *
          * @param buffer contains the result, which is copied before the call returns.
          * @param offset where the result starts in the buffer.
-         * @param length from 0 to {@link #MAX_LENGTH}. A longer result fails the client's request, although a command is
-         *               still applied.
+         * @param length from 0 to {@link #MAX_LENGTH}. A longer result fails the client's request, although a command
+         *               is still applied.
          * @throws IllegalStateException if no command or query is running, or it already has a result.
          */
         void reply(DirectBuffer buffer, int offset, int length);

@@ -89,7 +89,8 @@ public final class ApplierAgent implements Agent
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
-        snapshots = new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.health().trial(), mailbox::report);
+        snapshots =
+            new MachineSnapshots(applier, store, mailbox.snapshots(), mailbox.health().trial(), mailbox::report);
         mailbox.shortWork(this::applyShort);
     }
 

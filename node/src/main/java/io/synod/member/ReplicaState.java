@@ -230,7 +230,8 @@ final class ReplicaState
         limit.onClusterVersion(clusterVersion());
         final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
         final int replicaWork = machineWork +
-            member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) + membership.carryOutOrders();
+            member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +
+            membership.carryOutOrders();
         final int passed = bridge == null ? 0 : bridge.passQueries(nowNs);
         damage.work(nowNs);
         final int retentionWork = retention.work(nowNs);

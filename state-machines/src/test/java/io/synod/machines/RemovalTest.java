@@ -43,9 +43,10 @@ final class RemovalTest
             {
                 retired.submit(Alarm.in(i, 1)).get(PATIENCE_S, TimeUnit.SECONDS);
             }
-            while (retired.query(new byte[0], Consistency.LINEARIZABLE).get(PATIENCE_S, TimeUnit.SECONDS)[0] < 3)
+            int rung = 0;
+            while (rung < 3)
             {
-                Thread.onSpinWait();
+                rung = retired.query(new byte[0], Consistency.LINEARIZABLE).get(PATIENCE_S, TimeUnit.SECONDS)[0];
             }
 
             isRetired = true;

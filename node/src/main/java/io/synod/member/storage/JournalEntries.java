@@ -11,8 +11,8 @@ import io.synod.protocol.Entry;
 
 /**
  * Reads the member's journal for subscriptions and the state machine. This record does not close the {@link
- * JournalReader}; its owner must. Commands before {@code firstSequence} have been truncated. A state machine can neither
- * skip an entry nor read elsewhere, so with {@code isForMachine}, reading an entry that {@link #isLost} throws.
+ * JournalReader}; its owner must. Commands before {@code firstSequence} have been truncated. A state machine can
+ * neither skip an entry nor read elsewhere, so with {@code isForMachine}, reading an entry that {@link #isLost} throws.
  */
 public record JournalEntries(JournalReader journal, LongSupplier firstSequence, boolean isForMachine)
     implements EntryReader
