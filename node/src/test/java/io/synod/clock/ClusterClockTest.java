@@ -68,6 +68,21 @@ class ClusterClockTest
     }
 
     @Test
+    void theClockOfASilentMemberStopsCounting()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(2).wrongByNs = MONTH_NS;
+        nodes.runMs(2000);
+        nodes.node(2).isPaused = true;
+        nodes.runMs(6000);
+
+        nodes.node(1).wrongByNs = MONTH_NS;
+        nodes.runMs(2000);
+
+        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+    }
+
+    @Test
     void aClockThatCreepsAwayDoesNotDragTheTimeAlong()
     {
         final ClockNodes nodes = new ClockNodes(2);
@@ -135,7 +150,9 @@ class ClusterClockTest
         final ClockNodes nodes = new ClockNodes(3);
         nodes.node(0).wrongByNs = MONTH_NS;
         nodes.node(2).isPaused = true;
-        nodes.runMs(7000);
+        nodes.runMs(4000);
+        assertEquals(Ballot.NONE, nodes.node(0).replica.leaderBallot(), "the third clock may still arrive");
+        nodes.runMs(3000);
         final ClusterClock clock = nodes.node(0).clock;
 
         assertNotEquals(Ballot.NONE, nodes.node(0).replica.leaderBallot());
