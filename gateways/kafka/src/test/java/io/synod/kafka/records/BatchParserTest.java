@@ -141,7 +141,8 @@ class BatchParserTest
     void doesNotAllocateWhatTheDataAnnounces()
     {
         final byte[] twoGibibytes = {-2, -1, -1, -1, 7};
-        assertEquals(Errors.MESSAGE_TOO_LARGE, errorOf(withBody(CompressionType.SNAPPY, twoGibibytes)));
+        // Snappy rejects a length that so few bytes cannot expand to.
+        assertEquals(Errors.INVALID_RECORD, errorOf(withBody(CompressionType.SNAPPY, twoGibibytes)));
         assertEquals(Errors.INVALID_RECORD, errorOf(withBody(CompressionType.NONE, twoGibibytes)));
     }
 
