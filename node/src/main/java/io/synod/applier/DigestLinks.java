@@ -75,6 +75,7 @@ final class DigestLinks
         }
     }
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only this thread writes
     void work(final long nowNs)
     {
         final long members = group.membership().members();

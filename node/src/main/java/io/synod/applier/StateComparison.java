@@ -71,6 +71,7 @@ final class StateComparison
     }
 
     /** Called when a peer's snapshot has replaced the state. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only this thread writes
     void onRestored()
     {
         caughtUp = null;

@@ -66,7 +66,8 @@ final class DamageReport
             isNoCopy = records.isNoCopy();
             wakeReaders.run();
         }
-        final boolean isFound = checkJournal(nowNs) | checkSnapshots(nowNs);
+        final boolean isInJournal = checkJournal(nowNs);
+        final boolean isFound = checkSnapshots(nowNs) || isInJournal;
         if (isFound || (isRaised ? isExamined || nowNs - updatedNs >= UPDATE_NS : records.lostFile() != null))
         {
             updatedNs = nowNs;

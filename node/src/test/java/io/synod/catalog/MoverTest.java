@@ -32,7 +32,7 @@ final class MoverTest implements Replicas
         final List<Update> updates = new ArrayList<>();
         for (int i = 0; i < attempts; i++)
         {
-            mover.move(entry, replica(2), zones, ALL, updates, i * 2 * SECOND_NS);
+            mover.move(entry, replica(2), zones, ALL, updates, i * 2L * SECOND_NS);
         }
         mover.leaveStranded(entry, zones, usable, updates);
         return updates;

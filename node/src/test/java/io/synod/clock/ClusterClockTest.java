@@ -62,9 +62,9 @@ class ClusterClockTest
         }
         nodes.runMs(20_000);
 
-        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
-        assertEquals(-MONTH_NS / MS, nodes.node(0).clock.skewNs() / MS, ERROR_MS);
-        assertEquals(0, nodes.node(count - 1).clock.skewNs() / MS, ERROR_MS);
+        assertNear(0, nodes.node(0).errorMs());
+        assertNear(-MONTH_NS / MS, nodes.node(0).clock.skewNs() / MS);
+        assertNear(0, nodes.node(count - 1).clock.skewNs() / MS);
     }
 
     @Test
@@ -79,7 +79,7 @@ class ClusterClockTest
         nodes.node(1).wrongByNs = MONTH_NS;
         nodes.runMs(2000);
 
-        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+        assertNear(0, nodes.node(0).errorMs());
     }
 
     @Test
@@ -94,7 +94,7 @@ class ClusterClockTest
             nodes.runMs(1000);
         }
 
-        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+        assertNear(0, nodes.node(0).errorMs());
     }
 
     @ParameterizedTest
@@ -106,7 +106,7 @@ class ClusterClockTest
 
         nodes.runMs(1000);
 
-        assertEquals(0, nodes.node(0).errorMs(), ERROR_MS);
+        assertNear(0, nodes.node(0).errorMs());
         assertEquals(Long.signum(wrongByNs), Long.signum(nodes.node(0).clock.skewNs()));
     }
 
@@ -117,13 +117,13 @@ class ClusterClockTest
         nodes.node(0).wrongByNs = MONTH_NS;
         nodes.node(1).wrongByNs = MONTH_NS;
         nodes.runMs(2000);
-        assertEquals(MONTH_NS / MS, nodes.node(2).errorMs(), ERROR_MS);
+        assertNear(MONTH_NS / MS, nodes.node(2).errorMs());
 
         nodes.node(0).wrongByNs = 0;
         nodes.runMs(2000);
 
-        assertEquals(0, nodes.node(1).errorMs(), ERROR_MS);
-        assertEquals(MONTH_NS / MS, nodes.node(1).clock.logLeadNs() / MS, 4000);
+        assertNear(0, nodes.node(1).errorMs());
+        assertTrue(Math.abs(MONTH_NS - nodes.node(1).clock.logLeadNs()) <= 4000 * MS);
     }
 
     @Test
@@ -141,7 +141,7 @@ class ClusterClockTest
         nodes.runMs(100);
 
         assertEquals(0, nodes.node(0).errorMs());
-        assertEquals(0, nodes.node(0).clock.skewNs() / MS, ERROR_MS);
+        assertNear(0, nodes.node(0).clock.skewNs() / MS);
     }
 
     @Test
@@ -158,7 +158,7 @@ class ClusterClockTest
         assertNotEquals(Ballot.NONE, nodes.node(0).replica.leaderBallot());
         assertEquals(1, clock.disputedMember());
         assertEquals(0, nodes.node(1).clock.disputedMember());
-        assertEquals(nodes.trueNs() / MS, clock.expiryTimeNs(nodes.trueNs() + MONTH_NS, 1) / MS, ERROR_MS);
+        assertNear(nodes.trueNs() / MS, clock.expiryTimeNs(nodes.trueNs() + MONTH_NS, 1) / MS);
 
         nodes.node(2).isPaused = false;
         nodes.runMs(1000);
@@ -208,5 +208,10 @@ class ClusterClockTest
         assertTrue(replicatedNs > nodes.trueNs() + MONTH_NS - DAY_NS);
         assertEquals(nodes.trueNs(), clock.expiryTimeNs(replicatedNs, nodes.trueNs() - DAY_NS));
         assertEquals(replicatedNs, clock.expiryTimeNs(replicatedNs, replicatedNs - DAY_NS));
+    }
+
+    private static void assertNear(final long expectedMs, final long actualMs)
+    {
+        assertTrue(Math.abs(expectedMs - actualMs) <= ERROR_MS, "expected " + expectedMs + " ms, but was " + actualMs);
     }
 }

@@ -235,7 +235,7 @@ final class MachineHealthTest
     {
         startAll(place);
 
-        IntStream.range(0, 3).forEach(id -> machines[id].bias = 10 + id);
+        IntStream.range(0, 3).forEach(id -> machines[id].bias = 10L + id);
         add();
 
         await("doctor", this::findings, "members 1, 2 have another state after command 2; no majority");
