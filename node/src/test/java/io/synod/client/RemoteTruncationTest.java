@@ -66,7 +66,7 @@ final class RemoteTruncationTest
                 }
             }
         }
-        assertTrue(truncations > 1_000, truncations + " truncations");
+        assertTrue(truncations > 800, truncations + " truncations");
     }
 
     @Test

@@ -26,7 +26,7 @@ final class FaultyMachines implements MachineSource
     /** Gives a member a state that no other member has. */
     void corrupt(final int memberId)
     {
-        machines[memberId].corruption = 1 + memberId;
+        machines[memberId].corruption = 1L + memberId;
     }
 
     /** Makes all members diverge at the same entry: the first with a command or timer from this replicated time on. */
@@ -34,7 +34,7 @@ final class FaultyMachines implements MachineSource
     {
         for (int memberId = 0; memberId < machines.length; memberId++)
         {
-            machines[memberId].laterCorruption = 1 + memberId;
+            machines[memberId].laterCorruption = 1L + memberId;
             machines[memberId].corruptFromNs = timeNs;
         }
     }

@@ -233,6 +233,11 @@ final class SimMember extends SimPart
         trace.start(memberId, disk.durableRecords(), replica);
         decidedBefore = replica.decidedThrough();
         checker.onStart(replica, disk.installedAtStart());
+        startWorking();
+    }
+
+    private void startWorking()
+    {
         if (node == null)
         {
             scheduleTick(starts);
