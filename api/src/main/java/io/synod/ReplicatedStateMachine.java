@@ -7,6 +7,9 @@ import java.io.OutputStream;
 import java.util.List;
 
 import org.agrona.DirectBuffer;
+import org.agrona.collections.LongLongConsumer;
+
+import io.synod.annotation.Internal;
 
 /**
  * Application state that is replicated through the log. Every member applies every command to its own instance, in log
@@ -136,6 +139,18 @@ public interface ReplicatedStateMachine
     default long digest()
     {
         return 0;
+    }
+
+    /**
+     * Passes the key and the digest of each state machine that this one runs; the unnamed one has the key 0. Members
+     * ignore a part that one of them lacks, so that a rolling restart can add or remove it.
+     *
+     * @hidden
+     */
+    @Internal
+    default void digestParts(final LongLongConsumer parts)
+    {
+        parts.accept(0, digest());
     }
 
     /**

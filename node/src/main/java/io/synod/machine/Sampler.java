@@ -6,7 +6,6 @@ import org.agrona.collections.LongLongConsumer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
-import io.synod.support.CompositeMachine;
 import io.synod.transport.client.MachineMethod;
 
 /**
@@ -55,14 +54,7 @@ final class Sampler
         skippedDigest = newSkippedDigest;
         isChanged = false;
         calls.enter(MachineMethod.DIGEST);
-        if (machine instanceof CompositeMachine composite)
-        {
-            composite.digestParts(onPart);
-        }
-        else
-        {
-            onPart(CompositeMachine.MAIN_PART, machine.digest());
-        }
+        machine.digestParts(onPart);
         calls.exit();
         return isChanged;
     }

@@ -18,7 +18,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.annotation.Internal;
-import io.synod.support.CompositeMachine;
 
 /**
  * Runs one unnamed main state machine together with named ones:
@@ -34,7 +33,7 @@ import io.synod.support.CompositeMachine;
  * The main state machine's commands and queries must not start with a visible ASCII character, its snapshots must not
  * start with the byte 126, and its timer ids must be between 0 and {@link Integer#MAX_VALUE}.
  */
-public final class MainMachine implements ReplicatedStateMachine, CompositeMachine
+public final class MainMachine implements ReplicatedStateMachine
 {
     private static final int HAS_OTHERS = 126;
 
@@ -146,7 +145,7 @@ public final class MainMachine implements ReplicatedStateMachine, CompositeMachi
     @Override
     public void digestParts(final LongLongConsumer parts)
     {
-        parts.accept(MAIN_PART, main.digest());
+        parts.accept(0, main.digest());
         others.digestParts(parts);
     }
 

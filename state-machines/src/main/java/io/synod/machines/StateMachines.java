@@ -22,7 +22,6 @@ import io.synod.SynodException;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
-import io.synod.support.CompositeMachine;
 
 /**
  * Runs several named state machines on one log. On every member:
@@ -47,7 +46,7 @@ import io.synod.support.CompositeMachine;
  *     disappears with the next snapshot. Do not reuse its name on this log.
  * </ul>
  */
-public final class StateMachines implements ReplicatedStateMachine, CompositeMachine
+public final class StateMachines implements ReplicatedStateMachine
 {
     private final Long2ObjectHashMap<MachineEntry> byKey = new Long2ObjectHashMap<>();
     private final Addressed addressed = new Addressed();

@@ -71,7 +71,7 @@ class WrongClockTest
                 clock.set(MONTH);
                 leadWithFinding("30 days ahead of the majority's");
                 appendAndRead(logs);
-                assertEquals(MONTH.toSeconds(), metric(WRONG, "synod_clock_skew_seconds"), 2);
+                assertEquals((double)MONTH.toSeconds(), metric(WRONG, "synod_clock_skew_seconds"), 2);
                 assertEquals(0, metric(0, "synod_clock_skew_seconds"), 2);
 
                 // After this restart, only one other clock is left to compare with.
