@@ -34,7 +34,8 @@ final class CommandParsers
         for (int i = 0; i < tokens.size(); i++)
         {
             final boolean isProgram = i == 0 || BEFORE_PROGRAM.matcher(tokens.get(i - 1)).matches();
-            if (tokens.get(i).matches(isProgram ? "(\\./)?synod" : "\\./synod|synod:VERSION"))
+            final boolean isOtherProgram = i >= 2 && tokens.get(i - 2).equals("--entrypoint");
+            if (!isOtherProgram && tokens.get(i).matches(isProgram ? "(\\./)?synod" : "\\./synod|synod:VERSION"))
             {
                 invocations.add(tokens.stream().skip(i + 1L).takeWhile(END.asMatchPredicate().negate())
                     .map(word -> word.replaceAll("['\"]", "").replaceAll("\\$\\w+", "0")).toList());

@@ -224,13 +224,14 @@ class GroupTest
         stableTwo("instance");
         group.addTopic("t");
         final byte[] stored = GroupFormat.encode(group);
-        assertEquals("AQEAAABnAQAAAAEAAAB0AgAAAAEAAABhAQAAAAUAAAByYW5nZQUAAAByYW5nZQAGAAAAY2xpZW50BQAAAC9ob3N0ECcA" +
+        final byte[] released = Base64.getDecoder().decode(
+            "AQEAAABnAQAAAAEAAAB0AgAAAAEAAABhAQAAAAUAAAByYW5nZQUAAAByYW5nZQAGAAAAY2xpZW50BQAAAC9ob3N0ECcA" +
             "AGDqAAABAAAAAQAAAHQBAAAAAQEAAABiAQAAAAUAAAByYW5nZQUAAAByYW5nZQEIAAAAaW5zdGFuY2UGAAAAY2xpZW50" +
-            "BQAAAC9ob3N0ECcAAGDqAAABAAAAAQAAAHQBAAAAAgMIAAAAY29uc3VtZXICAAAABQAAAHJhbmdlAQAAAGE=",
-            Base64.getEncoder().encodeToString(stored));
+            "BQAAAC9ob3N0ECcAAGDqAAABAAAAAQAAAHQBAAAAAgMIAAAAY29uc3VtZXICAAAABQAAAHJhbmdlAQAAAGE=");
+        assertArrayEquals(released, Arrays.copyOf(stored, released.length), "0.2.0 reads only these bytes");
         assertArrayEquals(stored, GroupFormat.encode(GroupFormat.decode(stored, 0)));
         assertTrue(stored.length <= group.bytes());
-        for (int length = 0; length < stored.length; length++)
+        for (int length = 0; length < released.length; length++)
         {
             final byte[] cut = Arrays.copyOf(stored, length);
             assertThrows(MalformedException.class, () -> GroupFormat.decode(cut, 0));
