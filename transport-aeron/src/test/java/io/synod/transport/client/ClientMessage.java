@@ -59,6 +59,7 @@ enum ClientMessage
     ANSWER_PART,
     ANSWER_PART_LAST,
     ANSWERS_LOST,
+    MACHINE_STUCK,
     STATUS,
     STATUS_ALONE,
     MEMBER_LIST,
@@ -141,6 +142,7 @@ enum ClientMessage
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));
             case ANSWER_PART_LAST -> to.answers().sendAnswerPart(part(NONCE, AnswerPart.QUERY, 0, 7));
             case ANSWERS_LOST -> to.answers().sendAnswersLost(SESSION, 42);
+            case MACHINE_STUCK -> to.answers().sendMachineStuck(MachineMethod.ON_COMMAND);
             case SNAPSHOT_TAKEN -> to.answers().sendSnapshotTaken(NONCE, snapshot());
             case SNAPSHOT_TAKEN_NOT -> to.answers().sendSnapshotTaken(NONCE, noSnapshot());
             case SAVED_POSITION -> to.answers().sendSavedPosition(NONCE, position(), 0);

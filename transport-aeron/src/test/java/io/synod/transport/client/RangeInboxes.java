@@ -387,6 +387,13 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onMachineStuck(final int memberId, final MachineMethod method)
+    {
+        from(memberId);
+        that(method != MachineMethod.NONE);
+    }
+
+    @Override
     public void onMemberList(final int memberId, final long nonce, final String members)
     {
         from(memberId);
