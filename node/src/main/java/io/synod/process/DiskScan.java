@@ -79,10 +79,10 @@ public final class DiskScan implements AutoCloseable
     private void run()
     {
         long startNs = System.nanoTime() + Math.min(FIRST_PASS_NS, config.intervalNs);
+        nextReadNs = startNs;
         while (sleepUntil(startNs))
         {
-            nextReadNs = System.nanoTime();
-            startNs = nextReadNs + config.intervalNs;
+            startNs = System.nanoTime() + config.intervalNs;
             try (UncachedInput input = new UncachedInput(this::beforeRead))
             {
                 boolean isComplete = scan(main::scan, input);
