@@ -33,14 +33,17 @@ class TransactionSeedsTest
     void transactionsStayStrictlySerializableUnderFaultsSplitsAndRestores()
     {
         final Map<String, Integer> faults = new TreeMap<>();
-        for (long seed = 1; seed <= Integer.getInteger("synod.seeds", 14); seed++)
+        final Set<String> wanted =
+            Set.of("QUORUM_LOSS", "PROGRAM_CRASH", "RESTORE", "NETWORK_PARTITION", "MEMBERSHIP_CHANGE");
+        // Few seeds simulate consensus, and each leaves out some faults, so continue until all have occurred.
+        final int seeds = Integer.getInteger("synod.seeds", 14);
+        for (long seed = 1; seed <= seeds || seed <= 100 && !faults.keySet().containsAll(wanted); seed++)
         {
             final TransactionSeeds.Result result = TransactionSeeds.run(seed);
             assertNull(result.failure(), "seed " + seed + ", " + result.invariant());
             result.faults().forEach((kind, count) -> faults.merge(kind, count, Integer::sum));
         }
-        assertTrue(faults.keySet().containsAll(Set.of(
-            "QUORUM_LOSS", "PROGRAM_CRASH", "RESTORE", "NETWORK_PARTITION", "MEMBERSHIP_CHANGE")), faults.toString());
+        assertTrue(faults.keySet().containsAll(wanted), faults.toString());
     }
 
     @Test
