@@ -144,8 +144,6 @@ public interface ReplicatedStateMachine
     /**
      * Passes the key and the digest of each state machine that this one runs; the unnamed one has the key 0. Members
      * ignore a part that one of them lacks, so that a rolling restart can add or remove it.
-     *
-     * @hidden
      */
     @Internal
     default void digestParts(final LongLongConsumer parts)
