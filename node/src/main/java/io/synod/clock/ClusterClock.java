@@ -106,6 +106,11 @@ public final class ClusterClock implements ExpiryClock
         {
             return 0;
         }
+        if (Math.abs(wallNs - nowNs - reviewedOwnOffsetNs) > STEP_NS)
+        {
+            // If the thread has stalled since the step began, the wall clock only seems to have jumped.
+            nowNs = monotonic.nanoTime();
+        }
         final long ownOffsetNs = wallNs - nowNs;
         final boolean isDue = exchange.takeNews() || !isSettled || nowNs - reviewedNs >= REVIEW_INTERVAL_NS ||
             Math.abs(ownOffsetNs - reviewedOwnOffsetNs) > STEP_NS ||
@@ -138,8 +143,10 @@ public final class ClusterClock implements ExpiryClock
         }
         if (basis == Basis.AGREEMENT && readings.hasMajority())
         {
-            // Move only as far as the clocks prove necessary. A wrong clock can widen the range, but never shift it.
-            offsetNs = Math.max(readings.earliestNs(), Math.min(offsetNs, readings.latestNs()));
+            // Move only as far as the clocks prove necessary. A wrong clock or a late reading can widen the range, but
+            // never shift it.
+            final long slackNs = readings.errorNs();
+            offsetNs = Math.max(readings.earliestNs() - slackNs, Math.min(offsetNs, readings.latestNs() + slackNs));
         }
         isSettled = basis == Basis.AGREEMENT || readings.isComplete() ||
             nowNs - connectedNs >= ClockExchange.PATIENCE_NS && !readings.isAnyAwaited();

@@ -121,6 +121,14 @@ final class ClockNodes
         return START_NS + nowNs;
     }
 
+    /** Lets time pass within a step of a node, before it reads the wall clock. The other nodes stall too. */
+    void stallMs(final Node node, final long ms)
+    {
+        final long stepNs = nowNs;
+        nowNs += TimeUnit.MILLISECONDS.toNanos(ms);
+        node.clock.work(stepNs);
+    }
+
     void runMs(final long ms)
     {
         for (long step = TimeUnit.MILLISECONDS.toNanos(ms) / STEP_NS; step > 0; step--)

@@ -144,6 +144,42 @@ class ClusterClockTest
         assertNear(0, nodes.node(0).clock.skewNs() / MS);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2000, 3000, 4000, 4500})
+    void lateReadingsLeaveNoSkewBehind(final int lateMs)
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.runMs(1000);
+        for (int round = 0; round < 4; round++)
+        {
+            nodes.node(0).isPaused = true;
+            nodes.runMs(1200);
+            nodes.node(1).isPaused = true;
+            nodes.node(2).isPaused = true;
+            nodes.runMs(lateMs - 1200);
+            nodes.node(0).isPaused = false;
+            nodes.runMs(5);
+            nodes.node(1).isPaused = round == 3;
+            nodes.node(2).isPaused = round == 3;
+        }
+
+        nodes.runMs(10_000);
+
+        assertEquals(0, nodes.node(0).errorMs());
+        assertNear(0, nodes.node(0).clock.skewNs() / MS);
+    }
+
+    @Test
+    void aSlowStepIsNoSkew()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.runMs(1000);
+
+        nodes.stallMs(nodes.node(0), 14_000);
+
+        assertNear(0, nodes.node(0).clock.skewNs() / MS);
+    }
+
     @Test
     void aDisputeNamesTheOtherMemberAndExpiresByTheEarlierClock()
     {
