@@ -242,4 +242,20 @@ class BusyGatewayTest
         assertEquals("1", send(raw, Wire.idempotent(7, 0, 11, "b")));
         assertEquals("OUT_OF_ORDER_SEQUENCE_NUMBER", send(raw, Wire.idempotent(7, 0, 13, "gap")));
     }
+
+    @Test
+    void aBatchThatWasResentElsewhereDoesNotBlockLaterOnesForever() throws Exception
+    {
+        topic = "elsewhere";
+        final List<RawKafka> connections = List.of(cluster.raw(0), cluster.raw(1), cluster.raw(2));
+        for (final RawKafka each : connections)
+        {
+            assertEquals("UNKNOWN_TOPIC_OR_PARTITION", send(each, Wire.idempotent(7, 0, 0, "a")));
+        }
+        create();
+        final RawKafka raw = connections.get(leader);
+
+        assertEquals("NOT_ENOUGH_REPLICAS", send(raw, Wire.idempotent(7, 0, 3, "d")));
+        assertEquals("0", send(raw, Wire.idempotent(7, 0, 3, "d")));
+    }
 }

@@ -94,8 +94,12 @@ final class BatchWriters implements AutoCloseable
             end(writers, submission.writerId(), old,
                 (old.epoch() < epoch ? Errors.INVALID_PRODUCER_EPOCH : Errors.NOT_LEADER_OR_FOLLOWER).exception());
         }
+        if (submission.isBehindFailure().getAsBoolean())
+        {
+            throw Errors.NOT_ENOUGH_REPLICAS.exception("an earlier batch has failed, and must be resent first");
+        }
         endIdleIfFull(writers);
-        final int first = submission.firstSequence().getAsInt();
+        final int first = batch.firstSequence();
         final BatchWriter writer =
             new BatchWriter(epoch, old == null ? first : old.firstSequenceAfter(epoch, first), ballot);
         writers.byId.put(submission.writerId(), writer);

@@ -47,14 +47,35 @@ final class Interruptions
         }
     }
 
-    private final Map<Stream, Integer> failed = new HashMap<>();
-
-    /** Returns the sequence number of an earlier batch that the client will resend, or else that of this batch. */
-    synchronized int firstSequenceFor(final Mark batch)
+    /** The sequence numbers of the batch that has failed, and of the last batch that has arrived since. */
+    private record Failure(int first, int last)
     {
-        final int first = failed.getOrDefault(batch.stream, batch.sequence);
+    }
+
+    private final Map<Stream, Failure> failed = new HashMap<>();
+
+    /**
+     * Notes a batch's arrival. Clients resend in order. So if a later batch comes again without the failed one, another
+     * broker has acknowledged that.
+     */
+    synchronized void onArrival(final Mark batch)
+    {
+        failed.computeIfPresent(batch.stream, (stream, failure) ->
+            isAfter(batch.sequence, failure.first) && !isAfter(batch.sequence, failure.last) ?
+            null : new Failure(failure.first, batch.sequence));
+    }
+
+    /** Whether the client will resend an earlier batch. */
+    synchronized boolean isBehindFailure(final Mark batch)
+    {
+        final Failure failure = failed.get(batch.stream);
+        return failure != null && isAfter(batch.sequence, failure.first);
+    }
+
+    private static boolean isAfter(final int sequence, final int other)
+    {
         // The shift makes the comparison hold when the sequence numbers wrap around at 2^31.
-        return ((batch.sequence - first) << 1) > 0 ? first : batch.sequence;
+        return ((sequence - other) << 1) > 0;
     }
 
     /**
@@ -64,7 +85,7 @@ final class Interruptions
      */
     synchronized Errors onResult(final Mark batch, final Errors error)
     {
-        if (error != Errors.NONE && firstSequenceFor(batch) != batch.sequence)
+        if (error != Errors.NONE && isBehindFailure(batch))
         {
             return error == Errors.UNKNOWN_PRODUCER_ID || error == Errors.OUT_OF_ORDER_SEQUENCE_NUMBER ?
                 Errors.NOT_ENOUGH_REPLICAS : error;
@@ -76,7 +97,7 @@ final class Interruptions
             {
                 failed.clear();
             }
-            failed.put(batch.stream, batch.sequence);
+            failed.put(batch.stream, new Failure(batch.sequence, batch.sequence));
         }
         return error;
     }

@@ -11,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
@@ -174,8 +173,9 @@ public final class ProduceApi implements AutoCloseable
     {
         final Interruptions interruptions = request.session().attachment(Interruptions.class, Interruptions::new);
         final Interruptions.Mark mark = part.mark();
+        interruptions.onArrival(mark);
         final Future<?> unused = part.partition
-            .thenCompose(partition -> write(request, part, partition, () -> interruptions.firstSequenceFor(mark)))
+            .thenCompose(partition -> write(request, part, partition, () -> interruptions.isBehindFailure(mark)))
             .whenComplete((offset, ex) ->
             {
                 final Errors error = interruptions.onResult(
@@ -192,7 +192,8 @@ public final class ProduceApi implements AutoCloseable
     }
 
     private CompletableFuture<Long> write(
-        final Request<ProduceRequestData> request, final Part part, final Partition partition, final IntSupplier start)
+        final Request<ProduceRequestData> request, final Part part, final Partition partition,
+        final BooleanSupplier isBehindFailure)
     {
         // A producer that has given up on a request may have sent later records to another broker.
         final BooleanSupplier isAbandoned =
@@ -212,7 +213,8 @@ public final class ProduceApi implements AutoCloseable
         final int count = batch.count();
         memory.take(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
-        return Futures.attempt(() -> writers.write(new Submission(partition, epoch, batch, start, isAbandoned)))
+        final Submission submission = new Submission(partition, epoch, batch, isBehindFailure, isAbandoned);
+        return Futures.attempt(() -> writers.write(submission))
             .whenComplete((offset, ex) ->
             {
                 memory.release(heapBytes);

@@ -2,19 +2,18 @@
 package io.synod.kafka.records;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 
 import io.synod.kafka.cluster.Partition;
 
 /**
  * A batch on its way to a partition.
  *
- * @param leaderEpoch   the partition's current leader epoch.
- * @param firstSequence returns the sequence number at which the producer starts, if the log does not know it.
- * @param isAbandoned   whether the client no longer waits for the batch, so that it must not be started.
+ * @param leaderEpoch     the partition's current leader epoch.
+ * @param isBehindFailure whether the client will resend an earlier batch, so that this one must not start a producer.
+ * @param isAbandoned     whether the client no longer waits for the batch, so that it must not be started.
  */
 record Submission(
-    Partition partition, int leaderEpoch, Batch batch, IntSupplier firstSequence, BooleanSupplier isAbandoned)
+    Partition partition, int leaderEpoch, Batch batch, BooleanSupplier isBehindFailure, BooleanSupplier isAbandoned)
 {
     /** Identifies the batch's writer in its partition. All non-idempotent producers share one. */
     long writerId()
