@@ -106,6 +106,8 @@ class MovedUsersTest
         }
     }
 
+    /** Runs alone: without C2, a PBKDF2 hash takes seconds of CPU, and a call times out after seven. */
+    @Tag("alone")
     @Test
     void existingUsersAreKeptOnlyIfTheOperatorSaysSo() throws Exception
     {

@@ -55,6 +55,8 @@ class SignInTest
         synod.close();
     }
 
+    /** Runs alone: without C2, a PBKDF2 hash takes seconds of CPU, and a call times out after seven. */
+    @Tag("alone")
     @Test
     void releasedUsersSignInAndTheStoredSecretMakesNoToken() throws Exception
     {
