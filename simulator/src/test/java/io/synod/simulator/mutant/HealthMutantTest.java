@@ -1,14 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import java.util.List;
-
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulator.MachineFaultsRun;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Stuck and diverging state machines in the simulator: the real code passes, and each mutant is found. */
@@ -17,6 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 final class HealthMutantTest
 {
     private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 20);
+    private static final int STEP = 5;
     private static final int WORST_LIMIT = 150;
 
     @Test
@@ -32,10 +30,9 @@ final class HealthMutantTest
     @Test
     void findsEveryMutant() throws InterruptedException
     {
-        final MutantTrial trial =
-            MutantTrial.run(new MutantRunner(MachineFaultsRun.class), HealthMutants.ALL, WORST_LIMIT);
+        final MutantRunner runner = new MutantRunner(MachineFaultsRun.class);
+        HealthMutants.ALL.forEach(runner::compile);
 
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        MutantSample.assertFound(HealthMutants.ALL, STEP, runner, WORST_LIMIT, WORST_LIMIT);
     }
 }

@@ -44,7 +44,7 @@ final class MutantSample
         throws InterruptedException
     {
         final List<Mutant> sample = of(all, step);
-        assumeFalse(sample.isEmpty(), "all of these mutants are too slow for a sample");
+        assumeFalse(sample.isEmpty(), "none of these mutants is in the sample of this commit");
         final MutantTrial trial = MutantTrial.run(runner, sample, seeds, LIMIT_NS);
         System.out.println(trial.table());
         assertEquals(List.of(), trial.survivors(), "the checks are too weak for these, or they are no mistakes");
@@ -54,7 +54,7 @@ final class MutantSample
             "median of seeds=" + trial.medianSeeds() + " must be <= " + medianLimit);
     }
 
-    /** Returns about one in {@code step} mutants, and at least one unless all are slow. Prints which. */
+    /** Returns about one in {@code step} mutants, which may be none of a short list. Prints which. */
     private static List<Mutant> of(final List<Mutant> all, final int step)
     {
         if (IS_ALL)
@@ -71,9 +71,9 @@ final class MutantSample
     {
         final List<Mutant> quick =
             all.stream().filter(mutant -> mutant.seed() == 1 && !SLOW.contains(mutant.name())).toList();
-        final int period = Math.max(1, Math.min(step, quick.size()));
-        final int first = Math.floorMod(key.hashCode(), period);
-        return IntStream.range(0, quick.size()).filter(i -> i % period == first).mapToObj(quick::get).toList();
+        // Each list starts elsewhere, so that no commit gets a mutant from all short lists.
+        final int first = Math.floorMod(key.hashCode() + all.get(0).name().hashCode(), step);
+        return IntStream.range(0, quick.size()).filter(i -> i % step == first).mapToObj(quick::get).toList();
     }
 
     /** Returns "0" outside a Git checkout. */

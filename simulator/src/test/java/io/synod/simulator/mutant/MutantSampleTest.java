@@ -33,7 +33,8 @@ final class MutantSampleTest
     {
         assertEquals(Set.copyOf(mutants(48)), samplesOf(mutants(48)).flatMap(List::stream).collect(Collectors.toSet()));
         assertEquals(List.of(3), samplesOf(mutants(48)).map(List::size).distinct().toList());
-        assertEquals(List.of(1), samplesOf(mutants(5)).map(List::size).distinct().toList());
+        assertEquals(Set.copyOf(mutants(5)), samplesOf(mutants(5)).flatMap(List::stream).collect(Collectors.toSet()));
+        assertEquals(Set.of(0, 1), samplesOf(mutants(5)).map(List::size).collect(Collectors.toSet()));
     }
 
     @Test

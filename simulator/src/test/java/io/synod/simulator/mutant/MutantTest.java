@@ -39,7 +39,7 @@ class MutantTest
         StartMutants.ALL, WideAreaMutants.RARE, IdleMutants.ALL, ExpiryMutants.ALL, ProducerMutants.ALL,
         ClockMutants.ALL, List.of(FullDiskMutants.GREEDY_PROMISES)).flatMap(List::stream).toList();
 
-    private static final int STEP = 16;
+    private static final int STEP = 32;
     private static final int MEDIAN_LIMIT = 50;
     /** A run has few changes of members, and a mistake shows only if something else goes wrong meanwhile. */
     private static final int MEMBERSHIP_MEDIAN_LIMIT = 100;

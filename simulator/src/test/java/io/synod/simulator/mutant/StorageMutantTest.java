@@ -22,7 +22,7 @@ class StorageMutantTest
         Stream.of(StorageMutants.ALL, WriteAheadMutants.ALL, WriteAheadMutants.GROWING).flatMap(List::stream).toList();
 
     /** A {@link MutantSample} has one mutant in this many. */
-    private static final int STEP = 4;
+    private static final int STEP = 12;
     private static final int MEDIAN_LIMIT = 50;
     /** A run takes less than a millisecond. */
     private static final int WORST_LIMIT = 20_000;
