@@ -15,6 +15,8 @@
     <properties>
         <synod.moduleName>io.synod.simulator</synod.moduleName>
         <synod.nothingAlone>false</synod.nothingAlone>
+        <!-- Seeds run long enough for C2 to pay, provided that it inlines little. -->
+        <synod.testCompiler>-XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=6</synod.testCompiler>
         <synod.keysOfTests>${synod.testKeys}</synod.keysOfTests>
         <!-- With a record that Javadoc hides: that of JDK 17 fails on types inside of one that it was not given. -->
         <synod.publicSources>io/synod/simulation/*.java,io/synod/processes/*.java,io/synod/testing/*.java,io/synod/linearizability/*.java,io/synod/serializability/*.java,io/synod/simulator/ProgramLog.java,io/synod/simulator/Fault.java</synod.publicSources>

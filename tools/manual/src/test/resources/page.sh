@@ -19,6 +19,8 @@ case ${1:-} in
     *) main=io.synod.tools.SynodCommand ;;
 esac
 exec "$SYNOD_JAVA" -Xmx512m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData -Djava.io.tmpdir="$TMPDIR" \
+    -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
+    ${SYNOD_ARCHIVE:+"-XX:SharedArchiveFile=$SYNOD_ARCHIVE"} '-Xlog:cds*=off' \
     --add-opens java.base/jdk.internal.misc=ALL-UNNAMED "$main" "$@"
 END
 chmod +x synod

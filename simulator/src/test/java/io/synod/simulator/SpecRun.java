@@ -136,10 +136,11 @@ final class SpecRun
     {
         final List<String> command = new ArrayList<>();
         command.add(JavaProcess.java());
-        if (name.startsWith("scenario-") || name.startsWith("mut-"))
+        if (name.startsWith("scenario-") || name.startsWith("mut-") || SpecTest.SMALL.contains(name))
         {
-            // Over in a second or two: a small machine starts sooner.
-            command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+            // Over in a few seconds: a small machine starts sooner.
+            command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m",
+                "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
         }
         else
         {

@@ -38,7 +38,7 @@ class SpecTest
     /** Scenarios and mistakes that a build tries, if not all are: each so many-th. */
     private static final int STEP = 5;
     /** Exhaustive too, and quick. */
-    private static final Set<String> SMALL = Set.of("base-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
+    static final Set<String> SMALL = Set.of("base-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
     private static final Set<String> EXHAUSTIVE =
         Set.of("base-2b1s", "base-2b2s", "base-snap-2b1s", "base-xa-1s", "base-txn", "base-producers-2s");
 

@@ -18,9 +18,12 @@ import java.util.stream.Stream;
  */
 public class JavaProcess
 {
-    /** Options for little memory, few threads and a quick start, because several of these JVMs share the machine. */
-    private static final List<String> SMALL =
-        List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto");
+    /**
+     * Options for little memory, few threads and a quick start, because several of these JVMs share the machine.
+     * Verifying the bytecode would take a quarter of a member's startup.
+     */
+    private static final List<String> SMALL = List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+        "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
     private static final int LAST_LINES = 40;
 
     private final String name;

@@ -91,7 +91,7 @@ final class Processes implements AutoCloseable
 
     private static ProcessBuilder command(final String... args)
     {
-        return command(System.getProperty("java.class.path"), args);
+        return JavaProcess.small(List.of("-Xmx512m"), SynodCommand.class, args);
     }
 
     private static ProcessBuilder command(final String classPath, final String[] args)

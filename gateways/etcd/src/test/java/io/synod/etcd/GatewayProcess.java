@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 
 import io.synod.processes.CuttableGateway;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.JavaProcess;
 
 /** A member with its gateway, as {@code synod etcd --id N} starts them: a process that can be killed and frozen. */
 final class GatewayProcess
@@ -31,13 +32,11 @@ final class GatewayProcess
         this.members = members;
         this.port = port;
         log = directory.resolve("member-" + memberId + ".log");
-        command = List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx160m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto",
-            "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
-            "-cp", System.getProperty("java.class.path"), CuttableGateway.class.getName(),
+        command = JavaProcess.small(List.of("-Xmx160m"), CuttableGateway.class,
             links(directory).toString(), Integer.toString(memberId), members,
             "--id", Integer.toString(memberId), "--members", members,
-            "--dir", directory.resolve("member-" + memberId).toString(), "--listen", "127.0.0.1:" + port);
+            "--dir", directory.resolve("member-" + memberId).toString(), "--listen", "127.0.0.1:" + port)
+            .command();
     }
 
     /** What {@link CuttableGateway} cuts. */

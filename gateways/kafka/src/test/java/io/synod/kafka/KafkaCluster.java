@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 public final class KafkaCluster implements AutoCloseable
 {
     private static final long AWAIT_SECONDS = 90;
+    private static final long POLL_MS = 10;
 
     private final LocalCluster members;
     private final KafkaGateway[] gateways;
@@ -177,14 +178,13 @@ public final class KafkaCluster implements AutoCloseable
         return records;
     }
 
-    @SuppressWarnings("ThreadPriorityCheck") // It only polls the condition.
     public static void await(final String what, final Callable<Boolean> condition) throws Exception
     {
         final long startNs = System.nanoTime();
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(AWAIT_SECONDS), "waited for " + what);
-            Thread.yield();
+            Thread.sleep(POLL_MS);
         }
     }
 

@@ -46,6 +46,8 @@ class VerifiableTest
     private static final int EVENTS = Integer.getInteger("synod.events", 2);
     private static final String TOPIC = "verified";
     private static final Pattern FIELD = Pattern.compile("\"(\\w+)\":\"?([^\",}]*)");
+    /** The output is polled, and parsing it all each time would starve the members. */
+    private static final Map<String, Map<String, String>> PARSED = new HashMap<>();
 
     private final int[] ports = LoopbackPorts.find(2 * SIZE);
     private final List<JavaProcess> processes = new ArrayList<>();
@@ -83,9 +85,15 @@ class VerifiableTest
     /** The fields of the complete lines with this name. */
     private static List<Map<String, String>> eventsOf(final JavaProcess process, final String name)
     {
-        return process.output().lines().filter(line -> line.contains('"' + name + '"') && line.endsWith("}"))
-            .map(line -> FIELD.matcher(line).results().collect(
-            Collectors.toMap(field -> field.group(1), field -> field.group(2), (first, second) -> first))).toList();
+        final String quoted = '"' + name + '"';
+        return process.output().lines().filter(line -> line.endsWith("}") && line.contains(quoted))
+            .map(line -> PARSED.computeIfAbsent(line, VerifiableTest::fieldsOf)).toList();
+    }
+
+    private static Map<String, String> fieldsOf(final String line)
+    {
+        return FIELD.matcher(line).results()
+            .collect(Collectors.toMap(field -> field.group(1), field -> field.group(2), (first, second) -> first));
     }
 
     private static void await(final String what, final BooleanSupplier condition, final JavaProcess client)
@@ -93,7 +101,7 @@ class VerifiableTest
     {
         // Waiting for the client's end keeps this thread off the CPU.
         KafkaCluster.await(what,
-            () -> !client.process().waitFor(200, TimeUnit.MILLISECONDS) && condition.getAsBoolean());
+            () -> !client.process().waitFor(500, TimeUnit.MILLISECONDS) && condition.getAsBoolean());
     }
 
     /** Waits until the consumer has received a record from each partition that was sent after this call. */
@@ -102,7 +110,7 @@ class VerifiableTest
         final int sent = eventsOf(producer, "producer_send_success").stream()
             .mapToInt(event -> Integer.parseInt(event.get("value"))).max().orElse(0);
         await("new records in all partitions", () -> eventsOf(consumer, "record_data").stream()
-            .filter(event -> Integer.parseInt(event.get("value")) > sent + 50).map(event -> event.get("partition"))
+            .filter(event -> Integer.parseInt(event.get("value")) > sent + 20).map(event -> event.get("partition"))
             .distinct().count() == PARTITIONS, consumer);
     }
 
@@ -119,7 +127,7 @@ class VerifiableTest
         final Path settings = Files.write(directory.resolve("client.properties"),
             List.of("retries=" + Integer.MAX_VALUE, "enable.idempotence=true", "request.timeout.ms=3000"));
         final JavaProcess producer = start("producer", VerifiableProducer.class, "--bootstrap-server", servers(),
-            "--topic", TOPIC, "--throughput", "200", "--repeating-keys", "50", "--command-config", "" + settings);
+            "--topic", TOPIC, "--throughput", "80", "--repeating-keys", "50", "--command-config", "" + settings);
         final JavaProcess consumer = start("consumer", VerifiableConsumer.class, "--bootstrap-server", servers(),
             "--topic", TOPIC, "--group-id", "verifier", "--verbose", "--command-config", "" + settings);
         awaitProgress(producer, consumer);

@@ -69,7 +69,7 @@ final class PageScript
                 .directory(directory.toFile()).redirectInput(new File("/dev/null"))
                 .redirectErrorStream(true).redirectOutput(output.toFile());
         builder.environment().put("SYNOD_JAVA", JavaProcess.java());
-        builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        builder.environment().putAll(ClassArchive.environment());
         final Process shell = builder.start();
         try
         {
