@@ -585,7 +585,7 @@
                             <goals>
                                 <goal>check</goal>
                             </goals>
-                            <phase>verify</phase>
+                            <phase>process-test-classes</phase>
                         </execution>
                     </executions>
                 </plugin>
@@ -609,7 +609,7 @@
                     <executions>
                         <execution>
                             <id>style-of-main</id>
-                            <phase>verify</phase>
+                            <phase>process-test-classes</phase>
                             <goals>
                                 <goal>check</goal>
                             </goals>
@@ -621,7 +621,7 @@
                         </execution>
                         <execution>
                             <id>style-of-tests</id>
-                            <phase>verify</phase>
+                            <phase>process-test-classes</phase>
                             <goals>
                                 <goal>check</goal>
                             </goals>
@@ -833,7 +833,7 @@
             </modules>
         </profile>
         <profile>
-            <!-- Formatting, Checkstyle and Error Prone. They take five minutes on one processor, so .ci/run has them
+            <!-- Formatting, Checkstyle and Error Prone. They take 5 to 15 minutes on one processor, so .ci/run has them
                  run beside the tests. Error Prone reads javac's insides (hence .mvn/jvm.config): JDK 17 to 25. -->
             <id>lint</id>
             <build>
