@@ -3,6 +3,7 @@ package io.synod;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.synod.annotation.Internal;
@@ -27,6 +28,7 @@ public record PartitionMarks(String log, LogOptions options)
     private static final String DELETED = "deleted";
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,4}");
     private static final Pattern SEQUENCE = Pattern.compile("[0-9]{1,18}");
+    private static final Pattern LOG_AND_SEQUENCE = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
 
     public static PartitionMarks of(final LogInfo log)
     {
@@ -60,17 +62,23 @@ public record PartitionMarks(String log, LogOptions options)
         {
             return options;
         }
-        final LogOptions lowered = deletedThrough() > lastSequence ? withDeletedThrough(lastSequence) : options;
+        final LogOptions lowered = deletion().filter(mark -> mark.sequence > lastSequence)
+            .map(mark -> withDeletedThrough(mark.logId, lastSequence)).orElse(options);
         try
         {
             return lowered.withProperty(key(CUT), Long.toString(Math.min(lastSequence, cut().orElse(lastSequence))));
         }
         catch (final IllegalArgumentException tooLong)
         {
-            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "Kafka consumers will not notice that " +
-                "the log '" + log + "' has lost records, because its options are too long: reset their groups");
+            warnOfLength();
             return lowered;
         }
+    }
+
+    private void warnOfLength()
+    {
+        System.getLogger("io.synod").log(System.Logger.Level.WARNING, "Kafka consumers will not notice that the log '" +
+            log + "' has lost records, because its options are too long: reset their groups");
     }
 
     /** The leader epochs, in the Kafka gateway's format; empty if there are none. */
@@ -82,18 +90,40 @@ public record PartitionMarks(String log, LogOptions options)
     /** Stores the leader epochs, which must account for the {@link #cut}, and removes that. */
     public LogOptions withEpochs(final String epochs)
     {
-        return options.withoutProperty(key(CUT)).withProperty(key(EPOCHS), epochs);
+        final LogOptions settled = options.withoutProperty(key(CUT));
+        try
+        {
+            return settled.withProperty(key(EPOCHS), epochs);
+        }
+        catch (final IllegalArgumentException tooLong)
+        {
+            warnOfLength();
+            return settled;
+        }
     }
 
-    /** The last sequence that an application has deleted; 0 for none. */
-    public long deletedThrough()
+    /**
+     * The last sequence that an application has deleted; 0 for none. The mark names its log, because it would delete
+     * the new records of any other log to which the options are copied.
+     */
+    public long deletedThrough(final int logId)
     {
-        return sequence(DELETED).orElse(0);
+        return deletion().filter(mark -> mark.logId == logId).map(Deletion::sequence).orElse(0L);
     }
 
-    public LogOptions withDeletedThrough(final long sequence)
+    public LogOptions withDeletedThrough(final int logId, final long sequence)
     {
-        return options.withProperty(key(DELETED), Long.toString(sequence));
+        return options.withProperty(key(DELETED), logId + ":" + sequence);
+    }
+
+    private record Deletion(int logId, long sequence)
+    {
+    }
+
+    private Optional<Deletion> deletion()
+    {
+        return property(DELETED).map(LOG_AND_SEQUENCE::matcher).filter(Matcher::matches)
+            .map(mark -> new Deletion(Integer.parseInt(mark.group(1)), Long.parseLong(mark.group(2))));
     }
 
     private boolean isPartition()

@@ -89,7 +89,7 @@ public final class NamedConfig
         final boolean isPlaceholder = bytes >= EVERYTHING && options.retentionAge().isPresent();
         final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL))
             .withDeletedThrough(
-            options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough() : 0);
+            options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough(plan.id()) : 0);
         return capped.withRetention(new RetentionConfig(
             isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),

@@ -46,16 +46,10 @@ record RecordDeletion(TopicAssembly assembly, int partition)
         return new TopicSettings(assembly).alter(log, options ->
         {
             final PartitionMarks marks = new PartitionMarks(log.name(), options);
-            return lastSequence > marks.deletedThrough() ? marks.withDeletedThrough(lastSequence) : options;
+            return lastSequence > marks.deletedThrough(log.id()) ?
+                marks.withDeletedThrough(log.id(), lastSequence) : options;
         }).thenCompose(altered -> altered.id() == log.id() ?
-            CompletableFuture.completedFuture(PartitionMarks.of(altered).deletedThrough() + 1) : undo(altered));
-    }
-
-    /** Removes the mark from a log that has replaced the listed one meanwhile, where it would delete new records. */
-    private CompletableFuture<Long> undo(final LogInfo other)
-    {
-        return assembly.logs().alter(other.name(),
-            options -> new PartitionMarks(other.name(), options).withDeletedThrough(0))
-            .thenCompose(undone -> CompletableFuture.failedFuture(assembly.droppedMeanwhile()));
+            CompletableFuture.completedFuture(PartitionMarks.of(altered).deletedThrough(log.id()) + 1) :
+            CompletableFuture.failedFuture(assembly.droppedMeanwhile()));
     }
 }

@@ -233,9 +233,9 @@ public final class Topics
      * <pre>{@code
      * topics.deleteBefore("orders", 0, 1000).get();
      * }</pre>
-     * Kafka clients no longer get these records once the future completes. The members delete them within seconds, but
-     * keep those that share a log entry with a remaining record. A consumer that has not read them reacts as to their
-     * deletion by retention. This needs the rights {@code administer} and {@code read}.
+     * The members delete the records within seconds. They keep those that share a log entry with a remaining record,
+     * but Kafka clients do not get these either. A consumer that has not read them reacts as to their deletion by
+     * retention. This needs the rights {@code administer} and {@code read}.
      *
      * @param name      the topic's name.
      * @param partition the partition's number.

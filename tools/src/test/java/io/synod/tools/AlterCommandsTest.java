@@ -2,6 +2,7 @@
 package io.synod.tools;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -11,9 +12,12 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.OrderedLog;
+import io.synod.logs.LocalReplica;
 import io.synod.testing.LocalCluster;
 import io.synod.tools.Processes.Run;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** The commands {@code log alter} and {@code topic alter}, on a cluster in this JVM. */
@@ -61,6 +65,34 @@ final class AlterCommandsTest
         expect(1, "log alter app --leader auto", "use --prefix app/");
         expect(2, "log alter app/a --leader first", "must be a member's id, or auto");
         expect(2, "log alter app/a", "give an option to change");
+    }
+
+    @Test
+    void aTrimDeletesOnlyFromItsOwnLog()
+    {
+        expect(0, "topic create trimmed --partitions 1");
+        final OrderedLog trimmed = logs.log("trimmed/0");
+        IntStream.range(0, 5).forEach(each -> trimmed.appendAsync(new byte[1]).join());
+
+        expect(1, "topic trim trimmed --partition 0 --before 7", "nothing was deleted", "use at most 6");
+        expect(1, "topic trim trimmed --partition 1 --before 1", "there is no partition 'trimmed/1'");
+        expect(2, "topic trim trimmed --partition 0 --before 0", "--before must be at least 1");
+        expect(0, "topic trim trimmed --partition 0 --before 3", "partition 0 before 3 are deleted");
+        // Release 0.2.0 copies a topic's options with all their properties.
+        logs.create("copy/0", logs.find("trimmed/0").join().orElseThrow().options()).join();
+        final OrderedLog copy = logs.log("copy/0");
+        IntStream.range(0, 5).forEach(each -> copy.appendAsync(new byte[1]).join());
+        expect(0, "topic trim trimmed --partition 0 --before 4", "partition 0 before 4 are deleted");
+
+        Processes.await("the deletion", () -> firstSequencesOf(trimmed).equals(List.of(4L, 4L, 4L)));
+        assertEquals(List.of(1L, 1L, 1L), firstSequencesOf(copy));
+        logs.drop("copy/0").join();
+    }
+
+    private static List<Long> firstSequencesOf(final OrderedLog log)
+    {
+        return IntStream.range(0, 3).mapToObj(id -> cluster.node(id).localReplica(log.logId()))
+            .map(replica -> replica.map(LocalReplica::firstSequence).orElse(1L)).toList();
     }
 
     @Test

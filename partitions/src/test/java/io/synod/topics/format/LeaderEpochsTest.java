@@ -50,12 +50,21 @@ class LeaderEpochsTest
     @Test
     void marksBelongToOnePartitionAndACutLowersThem()
     {
-        final LogOptions deleted = new PartitionMarks("t/0", PARTITION).withDeletedThrough(90);
+        final LogOptions deleted = new PartitionMarks("t/0", PARTITION).withDeletedThrough(7, 90);
         final PartitionMarks cut = new PartitionMarks("t/0", new PartitionMarks("t/0", deleted).withCut(40));
 
-        assertEquals(0, new PartitionMarks("t/1", deleted).deletedThrough());
-        assertEquals(40, cut.deletedThrough());
+        assertEquals(0, new PartitionMarks("t/1", deleted).deletedThrough(7));
+        assertEquals(0, new PartitionMarks("copy/0", deleted).deletedThrough(8));
+        assertEquals(40, cut.deletedThrough(7));
         assertEquals(OptionalLong.of(40), new PartitionMarks("t/0", cut.withCut(60)).cut());
         assertEquals(LogOptions.defaults(), new PartitionMarks("plain/0", LogOptions.defaults()).withCut(1));
+    }
+
+    @Test
+    void aCutIsGivenUpIfItsEpochDoesNotFit()
+    {
+        final PartitionMarks cut = new PartitionMarks("t/0", new PartitionMarks("t/0", PARTITION).withCut(40));
+
+        assertEquals(PARTITION, cut.withEpochs("1".repeat(4096)));
     }
 }

@@ -52,9 +52,8 @@ public final class Histories
     /** Returns a partition's history. {@code log} may be older or newer than the copy of the catalog. */
     public History of(final LogInfo log)
     {
-        final History given = History.of(PartitionMarks.of(log));
-        final History copied = catalog.entry(log.id())
-            .map(entry -> History.of(new PartitionMarks(entry.name(), entry.options()))).orElse(given);
+        final History given = History.of(log);
+        final History copied = catalog.entry(log.id()).map(CatalogEntry::info).map(History::of).orElse(given);
         final int order = Integer.compare(copied.epochs().current(), given.epochs().current());
         final History newest = order < 0 || (order == 0 && given.isPending()) ? given : copied;
         if (newest.isPending())

@@ -3,6 +3,7 @@ package io.synod.kafka.cluster;
 
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.LogInfo;
 import io.synod.PartitionMarks;
 import io.synod.topics.format.LeaderEpochs;
 
@@ -16,9 +17,10 @@ public record History(LeaderEpochs epochs, boolean isPending, long startOffset)
 {
     public static final History NONE = new History(LeaderEpochs.NONE, false, 0);
 
-    static History of(final PartitionMarks marks)
+    static History of(final LogInfo log)
     {
-        return new History(LeaderEpochs.of(marks), marks.cut().isPresent(), marks.deletedThrough());
+        final PartitionMarks marks = PartitionMarks.of(log);
+        return new History(LeaderEpochs.of(marks), marks.cut().isPresent(), marks.deletedThrough(log.id()));
     }
 
     /** Throws Kafka's exception unless the client knows the current epoch, or has sent none. */
