@@ -4,6 +4,7 @@ package io.synod.topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,7 @@ import io.synod.store.Txn;
 import io.synod.store.TxnResult;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.KafkaNote;
 import io.synod.topics.format.StoredGroups;
 
 /**
@@ -97,8 +99,10 @@ public final class ConsumerGroup
 
     private void reset(final int[] partitions, final Start start) throws InterruptedException
     {
-        final List<GroupOffset> offsets =
-            topic.offsetsOf(partitions, Objects.requireNonNull(start, "start must not be null"));
+        Objects.requireNonNull(start, "start must not be null");
+        // With its epoch, a Kafka gateway can tell whether a restore has cut the partition below an offset since.
+        final Map<Integer, Integer> epochs = topic.await(topic.known()::epochs, "reset " + this);
+        final List<GroupOffset> offsets = topic.offsetsOf(partitions, start);
         final List<GroupOffset> ends =
             start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
         final Op[] steps = new Op[partitions.length];
@@ -111,8 +115,11 @@ public final class ConsumerGroup
                 throw new IllegalArgumentException("the next record of partition " + partitions[index] + " will be " +
                     end.sequence() + ", so a reset to " + sequence + " would skip records that do not exist yet");
             }
-            steps[index] = Txn.of(keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence)),
+            final Op put = Txn.of(keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence)),
                 Op.delete(keys.errors(partitions[index])));
+            final int epoch = epochs.getOrDefault(end.logId(), 0);
+            steps[index] =
+                epoch == 0 ? put : Txn.of(put, keys.putNote(partitions[index], new KafkaNote(epoch, -1, false)));
         }
         runIfIdle("reset", steps);
     }

@@ -2,12 +2,14 @@
 package io.synod.topics;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,9 +19,11 @@ import org.agrona.concurrent.SystemNanoClock;
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
+import io.synod.PartitionMarks;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
+import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.TopicLogs;
 
 /**
@@ -164,6 +168,14 @@ final class KnownPartitions
             .thenCompose(found -> open(found.filter(this::isOfThisTopic).map(first -> Topics.infoOf(names, first))
                 .orElse(info()), askedNs))
             .whenComplete((done, ex) -> failure = ex != null && isPermanent(ex) ? ex : null);
+    }
+
+    /** Returns the partitions' leader epochs by the ids of their logs; none if the catalog does not respond. */
+    CompletableFuture<Map<Integer, Integer>> epochs()
+    {
+        return logs.list(names.prefix()).thenApply(listed -> listed.stream()
+            .collect(Collectors.toMap(LogInfo::id, log -> LeaderEpochs.of(PartitionMarks.of(log)).current())))
+            .orTimeout(MAX_AGE_NS, TimeUnit.NANOSECONDS).exceptionally(ex -> Map.of());
     }
 
     private boolean isOfThisTopic(final LogInfo first)

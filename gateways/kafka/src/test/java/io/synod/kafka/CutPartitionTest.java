@@ -34,6 +34,8 @@ import org.junit.jupiter.api.Test;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.PartitionMarks;
+import io.synod.Start;
+import io.synod.topics.ConsumerGroup;
 import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -103,6 +105,43 @@ class CutPartitionTest
         consumer.commitSync();
         assertEquals(new OffsetAndMetadata(10, again.leaderEpoch(), ""),
             consumer.committed(Set.of(partition)).get(partition));
+    }
+
+    @Test
+    void anOffsetFromAResetMovesBackOnlyToALaterCut() throws Exception
+    {
+        final ConsumerGroup group = cluster.createTopic("reset", 1).group("moved");
+        final TopicPartition partition = new TopicPartition("reset", 0);
+        send(cluster.producer(), "reset", 10);
+        final KafkaConsumer<String, String> consumer = cluster.consumer("group.id", "moved");
+        group.reset(Start.now());
+
+        cut("reset", 4);
+        KafkaCluster.await("the cut", () -> consumer.committed(Set.of(partition)).get(partition).offset() == 4);
+        group.reset(Start.now());
+
+        assertEquals(10, consumer.committed(Set.of(partition)).get(partition).offset());
+    }
+
+    /** As sarama does. */
+    @Test
+    void aNewMemberMayRepeatTheEpochFromBeforeACut() throws Exception
+    {
+        cluster.createTopic("echo", 1);
+        final TopicPartition partition = new TopicPartition("echo", 0);
+        send(cluster.producer(), "echo", 10);
+        final KafkaConsumer<String, String> consumer =
+            cluster.consumer("group.id", "echo", "enable.auto.commit", "false");
+        consumer.commitSync(Map.of(partition, new OffsetAndMetadata(2, Optional.of(0), "")));
+
+        cut("echo", 4);
+        KafkaCluster.await("the cut",
+            () -> consumer.committed(Set.of(partition)).get(partition).leaderEpoch().isEmpty());
+        consumer.subscribe(List.of("echo"));
+        KafkaCluster.poll(consumer, 8);
+        consumer.commitSync(Map.of(partition, new OffsetAndMetadata(10, Optional.of(0), "")));
+
+        assertEquals(10, consumer.committed(Set.of(partition)).get(partition).offset());
     }
 
     @Test

@@ -56,6 +56,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
     {
         final OffsetCommitRequestData data = request.data();
         final GroupAccess access = GroupAccess.check(request, data.groupId());
+        final boolean isMember = data.generationIdOrMemberEpoch() >= 0;
         final OffsetCommitResponseData response = new OffsetCommitResponseData();
         final List<CompletableFuture<List<Chunk>>> prepared = new ArrayList<>();
         for (final OffsetCommitRequestTopic topic : data.topics())
@@ -63,7 +64,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             final List<OffsetCommitResponsePartition> responses = topic.partitions().stream()
                 .map(each -> new OffsetCommitResponsePartition().setPartitionIndex(each.partitionIndex())).toList();
             response.topics().add(new OffsetCommitResponseTopic().setName(topic.name()).setPartitions(responses));
-            prepared.add(prepare(access, topic, responses).exceptionally(ex ->
+            prepared.add(prepare(access, topic, isMember, responses).exceptionally(ex ->
             {
                 responses.forEach(each -> each.setErrorCode(KafkaErrors.of(ex).code()));
                 return List.of();
@@ -82,7 +83,7 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
     }
 
     private CompletableFuture<List<Chunk>> prepare(
-        final GroupAccess access, final OffsetCommitRequestTopic topic,
+        final GroupAccess access, final OffsetCommitRequestTopic topic, final boolean isMember,
         final List<OffsetCommitResponsePartition> responses)
     {
         if (!access.mayConsume(topic.name()))
@@ -100,7 +101,8 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term)
             {
                 final OffsetCommitRequestPartition offset = topic.partitions().get(index);
                 final LeaderEpochs epochs = term.cuts().epochsOf(store.name, offset.partitionIndex());
-                final Errors error = validate(offset, store.partitions(), epochs);
+                // A cut removes the members that could be stale. Sarama's members repeat the epoch that they fetched.
+                final Errors error = validate(offset, store.partitions(), isMember ? LeaderEpochs.NONE : epochs);
                 responses.get(index).setErrorCode(error.code());
                 if (error == Errors.NONE)
                 {

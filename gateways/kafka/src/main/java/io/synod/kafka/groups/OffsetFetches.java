@@ -32,6 +32,7 @@ import io.synod.kafka.protocol.Request;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;
+import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.StoredGroups;
 import io.synod.topics.format.TopicLogs;
 
@@ -172,11 +173,15 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term)
     {
         final KafkaNote note = stored.kafkaNote(entry);
         final long offset = note.isUnresolved() ? ListOffsetsRequest.EARLIEST_TIMESTAMP : entry.offset().sequence() - 1;
-        // An offset with a log id is a native client's, whose epoch is unknown.
-        final long end = entry.offset().logId() != LogPosition.UNKNOWN_LOG ? Long.MAX_VALUE :
-            term.cuts().epochsOf(topic, entry.partition()).endOf(note.epoch());
+        // A native consumer stores a log id and a time, but no epoch.
+        final boolean isNative =
+            entry.offset().logId() != LogPosition.UNKNOWN_LOG && entry.offset().timeNs() != LogPosition.UNKNOWN_TIME;
+        final LeaderEpochs epochs = isNative ? LeaderEpochs.NONE : term.cuts().epochsOf(topic, entry.partition());
+        final long end = epochs.endOf(note.epoch());
+        // Some clients would commit an old epoch again with their later offsets.
+        final int clientEpoch = note.clientEpoch() < epochs.current() ? -1 : note.clientEpoch();
         return offset > end ? offset(entry.partition(), end, "") :
-            offset(entry.partition(), offset, stored.metadata(entry)).setCommittedLeaderEpoch(note.clientEpoch());
+            offset(entry.partition(), offset, stored.metadata(entry)).setCommittedLeaderEpoch(clientEpoch);
     }
 
     /**
