@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.List;
+import java.util.stream.LongStream;
+
 import org.junit.jupiter.api.Test;
 
 import io.synod.journal.memory.BlockStorage;
@@ -8,6 +11,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.Heartbeat;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
@@ -32,6 +36,7 @@ class DamagedReplicaTest
 
     private final BlockStorage storage = new BlockStorage();
     private final MappedJournal journal = Journals.open(storage);
+    private final RecordingOutbox outbox = new RecordingOutbox();
     private Replica replica;
     private long nowNs;
 
@@ -39,7 +44,7 @@ class DamagedReplicaTest
     {
         final ReplicaConfig config = ReplicaConfig.defaults(memberId, Membership.ofVoters(memberCount));
         final Limits limits = new Limits(64, 1 << 20, 4096, 1024, 16, 16, 16, 32);
-        replica = new Replica(config.withLimits(limits), journal, new RecordingOutbox());
+        replica = new Replica(config.withLimits(limits), journal, outbox);
     }
 
     private void run(final int milliseconds, final boolean isDiskWorking)
@@ -67,8 +72,13 @@ class DamagedReplicaTest
 
     private static Entry noOp(final long ballot)
     {
-        final Entry entry = new Entry().slot(1).ballot(ballot).originBallot(BALLOT).kind(EntryKind.NO_OP).epoch(1);
-        return entry.checksum(new EntryChecksum().compute(entry.firstSequence(1)));
+        return noOp(1, ballot);
+    }
+
+    private static Entry noOp(final long slot, final long ballot)
+    {
+        final Entry entry = new Entry().slot(slot).ballot(ballot).originBallot(BALLOT).kind(EntryKind.NO_OP);
+        return entry.checksum(new EntryChecksum().compute(entry.epoch(1).firstSequence(1)));
     }
 
     @Test
@@ -92,6 +102,26 @@ class DamagedReplicaTest
         run(10_000, true);
         assertEquals(Role.LEADER, replica.role());
         assertTrue(replica.decidedThrough() > slot);
+    }
+
+    @Test
+    void silentPeersAreAlsoAskedForTheEndOfADamagedRange()
+    {
+        start(1, 3);
+        LongStream.rangeClosed(1, 3)
+            .forEach(slot -> replica.inbox().onAccept(0, BALLOT, 1, 0, slot, noOp(slot, BALLOT)));
+        run(160, true);
+        LongStream.rangeClosed(1, 3).forEach(slot -> invertHeader(journal.positionOf(slot)));
+        LongStream.rangeClosed(1, 3).forEach(slot -> assertFalse(journal.read(slot, new Entry())));
+
+        for (int i = 0; i < 100; i++)
+        {
+            replica.inbox().onHeartbeat(0, new Heartbeat().links(BALLOT, BALLOT, 0b011, true, true).log(BALLOT, 3, 3));
+            run(60, true);
+        }
+
+        assertEquals(List.of("fetch -> 0 [1, 4)", "fetch -> 0 [3, 4)"),
+            outbox.take().stream().filter(sent -> sent.startsWith("fetch")).distinct().toList());
     }
 
     @Test

@@ -51,7 +51,7 @@ final class Expiry extends RetentionPart
         if (knownFirstSlot != log.firstSlotKept())
         {
             final long slot = emptyThrough() + 1;
-            if (slot > replica.decidedThrough() || !log.readHeader(slot, entry))
+            if (!readHeaderFrom(slot))
             {
                 return false;
             }
@@ -85,11 +85,22 @@ final class Expiry extends RetentionPart
 
     private boolean isOlder(final long slot)
     {
-        return log.readHeader(slot, entry) && entry.timeNs() < searchedTimeNs;
+        return readHeaderFrom(slot) && entry.timeNs() < searchedTimeNs;
     }
 
     private boolean addsNoCommand(final long slot)
     {
-        return log.readHeader(slot, entry) && entry.nextSequence() <= searchedSequence;
+        return readHeaderFrom(slot) && entry.nextSequence() <= searchedSequence;
+    }
+
+    /** Reads the first intact header from a slot on. An entry whose header is lost thus expires with the next one. */
+    private boolean readHeaderFrom(final long fromSlot)
+    {
+        long slot = fromSlot;
+        while (slot <= replica.decidedThrough() && !log.readHeader(slot, entry))
+        {
+            slot++;
+        }
+        return slot <= replica.decidedThrough();
     }
 }

@@ -38,6 +38,7 @@ import io.synod.support.Causes;
 import io.synod.transport.client.SnapshotOutcome;
 
 import static io.synod.node.TestCluster.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -232,6 +233,24 @@ class DamageTest
         flip(segmentOf(home(0)), offset, 1);
         assertMetric(0, "synod_unrepaired_damage 0");
         assertEquals(TEXTS, read(client, 1));
+    }
+
+    @Test
+    void aLostHeaderWithoutACopyDoesNotStopTheExpiry() throws Exception
+    {
+        start(1, (id, node) -> node.option("retention.age", "5s"));
+        append(client);
+        final long appendedNs = System.nanoTime();
+        await("the records are too old to be trusted", () -> System.nanoTime() - appendedNs > 500_000_000L);
+        flip(segmentOf(home(0)), find(segmentOf(home(0)), TEXTS.get(0)) - TO_RECORD, TO_RECORD);
+        append(client);
+
+        await("the expiry", () -> firstSequence() > 2L * TEXTS.size());
+    }
+
+    private long firstSequence()
+    {
+        return assertDoesNotThrow(() -> admin.status(PATIENCE)).get(0).status().log.firstSequence();
     }
 
     private ReplicatedStateMachine slowMachine()

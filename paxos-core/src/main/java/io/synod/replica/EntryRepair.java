@@ -143,6 +143,11 @@ final class EntryRepair extends ReplicaPart
         {
             askedLimit++;
         }
+        if (isSlow() && rounds / MemberSet.size(heard) % 2 == 1)
+        {
+            // A peer that has truncated the start of a range sends nothing of it, but may have the end.
+            slot = askedLimit - 1;
+        }
         final long timeoutNs = 2 * times.retransmitNs(peer) + times.deliveryNs(peer, nowNs);
         dueNs = nowNs + Math.max(timeoutNs, isSlow() ? SLOW_NS : 0);
         // A fetch that is back-pressured is like one that is lost.
