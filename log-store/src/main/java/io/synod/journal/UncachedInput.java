@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.IntConsumer;
@@ -74,6 +75,12 @@ public final class UncachedInput implements ScanInput, AutoCloseable
     {
         try
         {
+            if (BLOCK_LENGTH % Files.getFileStore(path).getBlockSize() != 0)
+            {
+                // The JDK would reject the reads that are not aligned to such blocks, and that would look like damage.
+                isDirect = false;
+                return;
+            }
             final FileChannel direct = FileChannel.open(path, StandardOpenOption.READ, ExtendedOpenOption.DIRECT);
             closeFile();
             channel = direct;

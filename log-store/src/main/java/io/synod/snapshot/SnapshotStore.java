@@ -223,7 +223,8 @@ public final class SnapshotStore implements AutoCloseable
         long offset = 0;
         try
         {
-            while (offset < info.length())
+            // A deleted file keeps its disk space while it is open.
+            while (offset < info.length() && catalog.valid().contains(info))
             {
                 final int length = (int)Math.min(SnapshotFormat.MAX_PIECE_LENGTH, info.length() - offset);
                 check.accept(input.read(offset, length), 0, length);
