@@ -76,12 +76,13 @@ public final class DivergenceDetector
         }
     }
 
-    /** Discards the samples that the peers have sent so far. */
+    /** Discards the samples that the peers have sent so far, and the agreements, because this state has changed. */
     public void forgetSamples()
     {
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
             peers[id].samples.clear();
+            peers[id].forgetAgreement();
         }
     }
 
@@ -109,7 +110,7 @@ public final class DivergenceDetector
     {
         if (peer.digest(sequence) != own.digest(sequence))
         {
-            peer.onDifference(sequence);
+            peer.onDifference(sequence, NONE);
             onVotes(votesForCommand(sequence, peer.digest(sequence)), sequence);
             return;
         }
@@ -156,7 +157,7 @@ public final class DivergenceDetector
             peer.agreedSlot = Math.max(peer.agreedSlot, mine.slot());
             return;
         }
-        peer.onDifference(mine.sequence());
+        peer.onDifference(mine.sequence(), mine.slot());
         for (int part = 0; part < theirs.count(); part++)
         {
             if (mine.indexOf(theirs.key(part)) >= 0 && !mine.has(theirs.key(part), theirs.digest(part)))
@@ -208,15 +209,16 @@ public final class DivergenceDetector
     {
         long differing = MemberSet.EMPTY;
         long first = Long.MAX_VALUE;
+        boolean isBacked = false;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
             if (peers[id].differs())
             {
                 differing = MemberSet.with(differing, id);
+                isBacked = peers[id].differsFrom < first ? 1 + agreeingAfter(peers[id]) >= majority : isBacked;
                 first = Math.min(first, peers[id].differsFrom);
             }
         }
-        final boolean isBacked = differing != MemberSet.EMPTY && 1 + agreeingAfter(first) >= majority;
         if (differing == MemberSet.EMPTY)
         {
             divergence = null;
@@ -229,12 +231,12 @@ public final class DivergenceDetector
         return divergence;
     }
 
-    private int agreeingAfter(final long sequence)
+    private int agreeingAfter(final PeerState differing)
     {
         int count = 0;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
-            count += !peers[id].differs() && peers[id].agreedSequence >= sequence ? 1 : 0;
+            count += peers[id].agreesAfter(differing) ? 1 : 0;
         }
         return count;
     }

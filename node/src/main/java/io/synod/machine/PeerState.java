@@ -16,6 +16,9 @@ final class PeerState
     long comparedThrough;
     /** The first command after which the states are known to differ, or {@link DivergenceDetector#NONE}. */
     long differsFrom = DivergenceDetector.NONE;
+    /** The slot of the sample that has shown that difference; {@link DivergenceDetector#NONE} if a command has. */
+    long differsAtSlot;
+
     /** The last command after which the states were equal, or {@link DivergenceDetector#NONE}. */
     long agreedSequence = DivergenceDetector.NONE;
     /** The last slot at which the samples were equal, or {@link DivergenceDetector#NONE}. */
@@ -60,14 +63,30 @@ final class PeerState
         return differsFrom != DivergenceDetector.NONE;
     }
 
-    void onDifference(final long sequence)
+    void onDifference(final long sequence, final long slot)
     {
-        differsFrom = differs() ? Math.min(differsFrom, sequence) : sequence;
+        if (!differs() || sequence < differsFrom || sequence == differsFrom && slot < differsAtSlot)
+        {
+            differsFrom = sequence;
+            differsAtSlot = slot;
+        }
+    }
+
+    /** Whether the states were equal when another peer's first differed, or later. Timers need no command. */
+    boolean agreesAfter(final PeerState other)
+    {
+        return !differs() && (agreedSequence > other.differsFrom ||
+            agreedSequence == other.differsFrom && agreedSlot >= other.differsAtSlot);
     }
 
     void forgetComparison()
     {
         differsFrom = DivergenceDetector.NONE;
+        forgetAgreement();
+    }
+
+    void forgetAgreement()
+    {
         agreedSequence = DivergenceDetector.NONE;
         agreedSlot = DivergenceDetector.NONE;
     }

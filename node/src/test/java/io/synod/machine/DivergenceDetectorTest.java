@@ -2,6 +2,8 @@
 package io.synod.machine;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.protocol.MemberSet;
 
@@ -77,6 +79,28 @@ final class DivergenceDetectorTest
 
         assertEquals(DivergenceDetector.NONE, outvotedAt());
         assertEquals(new Divergence(MemberSet.of(0), 1, true), detector.divergence());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 10})
+    void anAgreementFromBeforeATimerOrAQueryMakesNoMajority(final int slot)
+    {
+        own.samples().at(9, 3).put(1, 100);
+        detector.onSample(1, 7, 9, 3, 1, 100);
+        detector.compareSamples();
+
+        own.samples().at(slot, 3).put(1, 101);
+        if (slot == 9)
+        {
+            detector.forgetSamples();
+        }
+        detector.onSample(0, 7, slot, 3, 1, 102);
+        detector.compareSamples();
+        assertEquals(new Divergence(MemberSet.of(0), 3, false), detector.divergence());
+
+        detector.onSample(1, 7, slot, 3, 1, 101);
+        detector.compareSamples();
+        assertEquals(new Divergence(MemberSet.of(0), 3, true), detector.divergence());
     }
 
     @Test
