@@ -2,10 +2,10 @@
 package io.synod.logs;
 
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import org.agrona.concurrent.Agent;
 
+import io.synod.applier.MachineHealth;
 import io.synod.member.storage.RevocableReader;
 import io.synod.member.storage.StuckCallDetector;
 
@@ -20,7 +20,7 @@ final class ApplierTask extends AgentTask
     private final Consumer<Throwable> reports;
     private volatile boolean isAbandoned;
     private volatile RevocableReader reader;
-    private volatile Supplier<String> call = () -> "the state machine";
+    private volatile MachineHealth health;
     /** Null unless the task is detached. */
     private volatile StuckCallDetector detached;
     private volatile long stepsAlone;
@@ -37,10 +37,9 @@ final class ApplierTask extends AgentTask
         this.reports = reports;
     }
 
-    /** {@code newCall} names the method that is running. */
-    void start(final Agent applier, final RevocableReader newReader, final Supplier<String> newCall)
+    void start(final Agent applier, final RevocableReader newReader, final MachineHealth newHealth)
     {
-        call = newCall;
+        health = newHealth;
         reader = newReader;
         start(applier);
     }
@@ -90,7 +89,8 @@ final class ApplierTask extends AgentTask
 
     void detach(final Thread thread, final long nowNs)
     {
-        detached = new StuckCallDetector(thread, () -> call.get(), reports, nowNs);
+        detached = new StuckCallDetector(
+            thread, () -> health == null ? "the state machine" : health.describeCall(), reports, nowNs);
     }
 
     /** Does a step of a detached task. Returns false if it had no work, or must stop. */
@@ -123,7 +123,8 @@ final class ApplierTask extends AgentTask
         {
             return;
         }
-        detached.check((reader.progress() + stepsAlone) & Long.MAX_VALUE, nowNs);
+        // Only the call's own progress changes during a long restore.
+        detached.check((reader.progress() + stepsAlone + health.calls().progress()) & Long.MAX_VALUE, nowNs);
         if (!isSeenStopping)
         {
             isSeenStopping = isStopping();

@@ -164,7 +164,7 @@ public final class NamedReplica
         }
         if (applier instanceof ApplierTask watched)
         {
-            watched.start(agent, reader, health::describeCall);
+            watched.start(agent, reader, health);
         }
         else
         {

@@ -148,11 +148,14 @@ public final class MachineState implements Closeable
         }
     }
 
-    /** A counter that grows while the machine writes the snapshot; otherwise negative. Any thread may call this. */
+    /**
+     * A number that changes while the machine writes the snapshot, or its spare instance restores it; otherwise
+     * negative. Any thread may call this.
+     */
     public long progress()
     {
         final MachineOutput output = writing;
-        return output == null ? -1 : output.writes();
+        return output != null ? output.writes() : trial == null ? -1 : trial.progress();
     }
 
     /**

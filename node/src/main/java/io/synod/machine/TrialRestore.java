@@ -83,6 +83,13 @@ public final class TrialRestore
         return failure;
     }
 
+    /** See {@link MachineCalls#progress}, for the spare instance. Any thread may call this. */
+    long progress()
+    {
+        final Applier applier = spare;
+        return applier == null ? -1 : applier.calls().progress();
+    }
+
     /** Returns a stream that writes to {@code out}, and keeps a copy for {@link #run}. */
     Copy copying(final OutputStream out)
     {

@@ -2,6 +2,7 @@
 package io.synod.member;
 
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.synod.applier.MachineHealth;
 import io.synod.machine.Divergence;
@@ -24,6 +25,7 @@ public final class MachineReport
     private StuckCallDetector call;
     private long progress = -1;
     private long describedNs;
+    private String inSnapshot;
     private volatile MachineMethod stuckMethod = MachineMethod.NONE;
 
     public MachineReport(final MachineHealth health, final Alarms alarms, final Consumer<Throwable> reports)
@@ -42,8 +44,11 @@ public final class MachineReport
             "a trial restore of its snapshot has failed: " + health.snapshotFailure());
     }
 
-    /** Raises or clears the alarm about a stuck call. Call this at least once a second. */
-    public void checkCall(final long nowNs)
+    /**
+     * Raises or clears the alarm about a stuck call. Call this at least once a second. {@code snapshotStall} describes
+     * a snapshot that is stuck on its own thread, or returns null.
+     */
+    public void checkCall(final long nowNs, final Supplier<String> snapshotStall)
     {
         final MachineCalls calls = health.calls();
         final long progressNow = calls.progress();
@@ -52,7 +57,12 @@ public final class MachineReport
             progress = progressNow;
             call = null;
             stuckMethod = MachineMethod.NONE;
-            alarms.clear(AlarmKind.MACHINE_STUCK);
+            if (inSnapshot == null || nowNs - describedNs >= StuckCallDetector.STUCK_NS)
+            {
+                describedNs = nowNs;
+                inSnapshot = snapshotStall.get();
+            }
+            alarms.set(AlarmKind.MACHINE_STUCK, inSnapshot);
             return;
         }
         if (call == null)

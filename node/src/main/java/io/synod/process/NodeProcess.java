@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -193,7 +194,9 @@ public final class NodeProcess implements AutoCloseable
         if (machine != null)
         {
             observer.onTick(machineReport::checkState);
-            observer.onTick(() -> machineReport.checkCall(System.nanoTime()));
+            final Supplier<String> snapshotStall = member::snapshotStall;
+            observer.onTick(() -> member.wiring().writers().check(System.nanoTime()));
+            observer.onTick(() -> machineReport.checkCall(System.nanoTime(), snapshotStall));
             final IdleStrategy idle = config.idleStrategies().get();
             addRunner(member.newApplier(member.newReader(), machine, mailbox, config.divergences()),
                 idle instanceof BusySpinIdleStrategy ? idle : WokenIdleStrategy.of(idle, mailbox.applier()));

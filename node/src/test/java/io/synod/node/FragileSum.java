@@ -19,7 +19,7 @@ final class FragileSum implements ReplicatedStateMachine
     static final byte TOO_LONG = 100;
 
     volatile long sum;
-    /** Commands and queries wait for this. */
+    /** Commands, queries and restores wait for this. */
     volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
     volatile boolean isShort;
     /** Is added to the sum with each command. */
@@ -78,6 +78,7 @@ final class FragileSum implements ReplicatedStateMachine
     @Override
     public void restore(final InputStream in) throws IOException
     {
+        gate.join();
         sum = new DataInputStream(in).readLong() + restoreError;
     }
 }

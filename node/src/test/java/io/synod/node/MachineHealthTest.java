@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -15,6 +17,8 @@ import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +55,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class MachineHealthTest
 {
     private static final Duration PATIENCE = Duration.ofNanos(TestCluster.DEADLINE_NS);
+    private static final IdleStrategy POLLING = new SleepingMillisIdleStrategy(50);
     private static final String NAME = "sums";
     private static final byte[] ONE = {1};
 
@@ -179,6 +184,7 @@ final class MachineHealthTest
         for (String now = text.get(); !now.contains(expected); now = text.get())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, what + ": expected '" + expected + "' in " + now);
+            POLLING.idle();
         }
     }
 
@@ -327,6 +333,34 @@ final class MachineHealthTest
         assertEquals(0, admin().status(PATIENCE).get(0).status().log.snapshotSlot());
         await("doctor", this::findings, "restore threw java.io.EOFException");
         assertEquals(2, add());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTrialRestoreThatHangsIsNamed(final Where place) throws Exception
+    {
+        final List<FragileSum> created = new CopyOnWriteArrayList<>();
+        flaw = created::add;
+        startAll(place);
+        created.stream().filter(each -> !List.of(machines).contains(each)).forEach(spare -> spare.gate = release);
+
+        try (SynodClient second = SynodClient.builder(members).connect())
+        {
+            final ClusterAdmin other = place == Where.MAIN_LOG ? second.admin() : second.admin(NAME);
+            final FutureTask<SnapshotOutcome> snapshot =
+                new FutureTask<>(() -> other.takeSnapshot(0, PATIENCE).orElseThrow().outcome());
+            new Thread(snapshot).start();
+            try
+            {
+                await("doctor", this::findings, "the state machine's snapshot has not returned");
+            }
+            finally
+            {
+                release.complete(null);
+            }
+            assertEquals(SnapshotOutcome.WRITTEN, snapshot.get());
+        }
+        await("doctor", () -> "<" + findings() + ">", "<[]>");
     }
 
     @Test

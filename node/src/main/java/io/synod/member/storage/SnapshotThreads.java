@@ -147,8 +147,9 @@ public final class SnapshotThreads
         /** Describes a stuck job; null if there is none. */
         public String stall()
         {
-            return runningJobs().stream().filter(job -> job.lane == this && job.watch.isStuck()).findFirst()
-                .map(job -> job.watch.stall()).orElse(null);
+            final List<Job> jobs = runningJobs();
+            return jobs.isEmpty() ? null : jobs.stream().filter(job -> job.lane == this && job.watch.isStuck())
+                .findFirst().map(job -> job.watch.stall()).orElse(null);
         }
 
         /** Discards the jobs that wait, and interrupts those that run. */
