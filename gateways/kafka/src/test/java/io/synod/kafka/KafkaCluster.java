@@ -16,6 +16,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -36,7 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 public final class KafkaCluster implements AutoCloseable
 {
     private static final long AWAIT_SECONDS = 90;
-    private static final long POLL_MS = 10;
+    private static final IdleStrategy POLLING = new SleepingMillisIdleStrategy(10);
 
     private final LocalCluster members;
     private final KafkaGateway[] gateways;
@@ -184,7 +186,7 @@ public final class KafkaCluster implements AutoCloseable
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(AWAIT_SECONDS), "waited for " + what);
-            Thread.sleep(POLL_MS);
+            POLLING.idle();
         }
     }
 
