@@ -16,6 +16,7 @@ import io.synod.client.AdminRequests;
 import io.synod.client.aeron.AdminCall;
 import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.WaitCause;
+import io.synod.failure.Reason;
 import io.synod.support.Causes;
 import io.synod.transport.client.StartFound;
 
@@ -84,7 +85,9 @@ public final class FutureClient implements Agent, AutoCloseable
     void onError(final Throwable error)
     {
         final boolean isWrapped = error instanceof AgentTerminationException && error.getCause() != null;
-        end(isWrapped ? error.getCause() : error);
+        final Throwable cause = isWrapped ? error.getCause() : error;
+        // It is no fault if the log is closed before the polling thread has connected.
+        end(client == null && Causes.reasonOf(cause) == Reason.CLOSED ? null : cause);
     }
 
     /** Rejects unsent and future requests. Does not wait for the polling thread. */

@@ -10,8 +10,12 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+import io.synod.SynodException;
 import io.synod.client.aeron.RemoteClient;
+import io.synod.failure.Reason;
+import io.synod.support.Causes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -27,6 +31,21 @@ final class LogFuturesTest
         connecting.countDown();
         driverGivenUp.join();
         throw new IllegalStateException("no response from the media driver");
+    }
+
+    @Test
+    void aLogThatIsClosedWhileItConnectsHasNoFault() throws InterruptedException
+    {
+        final CompletableFuture<RemoteClient> connection = new CompletableFuture<>();
+        try (LogFutures futures = new LogFutures(connection::join, YieldingIdleStrategy::new, () -> {}))
+        {
+            final CompletableFuture<Long> waiting =
+                futures.client().commands().add(Request.command(new byte[1], Outcome.SEQUENCE));
+
+            connection.completeExceptionally(new SynodException(Reason.CLOSED, "the client is closed"));
+
+            assertEquals(Reason.CLOSED, Causes.reasonOf(assertThrows(ExecutionException.class, waiting::get)));
+        }
     }
 
     @Test
