@@ -24,12 +24,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** Runs the shell blocks of the manual as printed, with real members. {@code -Dsynod.page=TEXT} selects pages. */
+/**
+ * Runs the shell blocks of the manual as printed, with real members. {@code -Dsynod.page=TEXT} selects pages, and
+ * {@code -Dsynod.pageTurn=N} every third one, starting at a place that depends on N.
+ */
 @Tag("slow")
 @Tag("once")
 final class ManualRunTest
 {
     private static final ExecutorService SHELLS = Executors.newFixedThreadPool(2);
+    private static final Integer TURN = Integer.getInteger("synod.pageTurn");
+    private static final int TURNS = 3;
 
     @BeforeAll
     static void needsNamespaces()
@@ -48,10 +53,16 @@ final class ManualRunTest
     {
         final List<ManualRule> rules = ManualRule.all();
         final List<DynamicTest> tests = new ArrayList<>();
+        int selected = 0;
         for (final ManualPage page : ManualPage.all())
         {
             final PageScript script = new PageScript(page, rules);
-            if (!script.commands().isEmpty() && page.name().contains(System.getProperty("synod.page", "")))
+            if (script.commands().isEmpty() || !page.name().contains(System.getProperty("synod.page", "")))
+            {
+                continue;
+            }
+            selected++;
+            if (TURN == null || (selected + TURN) % TURNS == 0)
             {
                 final Future<Optional<String>> failure = SHELLS.submit(script::run);
                 tests.add(DynamicTest.dynamicTest(page.name(), () -> failure.get().ifPresent(text -> fail(text))));
