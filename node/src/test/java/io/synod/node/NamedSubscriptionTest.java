@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,7 @@ import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
+import io.synod.client.ClientTimes;
 import io.synod.retention.RetentionConfig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -82,20 +84,35 @@ final class NamedSubscriptionTest
         try (subscription)
         {
             pollThrough(subscription, sequence);
+            // Closing saves too, but waits only a second for a leader.
+            assertTrue(save(subscription));
         }
         return List.copyOf(read);
+    }
+
+    /** A client whose subscriptions wait ten seconds for their last save when they close. */
+    private static SynodClient patientClient(final TestCluster cluster)
+    {
+        final ClientTimes usual = ClientTimes.defaults();
+        return SynodClient.connect(ClientConfig.defaults(cluster.members()).withTimes(new ClientTimes(
+            usual.connectIntervalNs(), usual.keepAliveIntervalNs(), usual.memberTimeoutNs(),
+            TimeUnit.SECONDS.toNanos(5))));
     }
 
     @Test
     void goesOnOnAnotherMemberOnAClientAndAfterARestart() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null);
-            SynodClient client = SynodClient.connect(ClientConfig.defaults(cluster.members())))
+        try (TestCluster cluster = new TestCluster(directory, 3, null); SynodClient client = patientClient(cluster))
         {
             append(cluster.node(0), 400, 8);
             assertEquals(range(1, 100), readThrough(cluster.node(0), 100));
             assertEquals(range(101, 200), readThrough(cluster.node(1), 200));
-            assertEquals(range(201, 300), readThrough(client, 300));
+            read.clear();
+            try (Subscription savedByClosing = client.subscribe(NAME, handler))
+            {
+                pollThrough(savedByClosing, 300);
+            }
+            assertEquals(range(201, 300), read);
 
             for (int i = 0; i < 3; i++)
             {
@@ -153,7 +170,7 @@ final class NamedSubscriptionTest
     {
         try
         {
-            return subscription.savePosition(Duration.ofSeconds(10));
+            return subscription.savePosition(Duration.ofNanos(TestCluster.DEADLINE_NS));
         }
         catch (final InterruptedException ex)
         {
@@ -172,9 +189,14 @@ final class NamedSubscriptionTest
                 Subscription second = cluster.node(1).subscribe(
                     NAME, (sequence, timeNs, sessionId, buffer, offset, length) -> slow.add(sequence)))
             {
+                // One that reads saves its position at once, and the other would then start there.
+                TestCluster.await("both have their position", () ->
+                    fast.poll(0) + second.poll(0) == 0 && fast.isServed() && second.isServed());
                 pollThrough(second, 10);
                 pollThrough(fast, 60);
                 pollThrough(second, 20);
+                assertTrue(save(fast));
+                assertTrue(save(second));
             }
             assertEquals(range(1, 20), slow);
             assertEquals(range(1, 60), read);
@@ -196,7 +218,12 @@ final class NamedSubscriptionTest
             append(node, 40_000, 1000);
             assertEquals(range(11, 15), readThrough(node, 15), "40 MB behind, of 48 MiB");
 
-            append(node, 100_000, 1000);
+            // The subscription can read from any member, and each cuts its log in its own time.
+            for (int count = 0; count < 100_000 && !haveAllTruncated(cluster, 16); count += 5000)
+            {
+                append(node, 5000, 1000);
+            }
+            TestCluster.await("all have cut their logs", () -> haveAllTruncated(cluster, 16));
             final LogTruncatedException gone =
                 assertThrows(LogTruncatedException.class, () -> readThrough(node, 16));
             assertEquals(16, gone.wantedSequence());
@@ -239,15 +266,20 @@ final class NamedSubscriptionTest
             append(cluster.node(0), 20, 1000);
             assertEquals(range(1, 10), readThrough(cluster.node(0), 10));
             append(cluster.node(0), 40_000, 1000);
-            TestCluster.await("a shorter log", () -> isTruncated(cluster.node(2)));
+            TestCluster.await("a shorter log", () -> isTruncated(cluster.node(2), 11));
 
             assertEquals(range(11, 30), readThrough(cluster.node(2), 30));
         }
     }
 
-    private static boolean isTruncated(final SynodNode node)
+    private static boolean haveAllTruncated(final TestCluster cluster, final long sequence)
     {
-        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, session, buffer, offset, length) -> {}))
+        return IntStream.range(0, 3).allMatch(id -> isTruncated(cluster.node(id), sequence));
+    }
+
+    private static boolean isTruncated(final SynodNode node, final long sequence)
+    {
+        try (Subscription subscription = node.subscribe(sequence, (found, timeNs, session, buffer, at, length) -> {}))
         {
             subscription.poll(1);
             return false;
@@ -270,6 +302,7 @@ final class NamedSubscriptionTest
             try (Subscription other = cluster.node(1).subscribe("audit", handler))
             {
                 pollThrough(other, 100);
+                assertTrue(save(other));
             }
             final List<ClusterAdmin.NamedPosition> all =
                 admin.subscriptions(Duration.ofNanos(TestCluster.DEADLINE_NS)).orElseThrow();

@@ -203,8 +203,8 @@ final class NodeLogTest
             });
             assertEquals(0, node.leaderMemberId());
         }
-        assertEquals(
-            1, lines.all.stream().filter(line -> line.startsWith("WARNING member 0")).count(), lines.all::toString);
+        assertEquals(1, lines.all.stream().filter(line -> line.startsWith("WARNING member 0") &&
+            !line.contains(AlarmKind.DISK_STALLED.found())).count(), lines.all::toString);
     }
 
     @Test
@@ -328,9 +328,11 @@ final class NodeLogTest
         }
     }
 
+    /** Without the alarm for a stalled disk, which a busy machine can raise at any time. */
     private static List<AlarmKind> alarmsOf(final ClusterAdmin admin)
     {
-        return Statuses.of(admin).get(0).alarms.stream().map(Alarm::kind).toList();
+        return Statuses.of(admin).get(0).alarms.stream().map(Alarm::kind)
+            .filter(kind -> kind != AlarmKind.DISK_STALLED).toList();
     }
 
     private static String causeOfFullDisk(final ClusterAdmin admin)

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,8 +51,19 @@ final class OwnershipTest
 
     private TestCluster start(final int count) throws Exception
     {
+        return start(count, UnaryOperator.identity());
+    }
+
+    /** For tests with a raw client, which sends no request again after an election. */
+    private TestCluster startSteady(final int count) throws Exception
+    {
+        return start(count, config -> TestCluster.steady(config).config());
+    }
+
+    private TestCluster start(final int count, final UnaryOperator<NodeConfig> timing) throws Exception
+    {
         final TestCluster cluster = new TestCluster(directory, count, id -> machines[id] = new GuardedMachine(),
-            config -> credentials.setup(config.withSessionTimeout(Duration.ofMinutes(10))));
+            config -> credentials.setup(timing.apply(config).withSessionTimeout(Duration.ofMinutes(10))));
         for (int i = 0; i < 20; i++)
         {
             cluster.node(0).append(new byte[1]).get();
@@ -174,7 +186,7 @@ final class OwnershipTest
     {
         final String closed = Files.readString(credentials.clusterFile);
         Files.writeString(credentials.clusterFile, closed + "open\n");
-        try (TestCluster cluster = start(1))
+        try (TestCluster cluster = startSteady(1))
         {
             final long session;
             try (RawClient owner = new RawClient(as(cluster, "billing", "append,read")))
@@ -193,7 +205,7 @@ final class OwnershipTest
     @Test
     void aSessionKeepsItsOwnerAfterAFailOver() throws Exception
     {
-        try (TestCluster cluster = start(3))
+        try (TestCluster cluster = startSteady(3))
         {
             final long[] session = new long[1];
             try (SynodClient owner = SynodClient.connect(as(cluster, "billing", "append,read"));

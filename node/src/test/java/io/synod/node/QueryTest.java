@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -141,16 +143,17 @@ final class QueryTest
             };
             final UnsafeBuffer query = new UnsafeBuffer(new byte[Integer.BYTES]);
             assertEquals(1, querier.ask(query, 0, Integer.BYTES, Consistency.atLeast(2)));
+            final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
             final long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(1500);
             while (System.nanoTime() - untilNs < 0)
             {
-                querier.poll(handler);
+                idle.idle(querier.poll(handler));
             }
             assertEquals(1, querier.waiting());
             transfer(cluster.node(0), 2);
             while (seen[0] == 0)
             {
-                querier.poll(handler);
+                idle.idle(querier.poll(handler));
             }
             assertEquals(2, seen[0]);
             final Querier closed = cluster.node(0).newQuerier();

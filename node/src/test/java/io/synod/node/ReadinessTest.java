@@ -11,6 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,7 @@ final class ReadinessTest
 
     @TempDir
     private Path directory;
+    private final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
     private final int[] ports = TestCluster.freePorts(4);
     private final SynodNode[] nodes = new SynodNode[3];
     /** Member 1 reaches member 2 only through this. While it is closed, it acts like an outdated DNS entry. */
@@ -63,6 +66,22 @@ final class ReadinessTest
         for (String body = ""; !"ok\n".equals(body); body = MemberPagesTest.get(nodes[id], "/readyz").body())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "member " + id + " is not ready: " + body);
+            idle.idle();
+        }
+    }
+
+    /** A busy machine can give the member another reason for a while, but it must never be ready. */
+    private void awaitUnready(final int id, final String reason) throws Exception
+    {
+        final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
+        String body = "";
+        while (!body.startsWith(reason))
+        {
+            assertTrue(System.nanoTime() - deadlineNs < 0, "member " + id + " gives another reason: " + body);
+            idle.idle();
+            final HttpResponse<String> response = MemberPagesTest.get(nodes[id], "/readyz");
+            body = response.body();
+            assertEquals(503, response.statusCode(), body);
         }
     }
 
@@ -84,10 +103,8 @@ final class ReadinessTest
         nodes[2].close();
         start(2);
         TestCluster.await("caught up", () -> MemberPagesTest.sampleOf(nodes[2].metrics(), "synod_caught_up") == 1);
-        final HttpResponse<String> early = MemberPagesTest.get(nodes[2], "/readyz");
-        assertEquals(503, early.statusCode());
-        assertTrue(early.body().startsWith("the member has no two-way link to member"), early.body());
-        assertEquals(200, MemberPagesTest.get(nodes[1], "/readyz").statusCode());
+        awaitUnready(2, "the member has no two-way link to member");
+        awaitReady(1);
         openRoute();
         awaitReady(2);
 

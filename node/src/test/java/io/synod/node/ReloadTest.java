@@ -95,7 +95,7 @@ final class ReloadTest
             assertEquals(List.of(), node.reload(options.option("clients.commandsPerSecond", "loop=20").setup()));
             final int held = appendedWithin(loop, Duration.ofMillis(700));
             final List<CompletableFuture<Long>> waiting = new ArrayList<>();
-            for (int i = 0; i < 100; i++)
+            for (int i = 0; i < 400; i++)
             {
                 waiting.add(loop.append(new byte[8]));
             }
@@ -104,7 +104,7 @@ final class ReloadTest
                 billing.append(new byte[8]).get();
             }
             assertTrue(held <= 20, () -> "at 20 a second, in 0.7 s: " + held);
-            assertFalse(waiting.get(99).isDone(), "100 commands at 20 a second outlast 100 of somebody else");
+            assertFalse(waiting.get(399).isDone(), "400 commands at 20 a second outlast 100 of somebody else");
 
             assertEquals(List.of(), node.reload(options.option("clients.commandsPerSecond", "").setup()));
             for (final CompletableFuture<Long> command : waiting)

@@ -56,8 +56,9 @@ final class RightsTableTest
     {
         credentials = new Credentials(directory);
         machine = new GuardedMachine();
-        cluster = new TestCluster(directory, 1, id -> machine,
-            config -> credentials.setup(config.withSessionTimeout(Duration.ofMinutes(10))));
+        // A raw client sends no request again, so the member must not step down when its disk is slow.
+        cluster = new TestCluster(directory, 1, id -> machine, config ->
+            credentials.setup(TestCluster.steady(config).config().withSessionTimeout(Duration.ofMinutes(10))));
         cluster.leader();
         try (RawClient client = new RawClient(credentials.config(cluster, OTHER)))
         {
