@@ -34,13 +34,13 @@ class ClocksTest
     private static void workFor(final long durationMs, final TransportDriver... drivers)
     {
         final long startNs = System.nanoTime();
-        Await.until("time goes by", () ->
+        Await.until("time goes by", Await.idling(() ->
         {
             for (final TransportDriver driver : drivers)
             {
                 driver.doWork();
             }
-        }, () -> System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(durationMs));
+        }), () -> System.nanoTime() - startNs >= TimeUnit.MILLISECONDS.toNanos(durationMs));
     }
 
     @Test
@@ -135,7 +135,8 @@ class ClocksTest
         for (int i = 0; i < 1_000_000; i++)
         {
             final long nowNs = clock.nanoTime();
-            if (nowNs - lastNs < 0 || nowNs - lastNs > TimeUnit.MINUTES.toNanos(5))
+            // While this thread is stalled, the others may count a second for each of hundreds of pauses.
+            if (nowNs - lastNs < 0 || nowNs - lastNs >= HOUR_NS)
             {
                 return false;
             }

@@ -52,12 +52,12 @@ final class ForgedSourcesTest
 
     private void await(final String what, final BooleanSupplier condition)
     {
-        Await.until(what, () ->
+        Await.until(what, Await.idling(() ->
         {
             member.doWork();
             silent.poll();
             witness.poll();
-        }, condition);
+        }), condition);
     }
 
     /** Runs the member for as long as it takes to send status messages to a sender that is alive. */

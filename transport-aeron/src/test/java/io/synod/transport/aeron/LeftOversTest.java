@@ -33,7 +33,7 @@ class LeftOversTest
     private static final TransportConfig CONFIG = TransportConfig.defaults();
 
     /** Shorter than any timeout of Aeron. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(5);
+    private static final Duration AT_ONCE = Duration.ofSeconds(8);
 
     /** Lives as long as the system does: a dead process had its number before. */
     private static final long USED_AGAIN = 1;

@@ -55,13 +55,13 @@ class RefusedStreamsTest
                 ResponseLink commands = member.ingress.openResponse(narrowClient.channels.responseChannel(0),
                     narrowClient.commands.streamId(), CONFIG.commandsTermLength()))
             {
-                final Runnable dutyCycle = () ->
+                final Runnable dutyCycle = Await.idling(() ->
                 {
                     member.doWork();
                     client.doWork();
                     narrowMember.doWork();
                     narrowClient.doWork();
-                };
+                });
                 // given: what comes in is refused, and what is to go out
                 Await.until("refused", dutyCycle, () -> narrowMember.errors.size() >= 2 && errors.size() >= 2);
                 errors.clear();

@@ -177,12 +177,12 @@ class SlowNamesTest
         final byte[] frame = addresses.toString().getBytes(StandardCharsets.US_ASCII);
         try (Member b = new Member(CONFIG, members, 1, names))
         {
-            Await.until("reached at " + addresses, () ->
+            Await.until("reached at " + addresses, Await.idling(() ->
             {
                 a.doWork();
                 b.doWork();
                 a.send(1, frame);
-            }, () -> b.peersInbox.holds(frame));
+            }), () -> b.peersInbox.holds(frame));
         }
     }
 }
