@@ -5,11 +5,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.AfterEach;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.testkit.FakeClock;
 import io.synod.testkit.JavaProcess;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -33,7 +33,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class ClockStepsTest
 {
-    private static final Path LIBRARIES = Path.of("/usr/lib");
     private static final int PAUSE_SECONDS = Boolean.getBoolean("synod.long") ? 150 : 3;
 
     /** More than a second of them: that is how often a media driver looks for the dead. */
@@ -44,25 +43,6 @@ final class ClockStepsTest
 
     private Process process;
     private BufferedReader lines;
-
-    private static String findLibrary() throws IOException
-    {
-        if (Files.isDirectory(LIBRARIES))
-        {
-            try (DirectoryStream<Path> machines = Files.newDirectoryStream(LIBRARIES, "*-linux-gnu*"))
-            {
-                for (final Path machine : machines)
-                {
-                    final Path library = machine.resolve("faketime").resolve("libfaketime.so.1");
-                    if (Files.exists(library))
-                    {
-                        return library.toString();
-                    }
-                }
-            }
-        }
-        return "";
-    }
 
     private ProcessBuilder newProcess()
     {
@@ -110,21 +90,13 @@ final class ClockStepsTest
     @Test
     void goOnWhenTheWallClockIsSet() throws IOException
     {
-        final String library = findLibrary();
-        Assumptions.assumeFalse(library.isEmpty(), "needs faketime");
-        final Path offset = directory.resolve("offset");
-        Files.writeString(offset, "+0\n");
-        final ProcessBuilder builder = newProcess();
-        builder.environment().put("LD_PRELOAD", library);
-        builder.environment().put("FAKETIME_TIMESTAMP_FILE", offset.toString());
-        builder.environment().put("FAKETIME_CACHE_DURATION", "1");
-        builder.environment().put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-        start(builder);
-        for (final String step : List.of("+1h", "-1h", "+1y", "+0"))
+        final Optional<FakeClock> clock = FakeClock.create(directory.resolve("offset"));
+        Assumptions.assumeTrue(clock.isPresent(), "needs faketime");
+        start(clock.orElseThrow().install(newProcess()));
+
+        for (final int hours : new int[] {1, -1, 365 * 24, 0})
         {
-            // The library must never read the file while it is empty.
-            Files.move(
-                Files.writeString(directory.resolve("next"), step + "\n"), offset, StandardCopyOption.ATOMIC_MOVE);
+            clock.orElseThrow().set(Duration.ofHours(hours));
             awaitRounds();
         }
     }

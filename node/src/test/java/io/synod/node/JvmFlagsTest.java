@@ -66,7 +66,7 @@ final class JvmFlagsTest
     private static void assertNamesFlag(final String... args) throws IOException, InterruptedException
     {
         final List<String> command = new ArrayList<>(List.of(
-            JavaProcess.java(), "-XX:TieredStopAtLevel=1",
+            JavaProcess.java(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
             "-cp", System.getProperty("java.class.path"), Beginner.class.getName()));
         command.addAll(List.of(args));
         final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -15,6 +15,8 @@ import java.util.logging.Logger;
 import java.util.logging.StreamHandler;
 import java.util.stream.IntStream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -37,6 +39,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 3, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
 final class KeyFilesTest
 {
+    private static final IdleStrategy POLLING = new SleepingMillisIdleStrategy(50);
+
     @TempDir
     private Path directory;
     private final List<String> logged = new CopyOnWriteArrayList<>();
@@ -99,6 +103,7 @@ final class KeyFilesTest
                     return;
                 }
                 assertTrue(System.nanoTime() - deadlineNs < 0, () -> "expected " + List.of(starts) + ": " + found);
+                POLLING.idle();
             }
         }
     }

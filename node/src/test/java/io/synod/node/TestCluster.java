@@ -11,6 +11,8 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.AckHandler;
@@ -33,6 +35,9 @@ final class TestCluster implements AutoCloseable
     };
     private static final int SEGMENT_LENGTH = 4 << 20;
     private static final long STALL_NS = 3_000_000_000L;
+    private static final int BURST_CALLS = 1000;
+    private static final long BURST_NS = 2_000_000L;
+    private static final IdleStrategy BETWEEN_BURSTS = new SleepingMillisIdleStrategy(1);
 
     private final Path directory;
     private final String members;
@@ -147,14 +152,25 @@ final class TestCluster implements AutoCloseable
         return leader[0];
     }
 
+    /** Calls the condition in bursts, because many conditions do work. The pauses leave the processors to members. */
     static void await(final String what, final BooleanSupplier condition)
     {
-        final long deadlineNs = System.nanoTime() + DEADLINE_NS;
+        long burstStartNs = System.nanoTime();
+        final long deadlineNs = burstStartNs + DEADLINE_NS;
+        int calls = 0;
         while (!condition.getAsBoolean())
         {
-            if (System.nanoTime() - deadlineNs > 0)
+            final long nowNs = System.nanoTime();
+            if (nowNs - deadlineNs > 0)
             {
                 throw new AssertionError("not within the deadline: " + what);
+            }
+            calls++;
+            if (calls == BURST_CALLS || nowNs - burstStartNs >= BURST_NS)
+            {
+                BETWEEN_BURSTS.idle();
+                calls = 0;
+                burstStartNs = System.nanoTime();
             }
         }
     }
