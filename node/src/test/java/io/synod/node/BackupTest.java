@@ -131,6 +131,7 @@ final class BackupTest
             append(cluster.node(0), 40_000);
             changeMembers(cluster);
             final int follower = (cluster.leader() + 1) % 3;
+            TestCluster.assertDecided(40_000, cluster.node(follower));
             assertEquals(-1, backupTime(cluster.node(follower)));
             final long startSeconds = System.currentTimeMillis() / 1000;
             backup = backUp(cluster.members(), follower, 4 << 20, () ->

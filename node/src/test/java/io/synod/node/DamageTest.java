@@ -18,6 +18,8 @@ import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class DamageTest
 {
     private static final Duration PATIENCE = Duration.ofNanos(TestCluster.DEADLINE_NS);
+    private static final IdleStrategy POLLING = new SleepingMillisIdleStrategy(50);
     private static final List<String> TEXTS = List.of("first-text", "pay-100-EUR", "third-text");
     private static final String TEXT = TEXTS.get(1);
 
@@ -69,7 +72,9 @@ class DamageTest
     private void start(final int count, final BiFunction<Integer, NodeBuilder, NodeBuilder> options)
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(count));
+        // An election could store a command twice, and a test would then damage the copy that nobody reads.
         IntStream.range(0, count).forEach(id -> nodes.add(options.apply(id, SynodNode.builder(id, members, home(id))
+            .option("timing.leaderTimeout", "4s").option("timing.diskStallLimit", "30s")
             .option("durability", "WRITTEN").option("segmentLength", "4m")).start()));
         client = SynodClient.builder(members).connect();
         admin = ClusterAdmin.connect(nodes.get(0).clientConfig());
@@ -157,6 +162,7 @@ class DamageTest
         while (found.stream().noneMatch(text -> text.matches(pattern)))
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "expected " + pattern + " in " + found);
+            POLLING.idle();
             final List<ClusterAdmin.Answer> now = admin.status(PATIENCE);
             found = Diagnosis.of(now, now, Probes.ask(admin.config().clusterName(), null, now, 100_000_000))
                 .stream().map(Symptom::found).toList();

@@ -38,8 +38,8 @@ final class FaultsTest
     private static final long START_NS = 5_000_000_000L;
     private static final int KILLED_STARTS = 4;
 
-    /** Far less than the minute for which a media driver may stand still. */
-    private static final long RESTART_DEADLINE_NS = 20_000_000_000L;
+    /** Less than the minute for which a media driver may stand still, but enough for slow starts of the JVMs. */
+    private static final long RESTART_DEADLINE_NS = 40_000_000_000L;
 
     private final Recoveries recoveries = new Recoveries();
     private final Random random = new Random(20_261_121);

@@ -26,8 +26,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class FirstStartsTest
 {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
     @TempDir
     private Path directory;
 
@@ -77,13 +75,15 @@ final class FirstStartsTest
         nodes.put(1, SynodNode.launch(setup(1, members).withJoining(true), null));
         try (ClusterAdmin operator = ClusterAdmin.connect(ClientConfig.defaults(members)))
         {
-            assertEquals(MemberChangeResult.DONE, operator.change(MemberChange.ADMIT, 1, TIMEOUT));
+            assertEquals(
+                MemberChangeResult.DONE, MembersComeAndGoTest.changeOnceAsked(operator, MemberChange.ADMIT, 1));
         }
         assertTrue(nodes.get(1).awaitTakingPart(Duration.ofSeconds(30)));
         nodes.remove(0).close();
         IoUtil.delete(directory.resolve("m0").toFile(), false);
 
-        final SynodNode wiped = SynodNode.launch(setup(0, alone), null);
+        // The other member may stall for longer than a member listens by default.
+        final SynodNode wiped = SynodNode.launch(setup(0, alone).withListening(TestCluster.DEADLINE_NS), null);
         nodes.put(0, wiped);
         TestCluster.await("a refusal", () -> wiped.fault() != null);
         assertInstanceOf(ConfigException.class, wiped.fault());

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
@@ -36,7 +37,7 @@ import io.synod.SynodException;
 import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.Probes;
 import io.synod.failure.Reason;
-import io.synod.protocol.Role;
+import io.synod.protocol.Ballot;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.SnapshotOutcome;
 
@@ -97,6 +98,9 @@ final class MachineHealthTest
         assertEquals(1, add());
         await("all members are ready", () -> "" + IntStream.range(0, 3).mapToObj(this::readiness).distinct().toList(),
             "[ok\n]");
+        // A member can be ready before it has the command, or a replica of the named log.
+        TestCluster.await("all have applied the command",
+            () -> Stream.of(machines).allMatch(machine -> machine != null && machine.sum == 1));
     }
 
     private NodeBuilder builder(final int id)
@@ -142,8 +146,7 @@ final class MachineHealthTest
 
     private int leader() throws InterruptedException
     {
-        return admin().status(PATIENCE).stream().filter(answer -> answer.status().role == Role.LEADER.ordinal())
-            .findFirst().orElseThrow().address().memberId();
+        return Ballot.memberId(admin().leader(PATIENCE).orElseThrow().leaderBallot);
     }
 
     /** What {@code synod doctor} finds. */
@@ -178,14 +181,18 @@ final class MachineHealthTest
         return page(id, "/readyz");
     }
 
-    private static void await(final String what, final Supplier<String> text, final String expected)
+    /** Returns the first text that contains the expected part. */
+    private static String await(final String what, final Supplier<String> text, final String expected)
     {
         final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
-        for (String now = text.get(); !now.contains(expected); now = text.get())
+        String now = text.get();
+        while (!now.contains(expected))
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, what + ": expected '" + expected + "' in " + now);
             POLLING.idle();
+            now = text.get();
         }
+        return now;
     }
 
     @ParameterizedTest
@@ -201,8 +208,8 @@ final class MachineHealthTest
         assertEquals(2, add());
         assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(10), "the answer comes within 10 s");
         assertNotEquals(stuck, leader());
-        await("doctor", this::findings, "onCommand of the state machine has not returned");
-        assertTrue(findings().contains("member " + stuck), this::findings);
+        final String found = await("doctor", this::findings, "onCommand of the state machine has not returned");
+        assertTrue(found.contains("member " + stuck), found);
         await("/readyz", () -> readiness(stuck), "is stuck in onCommand");
         await("metrics", () -> page(stuck, place == Where.MAIN_LOG ? "/metrics" : "/metrics/logs").lines()
             .filter(line -> line.contains("_stuck{") && line.endsWith("} 1")).toList().toString(), "\"onCommand\"");

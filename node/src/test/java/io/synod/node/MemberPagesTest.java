@@ -25,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -115,6 +117,20 @@ final class MemberPagesTest
             .mapToDouble(line -> Double.parseDouble(line.substring(sample.length()))).findFirst().orElse(-1);
     }
 
+    /** On a busy machine a member may stall at any time, and reports that instead of its readiness. */
+    private static HttpResponse<String> readinessAfterStalls(final SynodNode node) throws Exception
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(50);
+        final long deadlineNs = System.nanoTime() + TestCluster.DEADLINE_NS;
+        HttpResponse<String> response = get(node, "/readyz");
+        while ("the member is stalled\n".equals(response.body()) && System.nanoTime() - deadlineNs < 0)
+        {
+            idle.idle();
+            response = get(node, "/readyz");
+        }
+        return response;
+    }
+
     private static double value(final SynodNode node, final String sample)
     {
         try
@@ -155,10 +171,8 @@ final class MemberPagesTest
             assertEquals(1, value(leader, "synod_elections_total{cause=\"no_leader\"}"));
             PrometheusRules.check(get(leader, "/metrics").body());
             PrometheusRules.check(get(cluster.node(peer), "/metrics").body());
-            for (final String probe : List.of("/livez", "/readyz"))
-            {
-                assertEquals("ok\n", get(leader, probe).body());
-            }
+            assertEquals("ok\n", get(leader, "/livez").body());
+            assertEquals("ok\n", readinessAfterStalls(leader).body());
         }
     }
 
@@ -282,13 +296,13 @@ final class MemberPagesTest
                 cluster.node(0).append(new byte[1]).get(30, TimeUnit.SECONDS);
             }
             TestCluster.await("ready", () -> value(cluster.node(0), "synod_caught_up") == 1);
-            assertEquals(200, get(cluster.node(0), "/readyz").statusCode());
+            assertEquals(200, readinessAfterStalls(cluster.node(0)).statusCode());
             TestCluster.await("the page shows the state", () -> tells(cluster.node(0), "\"rows\":[[\"3\"]]"));
 
             cluster.stop(0);
             cluster.start(0);
             assertTrue(cluster.node(0).awaitLeader(Duration.ofSeconds(30)));
-            final HttpResponse<String> ready = get(cluster.node(0), "/readyz");
+            final HttpResponse<String> ready = readinessAfterStalls(cluster.node(0));
             release.countDown();
             assertEquals(503, ready.statusCode());
             assertEquals("the member has not caught up yet: stopping another member now could cost the majority\n",

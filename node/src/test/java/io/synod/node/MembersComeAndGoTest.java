@@ -141,12 +141,18 @@ class MembersComeAndGoTest
         awaitEndOf(2);
     }
 
-    /** Those that answer a client that was told of some members. */
+    /** Those that answer a client that was told of some members. Two run, and a stall may delay their answers. */
     private static String answering(final String told) throws InterruptedException
     {
         try (ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(told)))
         {
-            return admin.status(TIMEOUT.dividedBy(10)).stream().filter(answer -> answer.status() != null).map(answer ->
+            final long startNs = System.nanoTime();
+            List<ClusterAdmin.Answer> answers = List.of();
+            while (answers.size() < 2 && System.nanoTime() - startNs < TIMEOUT_NS)
+            {
+                answers = admin.status(Duration.ofSeconds(1)).stream().filter(each -> each.status() != null).toList();
+            }
+            return answers.stream().map(answer ->
             {
                 assertEquals(Release.NAME, answer.status().release);
                 return answer.address().toString();
@@ -259,7 +265,7 @@ class MembersComeAndGoTest
         return operator.leader(TIMEOUT.dividedBy(30)).orElse(null);
     }
 
-    private static MemberChangeResult changeOnceAsked(
+    static MemberChangeResult changeOnceAsked(
         final ClusterAdmin operator, final MemberChange change, final int id) throws InterruptedException
     {
         final long startNs = System.nanoTime();
