@@ -86,6 +86,7 @@ class CleanupTest
         assertEquals(6, delete(admin, partition, 2));
         assertInstanceOf(OffsetOutOfRangeException.class,
             assertThrows(ExecutionException.class, () -> delete(admin, partition, 9)).getCause());
+        cluster.awaitCatalog();
         final KafkaConsumer<String, String> consumer = cluster.consumer("auto.offset.reset", "earliest");
         consumer.assign(List.of(partition));
         consumer.seek(partition, 5);

@@ -46,7 +46,7 @@ class ClusterAnswersTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.start(SIZE);
+        cluster = KafkaCluster.startWithFixedCoordinator(SIZE);
     }
 
     @AfterEach
@@ -75,6 +75,7 @@ class ClusterAnswersTest
     void manyClientsAtOnceLearnEveryLeaderOfANewTopic() throws Exception
     {
         Topics.on(logs()).create("single", 20, LogOptions.defaults().withReplicas(1)).get();
+        cluster.awaitCatalog();
         final List<RawKafka> clients = new ArrayList<>();
         for (int index = 0; index < 100; index++)
         {

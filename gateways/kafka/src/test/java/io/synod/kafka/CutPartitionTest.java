@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +53,7 @@ class CutPartitionTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.start(3);
+        cluster = KafkaCluster.startWithFixedCoordinator(3);
     }
 
     @AfterEach
@@ -99,6 +100,7 @@ class CutPartitionTest
         final ConsumerRecord<String, String> again = KafkaCluster.poll(consumer, 6).get(0);
 
         assertEquals(4, again.offset());
+        cluster.awaitCatalog();
         assertEquals(4, consumer.committed(Set.of(partition)).get(partition).offset());
         assertThrows(CommitFailedException.class,
             () -> consumer.commitSync(Map.of(partition, new OffsetAndMetadata(10, Optional.of(0), ""))));
@@ -176,22 +178,25 @@ class CutPartitionTest
         final KafkaProducer<String, String> producer = cluster.producer();
         send(producer, "recovered", 3);
         final List<Integer> replicas = logs.find("recovered/0").get().orElseThrow().replicas();
-        final NamedLogs survivor = cluster.node(replicas.get(0)).logs();
+        // Member 0 must keep running, because it has the gateways' store.
+        final int kept = Collections.min(replicas);
+        final int lost = Collections.max(replicas);
+        final NamedLogs survivor = cluster.node(kept).logs();
 
-        cluster.stop(replicas.get(1));
+        cluster.stop(lost);
         try
         {
             KafkaCluster.await("the loss", () -> !survivor.findSurvivors("recovered/0").get().hasMajority());
-            survivor.recover("recovered/0", replicas.get(0)).get();
+            survivor.recover("recovered/0", kept).get();
             assertEquals(3, producer.send(new ProducerRecord<>("recovered", "next")).get().offset());
-            final RawKafka raw = cluster.raw(replicas.get(0));
+            final RawKafka raw = cluster.raw(kept);
             KafkaCluster.await("the end of the first epoch", () -> raw.call(Wire.epochEnd("recovered", 0), 4,
                 OffsetForLeaderEpochResponseData.class).topics().find("recovered")
                 .partitions().get(0).endOffset() == 3);
         }
         finally
         {
-            cluster.restart(replicas.get(1));
+            cluster.restart(lost);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.IdleStrategy;
@@ -25,9 +26,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
+import io.synod.LogOptions;
+import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.node.SynodNode;
+import io.synod.store.StoreKind;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.Topic;
 import io.synod.topics.Topics;
@@ -62,6 +66,24 @@ public final class KafkaCluster implements AutoCloseable
     public static KafkaCluster start(final int size) throws Exception
     {
         return new KafkaCluster(LocalCluster.builder(size).namedLogs().start(), UnaryOperator.identity());
+    }
+
+    /**
+     * Gives the gateways' store one replica, on member 0, before any gateway starts. It then has no elections, which
+     * would move the coordinator of groups.
+     */
+    public static LocalCluster withFixedCoordinator(final LocalCluster members) throws Exception
+    {
+        members.node(0).logs().create(GatewayStore.LOG_NAME,
+            LogOptions.defaults().withMachine(StoreKind.NAME).withRetentionBytes(0).withReplicas(1).withLeader(0))
+            .get();
+        return members;
+    }
+
+    public static KafkaCluster startWithFixedCoordinator(final int size) throws Exception
+    {
+        return new KafkaCluster(
+            withFixedCoordinator(LocalCluster.builder(size).namedLogs().start()), UnaryOperator.identity());
     }
 
     /** Starts a member's gateway on a new port. */
@@ -127,6 +149,14 @@ public final class KafkaCluster implements AutoCloseable
     public Topic createTopic(final String name, final int partitions) throws Exception
     {
         return Topics.on(node(0).logs()).create(name, partitions).get(AWAIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** Waits until every member's copy of the catalog is current. A gateway itself waits for that only briefly. */
+    public void awaitCatalog() throws Exception
+    {
+        final long revision = node(0).localCatalog().latestRevision().get(AWAIT_SECONDS, TimeUnit.SECONDS);
+        await("the copies of the catalog",
+            () -> IntStream.range(0, ports.length).allMatch(id -> node(id).localCatalog().revision() >= revision));
     }
 
     /** The settings alternate between names and values. */

@@ -40,7 +40,7 @@ class OtherClientsTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.start(3);
+        cluster = KafkaCluster.startWithFixedCoordinator(3);
     }
 
     @AfterAll
@@ -83,7 +83,7 @@ class OtherClientsTest
     private List<String> kcat(final List<String> input, final String arguments) throws Exception
     {
         assumeTrue(works("kcat", "-V"), "needs kcat (Debian: kcat)");
-        return run(input, List.of(("kcat -b " + cluster.bootstrapServers() + " " + arguments).split(" ", -1)));
+        return run(input, List.of(("kcat -m 60 -b " + cluster.bootstrapServers() + " " + arguments).split(" ", -1)));
     }
 
     private List<String> script(final String interpreter, final String name, final String topic) throws Exception
@@ -123,6 +123,7 @@ class OtherClientsTest
     @Test
     void kcatResumesWhereItsGroupStopped() throws Exception
     {
+        Topics.on(cluster.node(0).logs()).create("grouped", 1, LogOptions.defaults().withReplicas(1)).get();
         kcat(List.of("ann:pear"), "-P -t grouped -K : -H source=shell");
         final String consume = "-G kcat -X auto.offset.reset=earliest -e -f %o,%k,%s,%h\\n grouped";
         assertEquals(List.of("0,ann,pear,source=shell"), kcat(List.of(), consume));

@@ -73,7 +73,15 @@ class VerifiableTest
     {
         return start("member", SynodCommand.class, "node", "--id", "" + id, "--dir", directory + "/" + id, "--members",
             IntStream.range(0, SIZE).mapToObj(each -> each + "=127.0.0.1:" + ports[each])
-            .collect(Collectors.joining(",")), "--kafka", "127.0.0.1:" + ports[SIZE + id]);
+            .collect(Collectors.joining(",")), "--kafka", "127.0.0.1:" + ports[SIZE + id],
+            "--set", "timing.diskStallLimit=30s");
+    }
+
+    /** Its first call also waits for members to start, and a creation that is sent again would find its topic. */
+    private static Admin patientAdmin(final String servers)
+    {
+        return Admin.create(
+            Map.of("bootstrap.servers", servers, "default.api.timeout.ms", 180_000, "request.timeout.ms", 180_000));
     }
 
     private String servers()
@@ -119,7 +127,7 @@ class VerifiableTest
     void everyAcknowledgedRecordIsStoredOnceInOrderAtItsOffset() throws Exception
     {
         final JavaProcess[] members = IntStream.range(0, SIZE).mapToObj(this::startMember).toArray(JavaProcess[]::new);
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers())))
+        try (Admin admin = patientAdmin(servers()))
         {
             admin.createTopics(List.of(new NewTopic(TOPIC, PARTITIONS, (short)SIZE))).all().get();
         }
@@ -179,7 +187,7 @@ class VerifiableTest
 
     private void awaitRejoin(final int id) throws Exception
     {
-        try (Admin admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + ports[SIZE + id])))
+        try (Admin admin = patientAdmin("127.0.0.1:" + ports[SIZE + id]))
         {
             assertEquals(PARTITIONS,
                 admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions().size());

@@ -229,9 +229,11 @@ final class AdminTest
     void anIdDeletesOnlyTheTopicThatItWasGivenTo() throws Exception
     {
         final Uuid first = create(small("again")).topicId("again").get();
+        cluster.awaitCatalog();
         admin.deleteTopics(TopicCollection.ofTopicIds(List.of(first))).all().get();
         assertEquals(List.of(), logsOf("again"));
         create(small("again")).all().get();
+        cluster.awaitCatalog();
         assertFails(Errors.UNKNOWN_TOPIC_ID, admin.deleteTopics(TopicCollection.ofTopicIds(List.of(first))).all());
         assertEquals(2, logsOf("again").size());
     }

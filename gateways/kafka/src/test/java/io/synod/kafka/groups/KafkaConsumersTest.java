@@ -226,7 +226,8 @@ class KafkaConsumersTest
         pollUntil(() -> consumer.assignment().size() == 2, List.of(consumer));
         consumer.commitSync(Map.of(zero, new OffsetAndMetadata(0, "né 1"), one, new OffsetAndMetadata(7)));
 
-        assertTrue(admin.listGroups().all().get().contains(new GroupListing(
+        // While the coordinator moves, every broker may leave the list to another.
+        KafkaCluster.await("the group", () -> admin.listGroups().all().get().contains(new GroupListing(
             group, Optional.of(GroupType.CLASSIC), "consumer", Optional.of(GroupState.STABLE))));
         final ConsumerGroupDescription described = admin.describeConsumerGroups(List.of(group)).all().get().get(group);
         assertEquals("range", described.partitionAssignor());

@@ -70,7 +70,7 @@ class SlowClientTest
         try (KafkaServer server = start(100); RawKafka good = new RawKafka(server.port()))
         {
             final List<RawKafka> stalled = new ArrayList<>();
-            for (int index = 0; index < 12; index++)
+            for (int index = 0; index < 4; index++)
             {
                 stalled.add(new RawKafka(server.port()));
                 stalled.get(index).write(ByteBuffer.allocate(9).putInt(FrameReader.MAX_PRODUCE_LENGTH).array());

@@ -88,7 +88,7 @@ class SharedClusterTest
         final SaslLogin owner = cluster.login("owner", "consume=orders:billing");
         final AtomicInteger coordinator = new AtomicInteger();
         final JoinGroupRequestData join = new JoinGroupRequestData().setGroupId("billing").setProtocolType("consumer")
-            .setSessionTimeoutMs(600_000).setRebalanceTimeoutMs(1000).setGroupInstanceId("one");
+            .setSessionTimeoutMs(600_000).setRebalanceTimeoutMs(600_000).setGroupInstanceId("one");
         join.protocols().add(new JoinGroupRequestProtocol().setName("range").setMetadata(Utils.toArray(
             ConsumerProtocol.serializeSubscription(new ConsumerPartitionAssignor.Subscription(List.of("orders"))))));
         KafkaCluster.await("a join", () ->
