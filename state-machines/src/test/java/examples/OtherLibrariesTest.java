@@ -91,7 +91,8 @@ final class OtherLibrariesTest
     private static String run(final List<Path> classPath, final String flag, final String... args) throws Exception
     {
         final List<String> command = new ArrayList<>(List.of(JavaProcess.java(), "-XX:TieredStopAtLevel=1", "-Xmx128m",
-            flag, "-cp", classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+            "-XX:+UseSerialGC", flag,
+            "-cp", classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
             Application.class.getName()));
         command.addAll(List.of(args));
         final Process process = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -239,7 +241,7 @@ class TopicListenerTest
         assertEquals(List.of(new ListenerStatus.Failure(1, 2, 1, true, failure.toString())),
             listener.status().failures());
         assertEquals(listener.status().failures(), topic.group("g").failures());
-        assertEquals(List.of(), topic.group("g").status().orElseThrow().consumers());
+        await(() -> topic.group("g").status().orElseThrow().consumers().isEmpty());
         assertEquals(2, statusOf(topic, 1).offset());
     }
 
@@ -479,14 +481,14 @@ class TopicListenerTest
         return Stream.of(names).map(name -> letter.headers().get("dead-letter." + name)).toList();
     }
 
-    @SuppressWarnings("ThreadPriorityCheck")
     private static void await(final Callable<Boolean> isDone) throws Exception
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(1);
         final long startNs = System.nanoTime();
         while (!isDone.call())
         {
             assertTrue(System.nanoTime() - startNs < Duration.ofMinutes(1).toNanos(), "the condition stays false");
-            Thread.yield();
+            idle.idle();
         }
     }
 }

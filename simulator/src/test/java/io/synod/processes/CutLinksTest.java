@@ -152,8 +152,8 @@ class CutLinksTest
     @Test
     void anIsolatedLeaderIsReplacedAndWhatItWasAskedForIsDoneOnceAfterwards() throws Exception
     {
-        final int oldLeader = cluster.awaitLeader();
         check(offer(1));
+        final int oldLeader = cluster.awaitLeader();
         IntStream.range(0, SIZE).filter(id -> id != oldLeader).forEach(cluster::cutClients);
         cluster.isolate(oldLeader);
         final CompletableFuture<byte[]> answer = offer(2);

@@ -3,6 +3,8 @@ package io.synod.machines;
 
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -70,10 +72,12 @@ final class RemovalTest
 
     private static void awaitComparison(final SynodNode node)
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
         while (node.fault() == null && !node.metrics().contains("\nsynod_caught_up 1"))
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, "the member does not catch up");
+            idle.idle();
         }
         assertNull(node.fault());
     }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.journal.Durability;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -44,8 +45,10 @@ class LocksTest
     @BeforeAll
     static void start() throws Exception
     {
-        node = SynodNode.launch(
-            NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member")), new StoreMachine());
+        // Without fsync, because tryAcquire() allows only a few seconds for all its commands.
+        final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
+            .withDurability(Durability.WRITTEN);
+        node = SynodNode.launch(config, new StoreMachine());
     }
 
     @AfterAll

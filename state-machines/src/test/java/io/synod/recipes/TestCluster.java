@@ -14,6 +14,7 @@ import org.agrona.IoUtil;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
+import io.synod.journal.Durability;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
@@ -35,8 +36,10 @@ final class TestCluster implements BeforeAllCallback
             try
             {
                 final Path directory = Files.createTempDirectory("synod-recipes");
-                return new Member(directory, SynodNode.launch(
-                    NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member")), new StoreMachine()));
+                // Without fsync, which can take longer than a recipe that must not wait allows for an answer.
+                final NodeConfig config = NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
+                    .withDurability(Durability.WRITTEN);
+                return new Member(directory, SynodNode.launch(config, new StoreMachine()));
             }
             catch (final IOException ex)
             {

@@ -220,7 +220,7 @@ class TooLateTest
     void whoeverTriesHearsThatNobodyAnswers() throws Exception
     {
         final UnsureLog silent = new UnsureLog(TestCluster.node());
-        try (Store cutOff = Store.on(silent))
+        try (Store cutOff = Store.on(silent).sharedLeaseTtl(Duration.ofMinutes(1)))
         {
             silent.holdAnswers(UnsureLog.GRANT);
             assertThrows(UnknownOutcomeException.class, DistributedLock.of(cutOff, "silent")::tryAcquire);

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Consistency;
 import io.synod.OrderedLog;
+import io.synod.journal.Durability;
 import io.synod.node.ClientConfig;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodClient;
@@ -53,7 +54,8 @@ class StoreTest
     {
         members = FreePorts.members(1);
         node = SynodNode.launch(
-            NodeConfig.defaults(0, members, directory.resolve("member")), new StoreMachine());
+            NodeConfig.defaults(0, members, directory.resolve("member")).withDurability(Durability.WRITTEN),
+            new StoreMachine());
         store = Store.on(node);
     }
 
@@ -206,6 +208,7 @@ class StoreTest
         final ReadResult some = of(store.read(Op.list(KeyRange.all()).first(3000), Consistency.LOCAL));
         assertEquals(3000, some.keys().size());
         assertTrue(some.hasMore());
+        of(CompletableFuture.allOf(puts.toArray(CompletableFuture<?>[]::new)));
         assertEquals(4000,
             of(store.read(Op.list(KeyRange.all()).onlyCount(), Consistency.LINEARIZABLE)).count());
     }

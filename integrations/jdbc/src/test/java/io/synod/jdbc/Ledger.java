@@ -15,6 +15,8 @@ import java.util.function.UnaryOperator;
 
 import javax.sql.DataSource;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -122,14 +124,15 @@ final class Ledger
         assertEquals(texts.size(), total(database));
     }
 
-    @SuppressWarnings("ThreadPriorityCheck")
+    /** Polls at intervals, because most conditions open a database connection. */
     static void await(final Object what, final Callable<Boolean> condition) throws Exception
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(20);
         final long deadlineNs = System.nanoTime() + LONG.toNanos();
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, () -> "timed out waiting for " + what);
-            Thread.yield();
+            idle.idle();
         }
     }
 }

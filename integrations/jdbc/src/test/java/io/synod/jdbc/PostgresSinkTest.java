@@ -167,7 +167,8 @@ class PostgresSinkTest extends AnyDatabaseTests
         try (JdbcSink sink = builder().start(dataSource, Ledger::writeMessages))
         {
             assertWritesAll(sink);
-            assertTrue(sink.awaitWritten(last, Duration.ZERO));
+            // Each call allows the cluster only a second.
+            Ledger.await("a confirmation without a timeout", () -> sink.awaitWritten(last, Duration.ZERO));
             database.execute("update synod_offsets set next_sequence = next_sequence + 5");
             final Throwable failure =
                 assertThrows(SynodException.class, () -> sink.awaitWritten(last + 1, Ledger.LONG)).getCause();

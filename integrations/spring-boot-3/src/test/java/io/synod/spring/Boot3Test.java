@@ -4,6 +4,8 @@ package io.synod.spring;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +56,6 @@ class Boot3Test
     }
 
     @Test
-    @SuppressWarnings("ThreadPriorityCheck")
     void topicsJsonAndHealthWork(@TempDir final Path directory) throws Exception
     {
         assertTrue(SpringBootVersion.getVersion().startsWith("3."));
@@ -72,9 +73,10 @@ class Boot3Test
             assertEquals(Health.up().build(), indicator.getHealth(false));
 
             context.getBean(SynodTemplate.class).send("orders", "ann", new Order("milk", 1)).get();
+            final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
             while (Status.UP.equals(indicator.health().getStatus()) && !Thread.currentThread().isInterrupted())
             {
-                Thread.yield();
+                idle.idle();
             }
             final Health health = indicator.getHealth(true);
             assertEquals(Status.DOWN, health.getStatus());

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -59,14 +61,14 @@ final class Applications
         return ((HealthIndicator)context.getBean(HealthContributorRegistry.class).getContributor("synod")).health();
     }
 
-    @SuppressWarnings("ThreadPriorityCheck")
     static void await(final Callable<Boolean> condition) throws Exception
     {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(10);
         final long startNs = System.nanoTime();
         while (!condition.call())
         {
             assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(60), "timed out");
-            Thread.yield();
+            idle.idle();
         }
     }
 

@@ -405,7 +405,7 @@ class TopicStarterTest
                 context.start();
                 context.getBean(SynodTemplate.class).send("archived", "ann", new Order("tea", 2)).get();
                 await(() -> postgres.column("select n from counts").equals(List.of("2")));
-                assertEquals(Map.of("sink", "running"), health(context).getDetails().get("sinks"));
+                await(() -> Map.of("sink", "running").equals(health(context).getDetails().get("sinks")));
             }
             assertTrue(sink.completion().isDone());
             sink.completion().get();

@@ -217,16 +217,21 @@ final class Teller
         {
             reach(isPrepare ? Step.BEFORE_PREPARE : Step.DECIDED);
         }
-        final Object result = call.call();
         if (isPrepare)
         {
+            final Object vote = call.call();
             reach(isFirst ? Step.ONE_PREPARED : Step.BOTH_PREPARED);
+            return vote;
         }
-        else
+        try
         {
+            return call.call();
+        }
+        finally
+        {
+            // The commit fails if this process has stalled beyond its lease, and another one has committed the branch.
             reach(isFirst ? Step.ONE_COMMITTED : Step.BOTH_COMMITTED);
         }
-        return result;
     }
 
     private Object aroundLog(final String method, final Callable<Object> call) throws Exception
