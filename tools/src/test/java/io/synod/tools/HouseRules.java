@@ -3,6 +3,7 @@ package io.synod.tools;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -10,10 +11,12 @@ import java.util.regex.Pattern;
 final class HouseRules
 {
     private static final Pattern MAY_IMPORT = Pattern.compile("\\bMay import\\b");
-    private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
-    private static final Pattern MACHINE_PATH = Pattern.compile("(?<![\\w./}-])/(work|root|home)/");
-    private static final Pattern REGISTRY_HOST = Pattern.compile(
-        "(?i)\\b(repo\\d*|central|registry|plugins|oss)\\.[a-z0-9.-]*(maven|sonatype|gradle|npm)[a-z0-9.-]*");
+    private static final List<String> MARKERS = List.of("TODO", "FIXME", "XXX");
+    private static final Pattern UNFINISHED = Pattern.compile("\\b(" + String.join("|", MARKERS) + ")\\b");
+    private static final Pattern MACHINE_PATH = Pattern.compile("/(?<![\\w./}-]/)(work|root|home)/");
+    private static final List<String> REGISTRIES = List.of("maven", "sonatype", "gradle", "npm");
+    private static final Pattern REGISTRY_HOST = Pattern.compile("(?i)\\b(repo\\d*|central|registry|plugins|oss)\\." +
+        "[a-z0-9.-]*(" + String.join("|", REGISTRIES) + ")[a-z0-9.-]*");
 
     private static final Pattern SLEEP = Pattern.compile(
         "\\bThread\\s*\\.\\s*(sleep|onSpinWait)\\b|\\bLockSupport\\s*\\.\\s*park\\w*|\\bTimeUnit\\.\\w+\\.sleep\\b");
@@ -63,9 +66,18 @@ final class HouseRules
         final List<Finding> findings = new ArrayList<>();
         findings.addAll(file.findAll(file.text(), MACHINE_PATH, "names a path of one machine",
             "a path from the root of the repository, a system property, or a directory the test makes"));
-        findings.addAll(file.findAll(file.text(), REGISTRY_HOST, "names a package registry",
-            "leave the host to Maven's settings, or to MVNW_REPOURL"));
+        if (mentions(file.text().toLowerCase(Locale.ROOT), REGISTRIES))
+        {
+            findings.addAll(file.findAll(file.text(), REGISTRY_HOST, "names a package registry",
+                "leave the host to Maven's settings, or to MVNW_REPOURL"));
+        }
         return findings;
+    }
+
+    /** Much faster than a pattern, so it spares most files the search. */
+    private static boolean mentions(final String text, final List<String> words)
+    {
+        return words.stream().anyMatch(text::contains);
     }
 
     private static List<Finding> ofJava(final SourceFile file)
@@ -80,8 +92,11 @@ final class HouseRules
         {
             findings.add(new Finding(file.path(), 1, "no licence header", "put config/license-header.txt on top"));
         }
-        findings.addAll(file.findAll(SourceText.codeAndCommentsOf(file.text()), UNFINISHED, "unfinished work",
-            "finish it, or open an issue and say in the comment what holds today"));
+        if (mentions(file.text(), MARKERS))
+        {
+            findings.addAll(file.findAll(SourceText.codeAndCommentsOf(file.text()), UNFINISHED, "unfinished work",
+                "finish it, or open an issue and say in the comment what holds today"));
+        }
         return findings;
     }
 

@@ -66,6 +66,11 @@ final class MarkdownLinks
     /** Checks the pages that a source file, script or package file names, by the end of their path. */
     List<Finding> brokenNames(final SourceFile file)
     {
+        // The pattern is slow, and few files name a page.
+        if (!file.text().contains(".md"))
+        {
+            return List.of();
+        }
         final List<Finding> findings = new ArrayList<>();
         for (final MatchResult found : NAME.matcher(file.text()).results().toList())
         {

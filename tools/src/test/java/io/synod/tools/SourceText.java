@@ -35,7 +35,11 @@ final class SourceText
     {
         while (at < text.length())
         {
-            if (text.startsWith("//", at))
+            if (!mayBeginCommentOrLiteral(at))
+            {
+                takeCode();
+            }
+            else if (text.startsWith("//", at))
             {
                 take(endOf("\n", at + 2, 0), keepsComments);
             }
@@ -57,6 +61,22 @@ final class SourceText
             }
         }
         return result.toString();
+    }
+
+    private boolean mayBeginCommentOrLiteral(final int index)
+    {
+        final char c = text.charAt(index);
+        return c == '/' || c == '"' || c == '\'';
+    }
+
+    private void takeCode()
+    {
+        final int from = at;
+        while (at < text.length() && !mayBeginCommentOrLiteral(at))
+        {
+            at++;
+        }
+        result.append(text.substring(from, at));
     }
 
     private int endOf(final String mark, final int from, final int lengthOfMark)

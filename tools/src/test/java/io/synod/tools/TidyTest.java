@@ -15,14 +15,14 @@ import static org.junit.jupiter.api.Assertions.fail;
 @Tag("once")
 class TidyTest
 {
-    private final List<SourceFile> files = SourceTree.read(SourceTree.root());
+    private static final List<SourceFile> FILES = SourceTree.read(SourceTree.root());
 
     @Test
     void keepsTheHouseRules()
     {
         final List<Finding> findings = new ArrayList<>();
-        files.forEach(file -> findings.addAll(HouseRules.check(file)));
-        findings.addAll(PackageRules.check(files));
+        FILES.forEach(file -> findings.addAll(HouseRules.check(file)));
+        findings.addAll(PackageRules.check(FILES));
 
         if (!findings.isEmpty())
         {
@@ -34,8 +34,8 @@ class TidyTest
     @Test
     void readsTheWholeRepository()
     {
-        assertTrue(files.stream().anyMatch(SourceFile::isCoreMain), "no file of the core was read");
-        assertTrue(files.stream().anyMatch(SourceFile::isTest), "no test was read");
-        assertTrue(files.stream().anyMatch(file -> file.path().equals("mvnw")), "no script was read");
+        assertTrue(FILES.stream().anyMatch(SourceFile::isCoreMain), "no file of the core was read");
+        assertTrue(FILES.stream().anyMatch(SourceFile::isTest), "no test was read");
+        assertTrue(FILES.stream().anyMatch(file -> file.path().equals("mvnw")), "no script was read");
     }
 }
