@@ -74,7 +74,7 @@ final class BenchmarkingPageTest
         command.set(0, Path.of(JavaProcess.java()).resolveSibling(command.get(0)).toString());
         final ProcessBuilder builder = new ProcessBuilder(command).directory(project.toFile());
         // JMH refuses to run while another JMH process holds its lock file in the temporary directory.
-        builder.environment().put("JDK_JAVA_OPTIONS", "-Djmh.ignoreLock=true");
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
         final JavaProcess process = new JavaProcess(program, project.resolve("output"));
         process.start(builder);
         assertTrue(process.awaitEnd(150), process::toString);

@@ -90,10 +90,13 @@ final class BackupAllLogsTest
             cluster = started;
             client = cluster.newClient();
             final int host = fill();
+            Processes.awaitReplicas(client.logs());
             streamTo(stream);
             final int other = (host + 1) % 3;
+            final long startMs = System.currentTimeMillis();
             assertHolds(backUp(0, "--from " + other + " " + nightly), "has no usable replica: lone");
-            Processes.await("the backup is not recorded", () -> backupTime(other) > 0);
+            // This member may also have recorded the streamed backup.
+            Processes.await("the backup is not recorded", () -> backupTime(other) >= startMs);
             final long recorded = backupTime(other);
 
             cluster.stop(host);

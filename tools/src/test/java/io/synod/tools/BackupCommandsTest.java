@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.node.SynodNode;
 import io.synod.testkit.JavaProcess;
 import io.synod.tools.Processes.Run;
 
@@ -43,6 +45,8 @@ final class BackupCommandsTest
     @TempDir
     private Path directory;
 
+    private final List<SynodNode> nodes = new ArrayList<>();
+
     private Processes processes;
     private List<Process> members;
     private String addresses;
@@ -57,6 +61,7 @@ final class BackupCommandsTest
     void end()
     {
         processes.close();
+        CloseHelper.closeAll(nodes);
     }
 
     private void start(final String name, final int count, final String... more)
@@ -152,6 +157,7 @@ final class BackupCommandsTest
         final int taken = Integer.parseInt(
             backup.out().replaceAll("(?s).*commands 1 to ([0-9,]+) of .*", "$1").replace(",", ""));
         assertTrue(taken >= acknowledged && taken < LINES, acknowledged + " before " + backup.out());
+        Processes.awaitDecided(addresses, LINES);
         final List<String> commands = tail();
         stop();
 
@@ -166,6 +172,7 @@ final class BackupCommandsTest
         }
         start("new", 3);
         assertTrue(processes.log("new0").contains("; its journal holds slots up to "), processes.log("new0"));
+        Processes.awaitDecided(addresses, taken);
         assertEquals(commands.subList(0, taken), tail());
         stop();
 
@@ -183,7 +190,13 @@ final class BackupCommandsTest
     @Test
     void mistakesAndDamageAreNamed() throws IOException
     {
-        start("old", 3);
+        // No member is killed, so none needs a process.
+        addresses = String.join(",", Processes.addresses(3));
+        for (int id = 0; id < 3; id++)
+        {
+            nodes.add(
+                SynodNode.builder(id, addresses, Path.of(dirOf("old", id))).option("segmentLength", "4m").start());
+        }
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
         final String none = directory.resolve("none").resolve("file").toString();
@@ -220,7 +233,8 @@ final class BackupCommandsTest
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
         final String status = Processes.synod("status", "--members", addresses, "--json", "--timeout", "20000").out();
         final int first = status.lines().toList().get(0).contains("\"role\":\"leader\"") ? 1 : 0;
-        final Process backup = processes.start("log", null, "backup", "--members", addresses, "--rate", "1", file());
+        // The copy takes six seconds, so the kill is in time even if this thread stalls.
+        final Process backup = processes.start("log", null, "backup", "--members", addresses, "--rate", "500k", file());
         Processes.await("no part has come", () -> lengthOf(file() + ".new") > 0);
         members.get(first).destroyForcibly();
 

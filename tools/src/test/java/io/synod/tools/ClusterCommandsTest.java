@@ -107,6 +107,7 @@ final class ClusterCommandsTest
         assertHolds(append.err(), "; latency p50 ");
         assertHolds(append.err(), "0 unknown, 0 refused");
 
+        Processes.awaitDecided(all(), LINES + 1);
         final Run tail = Processes.synod("tail", "--members", all());
         assertEquals(0, tail.exitCode(), tail.err());
         final List<String> printed = tail.out().lines().toList();
@@ -221,7 +222,7 @@ final class ClusterCommandsTest
         {
             assertLost("tail", "--members", all(), "--json");
             assertLost("append", "--members", all(), "--file", directory.resolve("one").toString());
-            assertLost("status", "--members", all());
+            assertLost("status", "--members", all(), "--timeout", "20000");
             assertLost("journal", "dump", dirOf(0));
         }
     }

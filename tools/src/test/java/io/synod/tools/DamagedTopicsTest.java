@@ -78,7 +78,10 @@ final class DamagedTopicsTest
         expect(0, "log drop orders/1", "warning: " + gap, "synod topic repair orders");
         expect(0, "log list orders/", gap);
         expect(0, "topic list --json", gap, "\"missing\":[\"orders/1\"]");
-        expect(1, "doctor --timeout 20s --pause 10ms", gap, "synod topic repair orders");
+        // During an election, doctor does not look for missing logs.
+        final Run doctor = Processes.awaitOutput(1, gap,
+            "doctor", "--timeout", "20s", "--pause", "10ms", "--members", cluster.members());
+        assertTrue(doctor.out().contains("synod topic repair orders"), doctor::toString);
         expect(1, "group show orders billing", "0 - 3 2 0", "1 - 3 unknown unknown", gap);
         expect(1, "group list", "orders billing 0 unknown", gap);
         expect(1, "topic create orders --partitions 2", gap);

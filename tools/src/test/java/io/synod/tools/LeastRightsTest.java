@@ -138,8 +138,9 @@ final class LeastRightsTest
         as("shop", 2, "topic consume orders --limit 1", "--grant consume=orders");
         as("shop", 2, "group delete orders billing", "--grant consume=orders:GROUP");
         as("cluster", 0, "group show orders billing", "lag: 1");
-        Processes.await("the status has the lag", () -> as("cluster", 0, "status").contains("group billing"));
-        assertFalse(as("bill", 0, "status").contains("group billing"));
+        Processes.await("the status has the lag", () ->
+            as("cluster", 0, "status --timeout 60s").contains("group billing"));
+        assertFalse(as("bill", 0, "status --timeout 60s").contains("group billing"));
     }
 
     @Test

@@ -84,6 +84,21 @@ final class MemberCommandsTest
         assertTrue((run.out() + run.err()).contains(part), run.out() + run.err());
     }
 
+    /** Changes member 1. The command names the voters only if the leader responds at once. */
+    private void change(final String command, final String done, final String voters)
+    {
+        final Run run = member(command, "1");
+        assertSays(run, 0, "member 1 " + done);
+        if (run.out().contains(done + "; "))
+        {
+            assertSays(run, 0, done + "; " + voters);
+        }
+        else
+        {
+            Processes.awaitOutput(0, voters, "member", "list", "--members", all());
+        }
+    }
+
     @Test
     void memberThatLostItsDiskIsReplaced() throws InterruptedException
     {
@@ -91,8 +106,8 @@ final class MemberCommandsTest
             "member", "list", "--members", all());
         members[1].destroyForcibly();
         processes.awaitExit(members[1], "first1");
-        final Run refused = member("replace", "1");
-        assertSays(refused, 1, "no process is asking to join as member 1: start it with --join and an empty --dir");
+        Processes.awaitOutput(1, "no process is asking to join as member 1: start it with --join and an empty --dir",
+            "member", "replace", "1", "--members", all());
 
         final Process wiped = startNode(1, "wiped");
         assertEquals(2, processes.awaitExit(wiped, "wiped1"), processes.log("wiped1"));
@@ -102,15 +117,17 @@ final class MemberCommandsTest
         Processes.await("it asks", () -> processes.log("second1").contains("needs to be admitted"));
         Processes.awaitOutput(1, "run 'synod member replace 1 --members ...'",
             "doctor", "--members", all(), "--timeout", "500", "--pause", "100");
-        assertSays(member("replace", "1"), 0, "members 0, 1, 2 vote");
-        assertSays(member("demote", "1"), 0, "members 0, 2 vote, so the cluster survives the failure of none");
+        change("replace", "has caught up, and votes", "members 0, 1, 2 vote");
+        change("demote", "is a learner", "members 0, 2 vote, so the cluster survives the failure of none");
         Processes.awaitOutput(0, " learner ", "status", "--members", all(), "--timeout", "20000");
         Processes.awaitOutput(0, "learner", "member", "list", "--members", all());
-        assertSays(member("promote", "1"), 0, "members 0, 1, 2 vote");
+        change("promote", "votes", "members 0, 1, 2 vote");
         assertSays(member("priority", "1", "3"), 0, "member 1 has priority 3");
         assertSays(member("priority", "1", "3"), 0, "member 1 has priority 3");
+        Processes.awaitOutput(0, "member 1 has priority 3; members 0, 1, 2 vote",
+            "member", "priority", "1", "3", "--members", all());
         assertSays(member("priority", "1", "9"), 2, "priority=9 must be in [0, 8]");
-        assertSays(member("remove", "1"), 0, "members 0, 2 vote");
+        change("remove", "is removed", "members 0, 2 vote");
         assertEquals(Exit.REMOVED, processes.awaitExit(second, "second1"), processes.log("second1"));
         Processes.awaitOutput(0, "release " + Release.NAME, "status", "--members", all());
     }

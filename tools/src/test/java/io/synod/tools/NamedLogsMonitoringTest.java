@@ -85,7 +85,8 @@ final class NamedLogsMonitoringTest
     {
         NODES[id] = SynodNode.builder(id, members, home(id)).namedLogs().http(httpAddresses.get(id))
             .option("durability", "WRITTEN").option("segmentLength", "4m").option("autoReplace", "true")
-            .option("zone", "zone" + id).leaderTimeout(Duration.ofSeconds(2)).start();
+            .option("zone", "zone" + id).option("timing.handOverTimeout", "5s").leaderTimeout(Duration.ofSeconds(2))
+            .start();
     }
 
     private static void await(final String what, final Callable<Boolean> condition) throws Exception
@@ -137,6 +138,7 @@ final class NamedLogsMonitoringTest
         final long startNs = System.nanoTime();
         while (true)
         {
+            final long polledNs = System.nanoTime();
             final Run run = Processes.synod((command + " --members " + members).split(" "));
             final String output = (run.out() + run.err()).replaceAll(" +", " ");
             if (run.exitCode() == exitCode && Stream.of(texts).allMatch(output::contains))
@@ -144,6 +146,7 @@ final class NamedLogsMonitoringTest
                 return output;
             }
             assertTrue(System.nanoTime() - startNs < patience.toNanos(), command + ": " + run);
+            Processes.pauseAfterPoll(polledNs);
         }
     }
 

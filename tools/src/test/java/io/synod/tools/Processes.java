@@ -14,9 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
-import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
+import io.synod.LogInfo;
+import io.synod.NamedLogs;
 import io.synod.processes.FreePorts;
 import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
@@ -27,7 +28,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class Processes implements AutoCloseable
 {
     private static final long TIMEOUT_S = 120;
-    private static final long POLL_INTERVAL_MS = 20;
+    private static final long MIN_PAUSE_MS = 20;
+    private static final long MAX_PAUSE_MS = 500;
 
     private final Path directory;
     private final ClusterLauncher<JavaProcess> launcher;
@@ -132,13 +134,17 @@ final class Processes implements AutoCloseable
     static Run awaitResult(final Predicate<Run> isExpected, final String... args)
     {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-        Run run = synod(args);
-        while (!isExpected.test(run))
+        while (true)
         {
+            final long startNs = System.nanoTime();
+            final Run run = synod(args);
+            if (isExpected.test(run))
+            {
+                return run;
+            }
             assertTrue(System.nanoTime() - deadlineNs < 0, List.of(args) + ": " + run);
-            run = synod(args);
+            pauseAfterPoll(startNs);
         }
-        return run;
     }
 
     /** As {@link #awaitResult}, for an exit code and a part of the output. */
@@ -149,13 +155,34 @@ final class Processes implements AutoCloseable
 
     static void await(final String what, final BooleanSupplier condition)
     {
-        final IdleStrategy idle = new SleepingMillisIdleStrategy(POLL_INTERVAL_MS);
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_S);
-        while (!condition.getAsBoolean())
+        for (long startNs = System.nanoTime(); !condition.getAsBoolean(); startNs = System.nanoTime())
         {
             assertTrue(System.nanoTime() - deadlineNs < 0, what);
-            idle.idle();
+            pauseAfterPoll(startNs);
         }
+    }
+
+    /** Waits about as long as the poll took. A poll that starts a client would otherwise occupy a whole core. */
+    static void pauseAfterPoll(final long startNs)
+    {
+        final long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
+        new SleepingMillisIdleStrategy(Math.max(MIN_PAUSE_MS, Math.min(tookMs, MAX_PAUSE_MS))).idle();
+    }
+
+    /** Waits until each log has all its replicas. A log that is created while a member is slow starts without it. */
+    static void awaitReplicas(final NamedLogs logs)
+    {
+        await("every log has all its replicas", () -> logs.list("").join().stream()
+            .allMatch(log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == log.options().replicas()));
+    }
+
+    /** Waits until all members know that a command of the main log is decided. Its client needs only a majority. */
+    static void awaitDecided(final String members, final long sequence)
+    {
+        final String decided = "\"decidedSequence\":" + sequence + ",";
+        awaitResult(run -> run.exitCode() == 0 && run.out().lines().allMatch(line -> line.contains(decided)),
+            "status", "--members", members, "--json", "--timeout", "20s");
     }
 
     /** Member addresses with free ports. */

@@ -76,7 +76,8 @@ final class ReleasedBuild
     private void generateCodecs() throws IOException, InterruptedException
     {
         final Path schemas = sources.resolve("codecs/src/main/resources/sbe");
-        assertEquals(0, run(java("java"), "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
+        assertEquals(0, run(java("java"), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+            "--add-opens", "java.base/jdk.internal.misc=ALL-UNNAMED",
             "-Dsbe.output.dir=" + codecs, "-Dsbe.target.language=Java", "-cp", libraries(),
             "uk.co.real_logic.sbe.SbeTool", schemas.resolve("peer.xml").toString(),
             schemas.resolve("client.xml").toString()), this::log);
@@ -95,8 +96,8 @@ final class ReleasedBuild
             files.addAll(javaFiles(sources.resolve(fakes)));
         }
         final Path list = Files.write(directory.resolve("files"), files);
-        assertEquals(0, run(java("javac"), "-J-XX:TieredStopAtLevel=1", "-nowarn", "-proc:none", "-cp", libraries(),
-            "-d", classes.toString(), "@" + list), this::log);
+        assertEquals(0, run(java("javac"), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC", "-nowarn", "-proc:none",
+            "-cp", libraries(), "-d", classes.toString(), "@" + list), this::log);
     }
 
     private static List<String> javaFiles(final Path root) throws IOException

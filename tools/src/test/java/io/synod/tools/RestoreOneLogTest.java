@@ -96,7 +96,10 @@ final class RestoreOneLogTest
         try (Store store = Store.on(logs.log("store")))
         {
             store.put("before", bytes("snapshot")).get();
-            expect(0, "snapshot take --log store");
+            // A replica that has yet to learn of the first command takes none.
+            Processes.awaitReplicas(logs);
+            Processes.awaitOutput(0, "", "snapshot", "take", "--log", "store", "--timeout", "100s",
+                "--members", cluster.members(), "--keys", keys.toString());
             store.put("after", bytes("log")).get();
         }
     }

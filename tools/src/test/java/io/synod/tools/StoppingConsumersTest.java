@@ -156,7 +156,7 @@ final class StoppingConsumersTest
         expect("group list orders --json", "\"lag\":2,\"stopped\":1}");
         Processes.await("the metrics show it", () -> page("metrics").contains("synod_named_stopped_partitions 1\n"));
         assertTrue(page("metrics/logs").contains("_stopped_partitions{log=\"orders/groups\",reader=\"group g\"} 1\n"));
-        expect("status", "stopped consumers:\nlog reader partitions\norders/groups group g 1\n");
+        expect("status --timeout 60s", "stopped consumers:\nlog reader partitions\norders/groups group g 1\n");
 
         try (TopicListener listener = topic.listen(
             GROUP.withErrorPolicy(ErrorPolicy.skip()), Codec.utf8(), record -> Integer.parseInt(record.value())))

@@ -39,8 +39,8 @@ class WrongClockTest
 {
     private static final int WRONG = 2;
     private static final Duration MONTH = Duration.ofDays(30);
-    /** The documented second, and as much again for round trips on a busy machine. */
-    private static final long BOUND_MS = 2000;
+    /** The documented second, and the longest round trip of a reading that a member accepts. */
+    private static final long BOUND_MS = 5000;
 
     private final String members = String.join(",", Processes.addresses(3));
     private final int[] httpPorts = LoopbackPorts.find(3);
@@ -65,6 +65,7 @@ class WrongClockTest
             try (SynodClient client = SynodClient.builder(members).connect())
             {
                 client.logs().create("orders", LogOptions.defaults().withRetentionAge(Duration.ofDays(7))).get();
+                Processes.awaitReplicas(client.logs());
                 final List<OrderedLog> logs = List.of(client, client.logs().log("orders"));
                 appendAndRead(logs);
 
@@ -79,8 +80,10 @@ class WrongClockTest
                 launcher.kill(0);
                 clock.set(MONTH.negated());
                 launcher.start(WRONG, member(WRONG));
-                leadWithFinding("30 days behind the majority's");
+                // The report rounds down, so it has 29 days if the first reading of that clock was slow.
+                leadWithFinding(" days behind the majority's");
                 appendAndRead(logs);
+                assertEquals((double)-MONTH.toSeconds(), metric(WRONG, "synod_clock_skew_seconds"), BOUND_MS / 1e3);
 
                 clock.set(Duration.ZERO);
                 Processes.awaitResult(run -> !run.out().contains("clock"), "doctor", "--members", members);
@@ -132,7 +135,8 @@ class WrongClockTest
                 () -> "the timestamp is " + Duration.ofMillis(timeMs - beforeMs) + " after the append began");
         }
         assertEquals(1, metric(WRONG, "synod_first_sequence"));
-        final String described = Processes.synod("log", "describe", "orders", "--json", "--members", members).out();
+        final String described = Processes.awaitResult(run -> run.out().matches("(?s).*\"firstSequence\":\\d.*"),
+            "log", "describe", "orders", "--json", "--members", members).out();
         assertTrue(described.matches("(?s).*\"firstSequence\":1\\D.*") &&
             !described.matches("(?s).*\"firstSequence\":[2-9].*"), described);
     }

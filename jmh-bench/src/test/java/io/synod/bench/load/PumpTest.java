@@ -42,7 +42,7 @@ final class PumpTest
     void aCommandThatIsLateCountsFromWhenItWasDue()
     {
         final long startNs = System.nanoTime() - SECOND_NS / 2;
-        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 1, 0), startNs, 0);
+        final Pump pump = new Pump(client, new Load(Kind.OPEN, 8, 100, 10, 0, 100, 0), startNs, 0);
 
         client.ackable = 100;
         pump.doWork(startNs + SECOND_NS / 2);
