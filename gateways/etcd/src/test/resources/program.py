@@ -33,9 +33,10 @@ for event in range(7):
     event = next(events)
     show(type(event).__name__, event.key, event.value)
 cancel()
-with client.lock('py-lock', ttl=20) as lock:
+# These leases stay, and must not expire while later tests compare revisions.
+with client.lock('py-lock', ttl=3600) as lock:
     show(lock.is_acquired())
-show(client.lock('py-lock', ttl=20).acquire(timeout=5))
+show(client.lock('py-lock', ttl=3600).acquire(timeout=20))
 try:
     client.get('py/a', revision=1)
 except Exception as error:

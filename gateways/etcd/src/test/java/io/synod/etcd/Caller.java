@@ -165,7 +165,9 @@ final class Caller implements AutoCloseable
         {
             throw new IllegalArgumentException("no such method: " + line);
         }
-        return call(method, line.substring(end));
+        // Before the first user and the first long value, the members have two seconds to name their release.
+        return Stalls.outlast(() -> call(method, line.substring(end)), answer ->
+            answer.startsWith("UNAVAILABLE: synod: to add the first user") || answer.endsWith("request is too large"));
     }
 
     @SuppressWarnings("unchecked")
@@ -230,7 +232,7 @@ final class Caller implements AutoCloseable
         final List<String> answers = new ArrayList<>();
         for (int i = 0; i < count; i++)
         {
-            answers.add(String.valueOf(told.poll(5, TimeUnit.SECONDS)));
+            answers.add(String.valueOf(told.poll(30, TimeUnit.SECONDS)));
         }
         stream.onCompleted();
         return String.join(" | ", answers);

@@ -45,7 +45,8 @@ class FullStoreTest
             Caller caller = new Caller(gateway.port()))
         {
             assertTrue(node.awaitLeader(Duration.ofSeconds(30)), "there is a leader");
-            assertEquals("200 {\"health\":\"true\"}", health(gateway.port()));
+            assertEquals("200 {\"health\":\"true\"}",
+                Stalls.outlast(() -> health(gateway.port()), answer -> answer.startsWith("503")));
             final String empty = caller.call("Maintenance/Status");
             assertTrue(empty.contains("dbSize: 4096"), empty);
             final String set = caller.call("Maintenance/Alarm action: ACTIVATE alarm: NOSPACE");

@@ -35,8 +35,8 @@ final class GatewayProcess
         command = JavaProcess.small(List.of("-Xmx160m"), CuttableGateway.class,
             links(directory).toString(), Integer.toString(memberId), members,
             "--id", Integer.toString(memberId), "--members", members,
-            "--dir", directory.resolve("member-" + memberId).toString(), "--listen", "127.0.0.1:" + port)
-            .command();
+            "--dir", directory.resolve("member-" + memberId).toString(), "--listen", "127.0.0.1:" + port,
+            "--set", "timing.diskStallLimit=30s").command();
     }
 
     /** What {@link CuttableGateway} cuts. */

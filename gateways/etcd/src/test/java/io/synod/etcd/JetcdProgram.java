@@ -70,8 +70,8 @@ final class JetcdProgram
         // The keys of locks have the numbers of leases, which jetcd lets the server choose.
         try (Caller caller = new Caller(port))
         {
-            caller.call("Lease/LeaseGrant TTL: 100 ID: 101");
-            caller.call("Lease/LeaseGrant TTL: 100 ID: 102");
+            caller.call("Lease/LeaseGrant TTL: 3600 ID: 101");
+            caller.call("Lease/LeaseGrant TTL: 3600 ID: 102");
         }
         try (Client client = Client.builder().endpoints("http://127.0.0.1:" + port).build())
         {

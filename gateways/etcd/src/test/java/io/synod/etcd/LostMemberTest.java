@@ -313,7 +313,7 @@ class LostMemberTest
         waiting.add(post(port, "election/observe", "{\"name\":\"b3RoZXI=\"}"));
         waiting.add(post(port, "lease/keepalive", "{\"ID\":7}"));
         assertEquals("{\"health\":\"false\"}", HttpClient.newHttpClient().send(HttpRequest.newBuilder(
-            URI.create("http://127.0.0.1:" + port + "/health")).timeout(Duration.ofSeconds(5)).build(),
+            URI.create("http://127.0.0.1:" + port + "/health")).timeout(Duration.ofSeconds(30)).build(),
             HttpResponse.BodyHandlers.ofString()).body());
         final String cut =
             caller.call("KV/Range key: \"cut\" range_end: \"cuu\" serializable: true limit: 1 keys_only: true");

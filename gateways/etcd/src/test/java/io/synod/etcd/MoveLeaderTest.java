@@ -25,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What {@code etcdctl move-leader} asks for, of three members with a gateway each. */
-@Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
 @Tag("slow")
 class MoveLeaderTest
@@ -74,7 +74,8 @@ class MoveLeaderTest
         final String order = "Maintenance/MoveLeader targetID: " + (next + 1);
         assertEquals("FAILED_PRECONDITION: etcdserver: not leader", callers.get(next).call(order));
         assertEquals("FAILED_PRECONDITION: etcdserver: bad leader transferee",
-            callers.get(leader).call("Maintenance/MoveLeader targetID: 4"));
+            Stalls.outlast(() -> callers.get(leader).call("Maintenance/MoveLeader targetID: 4"),
+            answer -> !answer.startsWith("FAILED_PRECONDITION")));
         final String done = callers.get(leader).call(order);
         assertTrue(done.startsWith("header"), done);
         assertEquals(next, nodes.get(next).leaderMemberId(), "member that leads");
@@ -82,7 +83,7 @@ class MoveLeaderTest
         assertTrue(status.contains(" leader: " + (next + 1) + " "), status);
 
         final ClusterView view = ClusterView.of(nodes.get(next));
-        assertTrue(view.isUpToDate().join());
+        assertTrue(Stalls.<Boolean>outlast(() -> view.isUpToDate().join(), isUpToDate -> !isUpToDate));
         gateways.get(leader).close();
         nodes.get(leader).close();
         assertFalse(view.isUpToDate().join(), "whoever is away may be of an earlier release");

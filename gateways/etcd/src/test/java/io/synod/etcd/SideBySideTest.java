@@ -164,7 +164,8 @@ class SideBySideTest
     private static String etcdctl(final int port, final String line) throws Exception
     {
         final String[] parts = line.split(" < ", 2);
-        final List<String> command = new ArrayList<>(List.of("etcdctl", "--endpoints", "127.0.0.1:" + port));
+        final List<String> command = new ArrayList<>(
+            List.of("etcdctl", "--endpoints", "127.0.0.1:" + port, "--dial-timeout=20s", "--command-timeout=20s"));
         command.addAll(List.of(parts[0].split(" ")));
         // Its log has times, and says nothing that is not printed too.
         return run(command, parts.length == 1 ? "" : parts[1].replace("\\n", "\n"))
@@ -351,8 +352,14 @@ class SideBySideTest
         assertEquals(Set.of(), here);
     }
 
-    /** The JDK's newer HttpClient cannot parse the trailers that etcd sends with errors. */
+    /** Health checks fail after a second or two. */
     private static String http(final int port, final String line) throws Exception
+    {
+        return Stalls.outlast(() -> httpOnce(port, line), answer -> line.contains(" GET ") && answer.startsWith("503"));
+    }
+
+    /** The JDK's newer HttpClient cannot parse the trailers that etcd sends with errors. */
+    private static String httpOnce(final int port, final String line) throws Exception
     {
         final String[] parts = line.split(" ", 4);
         final HttpURLConnection connection =

@@ -93,7 +93,8 @@ class SnapshotTest
             final CompletableFuture<Void> written = new CompletableFuture<>();
             final CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> write(synod, written, isSaved));
             CompletableFuture.anyOf(written, writing).join();
-            run("etcdctl", "--endpoints", "127.0.0.1:" + synod.port(), "snapshot", "save", saved.toString());
+            run("etcdctl", "--endpoints", "127.0.0.1:" + synod.port(), "--dial-timeout=20s",
+                "snapshot", "save", saved.toString());
             isSaved.set(true);
             writing.join();
             final long revision = EtcdSnapshot.read(saved).revision();

@@ -6,12 +6,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 
+import io.synod.journal.Durability;
 import io.synod.node.NodeConfig;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.StoreMachine;
 
-/** A cluster of one member, with a gateway. */
+/** A cluster of one member, with a gateway. It does not wait for fsync. */
 final class SynodServer implements AutoCloseable
 {
     /** Of bcrypt, so that tests spend no time on hashing. */
@@ -29,7 +30,8 @@ final class SynodServer implements AutoCloseable
     static SynodServer start(final Path directory) throws IOException
     {
         final SynodNode node = SynodNode.launch(EtcdGateway.withLongRequests(
-            NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))), new StoreMachine());
+            NodeConfig.defaults(0, FreePorts.members(1), directory.resolve("member"))
+            .withDurability(Durability.WRITTEN)), new StoreMachine());
         return new SynodServer(node, gatewayOf(node));
     }
 

@@ -91,6 +91,8 @@ class ImportTest
             final RandomWork work = new RandomWork();
             work.run(CHANGES / 2, first, second);
             second.close();
+            // The server skips snapshots while it writes one, and each half must have its own.
+            RealServer.awaitSnapshot();
             work.run(CHANGES / 2, first);
             first.create("/zookeeper/quota/p0", null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
             first.create("/zookeeper/quota/p0/zookeeper_limits", "count=9,bytes=-1".getBytes(

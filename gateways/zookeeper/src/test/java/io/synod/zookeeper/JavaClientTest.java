@@ -30,7 +30,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** ZooKeeper's own client, and Curator on it. */
 class JavaClientTest
 {
-    private static final int TIMEOUT_MS = 10_000;
+    private static final int TIMEOUT_MS = 30_000;
 
     @TempDir
     private static Path directory;

@@ -78,7 +78,7 @@ class LostMemberTest
 
     private void await(final String what, final BooleanSupplier condition)
     {
-        final SleepingMillisIdleStrategy idle = new SleepingMillisIdleStrategy(10);
+        final SleepingMillisIdleStrategy idle = new SleepingMillisIdleStrategy(50);
         final long sinceNs = System.nanoTime();
         while (!condition.getAsBoolean())
         {

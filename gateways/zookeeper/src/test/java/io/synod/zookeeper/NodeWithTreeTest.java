@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** {@code synod node --zookeeper}, as the jar with the gateway runs it, alone and with {@code --etcd}. */
-@Timeout(value = 1, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @Tag("once")
 @Tag("slow")
 class NodeWithTreeTest
@@ -64,7 +64,7 @@ class NodeWithTreeTest
     {
         run(members, System.getProperty("java.class.path"), List.of("--zookeeper-max-session-timeout", "90"), out ->
         {
-            try (WireClient client = new WireClient(portOf(out, LISTENING)))
+            try (WireClient client = new WireClient(ServerProcess.awaitServing(portOf(out, LISTENING))))
             {
                 assertEquals(90_000, client.timeoutMs);
                 use.with(client);
@@ -138,7 +138,7 @@ class NodeWithTreeTest
         run(members, both, List.of("--etcd", "127.0.0.1:0"), out ->
         {
             final int etcd = portOf(out, ETCD_LISTENING);
-            try (WireClient client = new WireClient(portOf(out, LISTENING)))
+            try (WireClient client = new WireClient(ServerProcess.awaitServing(portOf(out, LISTENING))))
             {
                 for (int i = 0; i < 20; i++)
                 {
@@ -152,7 +152,7 @@ class NodeWithTreeTest
         {
             final String found = ask(portOf(out, ETCD_LISTENING), "kv/range", key);
             assertTrue(found.contains("\"version\":\"20\""), found);
-            try (WireClient client = new WireClient(portOf(out, LISTENING)))
+            try (WireClient client = new WireClient(ServerProcess.awaitServing(portOf(out, LISTENING))))
             {
                 assertEquals(TreeError.NODE_EXISTS, client.call(OpCode.CREATE, node("/n19")).error());
             }

@@ -60,8 +60,9 @@ class OtherMembersTest
         final SynodNode silent = launch(1, ZooKeeperGateway.host(silentTree));
         final SynodNode serving = launch(2, ZooKeeperGateway.host(tree));
         final List<SynodNode> all = List.of(empty, silent, serving);
+        // The clock stands, so that a slow election does not send the clients away.
         final GatewayConfig config =
-            GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+            GatewayConfig.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).withClock(() -> 1);
         try (ZooKeeperGateway gateway = ZooKeeperGateway.start(config, serving, tree);
             WireClient client = new WireClient(gateway.port());
             ClusterAdmin admin = ClusterAdmin.connect(serving.clientConfig()))

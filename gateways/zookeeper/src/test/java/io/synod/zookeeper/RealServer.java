@@ -53,6 +53,12 @@ final class RealServer implements AutoCloseable
     {
         connections.shutdown();
         // The server does not wait for a snapshot that it is still writing, and tests go on to copy its files.
+        awaitSnapshot();
+    }
+
+    /** Waits until no snapshot is being written. */
+    static void awaitSnapshot()
+    {
         final IdleStrategy idle = new SleepingMillisIdleStrategy(5);
         while (Thread.getAllStackTraces().keySet().stream().anyMatch(each -> "Snapshot Thread".equals(each.getName())))
         {

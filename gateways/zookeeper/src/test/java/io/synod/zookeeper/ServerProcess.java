@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
+
 import io.synod.processes.FreePorts;
 import io.synod.testkit.JavaProcess;
 import io.synod.zookeeper.command.ZooKeeperCommand;
@@ -28,7 +31,8 @@ final class ServerProcess extends JavaProcess
         super("member " + id, directory.resolve("member-" + id + ".log"));
         this.port = port;
         arguments = new String[]{"zookeeper", "--id", Integer.toString(id), "--members", members,
-            "--dir", directory.resolve("member-" + id).toString(), "--listen", "127.0.0.1:" + port};
+            "--dir", directory.resolve("member-" + id).toString(), "--listen", "127.0.0.1:" + port,
+            "--set", "timing.diskStallLimit=30s"};
     }
 
     /** Members of one cluster, none of which runs yet. */
@@ -70,6 +74,17 @@ final class ServerProcess extends JavaProcess
     static String ask(final int port, final String word)
     {
         return ask(port, word, LIMIT_MS);
+    }
+
+    /** Waits until clients are let in, and returns the port. Without a leader, they are sent away after two seconds. */
+    static int awaitServing(final int port)
+    {
+        final IdleStrategy idle = new SleepingMillisIdleStrategy(20);
+        while (!ask(port, "srvr").contains("Mode: "))
+        {
+            idle.idle();
+        }
+        return port;
     }
 
     /** For a server that is known to run, however busy the machine is. */

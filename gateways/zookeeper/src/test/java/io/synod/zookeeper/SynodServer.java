@@ -12,10 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
-import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
 import io.synod.connections.PemFiles;
+import io.synod.journal.Durability;
 import io.synod.machines.MachineLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.NodeConfig;
@@ -65,11 +64,7 @@ final class SynodServer implements AutoCloseable
     /** Waits until clients are let in. */
     SynodServer awaitServing()
     {
-        final IdleStrategy idle = new SleepingMillisIdleStrategy(5);
-        while (!ServerProcess.ask(port(), "srvr").contains("Mode: "))
-        {
-            idle.idle();
-        }
+        ServerProcess.awaitServing(port());
         return this;
     }
 
@@ -105,7 +100,8 @@ final class SynodServer implements AutoCloseable
         throws IOException
     {
         final SynodNode node = SynodNode.launch(ZooKeeperGateway.withLongRequests(
-            NodeConfig.defaults(id, members, directory.resolve("member" + id))), ZooKeeperGateway.host(tree));
+            NodeConfig.defaults(id, members, directory.resolve("member" + id)).withDurability(Durability.WRITTEN)),
+            ZooKeeperGateway.host(tree));
         if (IS_APART && config.tls == null)
         {
             final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));

@@ -126,7 +126,7 @@ class ZooKeeperLauncherTest
             "--config", writeOptions("retention.age=600min"), "--listen", "127.0.0.1:0", "--max-session-timeout", "90");
         final String first = out().readLine();
         assertTrue(first.startsWith("synod zookeeper: listening on 127.0.0.1:"), first);
-        try (WireClient client = new WireClient(portIn(first), 100_000, 0, new byte[16], 0))
+        try (WireClient client = new WireClient(ServerProcess.awaitServing(portIn(first)), 100_000, 0, new byte[16], 0))
         {
             assertEquals(90_000, client.timeoutMs);
         }
@@ -153,7 +153,8 @@ class ZooKeeperLauncherTest
     {
         start("node", "--config", writeOptions(), "--zookeeper", "127.0.0.1:0", "--super-digest",
             SynodServer.SUPER_DIGEST);
-        try (WireClient client = new WireClient(portIn(awaitLine(out(), "ZooKeeper's clients connect to"))))
+        final int port = portIn(awaitLine(out(), "ZooKeeper's clients connect to"));
+        try (WireClient client = new WireClient(ServerProcess.awaitServing(port)))
         {
             assertEquals(TreeError.OK, client.call(OpCode.CREATE, new RecordWriter().writeText("/private")
                 .writeBytes(new byte[]{7}).writeAcl(List.of(new Acl(Acl.CREATE, Identity.ANYONE))).writeInt(0))
@@ -177,7 +178,7 @@ class ZooKeeperLauncherTest
         start("node", "--service", "--config", writeOptions(
             "zookeeper.listen=127.0.0.1:0", "zookeeper.maxSessionTimeout=2min", "zookeeper.allowedWords=ruok, mntr"));
         final int port = portIn(awaitLine(out(), "ZooKeeper's clients connect to"));
-        try (WireClient client = new WireClient(port, 500_000, 0, new byte[16], 0))
+        try (WireClient client = new WireClient(ServerProcess.awaitServing(port), 500_000, 0, new byte[16], 0))
         {
             assertEquals(120_000, client.timeoutMs);
         }
