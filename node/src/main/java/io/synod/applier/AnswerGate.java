@@ -18,6 +18,8 @@ final class AnswerGate
     static final long WAIT_NS = 2_000_000_000L;
 
     private static final long REST_NS = 100_000_000L;
+    /** At most this much of the time between two calls counts, because the whole process may have been paused. */
+    private static final long MAX_STEP_NS = 300_000_000L;
 
     private final ApplierMailbox mailbox;
     private final MachineHealth health;
@@ -30,6 +32,7 @@ final class AnswerGate
     /** Null until this member has decided {@link #leadersSlot}. */
     private MachineHealth.CatchUpPoint caughtUp;
     private long waitingSinceNs;
+    private long workedNs;
     private boolean isSettled;
 
     AnswerGate(final ApplierMailbox mailbox, final Replica replica, final DigestLinks links)
@@ -49,6 +52,11 @@ final class AnswerGate
 
     int work(final long nowNs)
     {
+        if (!health.mayAnswer())
+        {
+            waitingSinceNs += Math.max(0, nowNs - workedNs - MAX_STEP_NS);
+        }
+        workedNs = nowNs;
         if (stateId != health.stateId)
         {
             stateId = health.stateId;

@@ -25,6 +25,8 @@ public final class MachineHealth
     /** The number of peers that are known to have this state, at or after {@link #caughtUp}. */
     volatile int agreeing;
     volatile Divergence divergence;
+    /** Set shortly before the member stops because a majority has another state. */
+    volatile boolean isOutvoted;
 
     // Written by the replica thread.
 
@@ -43,7 +45,7 @@ public final class MachineHealth
 
     boolean mayAnswer()
     {
-        return answeringStateId == stateId;
+        return answeringStateId == stateId && !isOutvoted;
     }
 
     TrialRestore trial()

@@ -25,6 +25,8 @@ final class StateComparison
     private static final long RESAMPLE_NS = 1_000_000_000L;
     /** The shortest time between two samples that a waiting member needs. It protects the ring of samples. */
     private static final long URGENT_NS = 100_000_000L;
+    /** How long a member that is outvoted before its first answer goes on sending, so that its peers can name it. */
+    private static final long LINGER_NS = 1_000_000_000L;
 
     private final Applier applier;
     private final DigestHistory history;
@@ -43,6 +45,8 @@ final class StateComparison
     private long sampledNs;
     private long sampleDueNs;
     private long comparedSamples;
+    private long outvotedAt = DivergenceDetector.NONE;
+    private long stopNs;
     private boolean isIdle;
     private boolean isSampleWanted;
     private boolean hasNewSamples;
@@ -120,6 +124,7 @@ final class StateComparison
     /** {@code mayUseMachine} is false while a snapshot reads the live state. */
     int work(final long nowNs, final long decided, final boolean mayUseMachine)
     {
+        stopIfDue(nowNs);
         final long members = health.members;
         if (MemberSet.size(members) < 2)
         {
@@ -147,9 +152,9 @@ final class StateComparison
         {
             mailbox.outbox().needReplica();
         }
-        compare();
+        compare(nowNs);
         // A named log's applier runs only for a while after its last work, and must still sample the idle state.
-        return digests + samples + (hasMoved && mailbox.isSmall() ? 1 : 0);
+        return digests + samples + ((hasMoved || health.isOutvoted) && mailbox.isSmall() ? 1 : 0);
     }
 
     private void followReplica()
@@ -197,7 +202,7 @@ final class StateComparison
         sampleDueNs = nowNs + RESAMPLE_NS;
     }
 
-    private void compare()
+    private void compare(final long nowNs)
     {
         detector.compareCommands();
         if (hasNewSamples || comparedSamples != history.samples().limit())
@@ -206,11 +211,12 @@ final class StateComparison
             comparedSamples = history.samples().limit();
             detector.compareSamples();
         }
-        if (detector.outvotedAt() != DivergenceDetector.NONE)
+        if (detector.outvotedAt() != DivergenceDetector.NONE && !health.isOutvoted)
         {
-            throw divergences.report(memberId, detector.outvotedAt(), "this member is stopped, because a majority " +
-                "has another state. Check that it runs the same code as the others; if it stops again, replace it " +
-                "(see \"Diverged state machines\" in the manual)");
+            outvotedAt = detector.outvotedAt();
+            stopNs = health.mayAnswer() ? nowNs : nowNs + LINGER_NS;
+            health.isOutvoted = true;
+            stopIfDue(nowNs);
         }
         final int agreeing = caughtUp == null ? 0 : detector.agreeingFrom(caughtUp.slot());
         if (agreeing != health.agreeing)
@@ -223,6 +229,16 @@ final class StateComparison
         {
             health.divergence = divergence;
             report(divergence);
+        }
+    }
+
+    private void stopIfDue(final long nowNs)
+    {
+        if (health.isOutvoted && nowNs - stopNs >= 0)
+        {
+            throw divergences.report(memberId, outvotedAt, "this member is stopped, because a majority " +
+                "has another state. Check that it runs the same code as the others; if it stops again, replace it " +
+                "(see \"Diverged state machines\" in the manual)");
         }
     }
 
