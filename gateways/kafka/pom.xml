@@ -22,6 +22,8 @@
         <netty.version>4.2.22.Final</netty.version>
         <!-- An application with this version and its libraries tries the packaged jar. -->
         <kafka.olderVersion>2.8.2</kafka.olderVersion>
+        <!-- It also has the Netty of Spring Boot 3.5. -->
+        <netty.olderVersion>4.1.135.Final</netty.olderVersion>
         <slf4j.version>1.7.36</slf4j.version>
         <skipTests>false</skipTests>
     </properties>
@@ -282,6 +284,46 @@
                                     <artifactId>slf4j-nop</artifactId>
                                     <version>${slf4j.version}</version>
                                 </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-common</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-buffer</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-resolver</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-codec</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-transport</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-handler</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-transport-native-unix-common</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
+                                <artifactItem>
+                                    <groupId>io.netty</groupId>
+                                    <artifactId>netty-transport-classes-epoll</artifactId>
+                                    <version>${netty.olderVersion}</version>
+                                </artifactItem>
                             </artifactItems>
                         </configuration>
                     </execution>
@@ -326,7 +368,8 @@
                                       timeout="300000" unless:true="${synod.quick}">
                                     <jvmarg line="${synod.jvmFlags} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"/>
                                     <classpath>
-                                        <fileset dir="${project.build.directory}" includes="older-client/*,lib/*"/>
+                                        <fileset dir="${project.build.directory}" includes="older-client/*,lib/*"
+                                                 excludes="lib/netty-*"/>
                                     </classpath>
                                     <arg value="${kafka.olderVersion}"/>
                                 </java>

@@ -2,16 +2,16 @@
 package io.synod.connections;
 
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.epoll.EpollEventLoopGroup;
 import io.netty.channel.epoll.EpollServerSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 
@@ -39,10 +39,12 @@ public final class ConnectionThreads implements AutoCloseable
     private final EventLoopGroup loops;
     private final EventLoop loop;
 
+    // The replacements for these classes need Netty 4.2, and Spring Boot 3 selects 4.1 for its applications.
+    @SuppressWarnings("deprecation")
     public ConnectionThreads(final int count)
     {
-        loops = new MultiThreadIoEventLoopGroup(count, new DefaultThreadFactory("synod-connections", true),
-            HAS_EPOLL ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
+        final ThreadFactory threads = new DefaultThreadFactory("synod-connections", true);
+        loops = HAS_EPOLL ? new EpollEventLoopGroup(count, threads) : new NioEventLoopGroup(count, threads);
         loop = loops.next();
     }
 
