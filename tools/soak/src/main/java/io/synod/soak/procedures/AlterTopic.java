@@ -5,14 +5,19 @@ import java.util.List;
 
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
 /**
- * Changes the retention and the replica count of the orders topic under load, and then changes them back. The limits
+ * Changes the retention and the replica count of a topic under load, and then changes them back. The limits
  * are so high that no record may be deleted.
  */
-final class AlterTopic implements Procedure
+final class AlterTopic extends TopicProcedure
 {
+    AlterTopic(final SoakTopic topic)
+    {
+        super(topic);
+    }
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
@@ -21,15 +26,15 @@ final class AlterTopic implements Procedure
         alter(rig, "--retention-age none --retention-max-bytes none", 3);
     }
 
-    private static void alter(final Rig rig, final String retention, final int replicas) throws Exception
+    private void alter(final Rig rig, final String retention, final int replicas) throws Exception
     {
-        rig.synodUntilDone("topic alter " + Orders.TOPIC + " " + retention + " --replicas " + replicas +
+        rig.synodUntilDone("topic alter " + topic.name() + " " + retention + " --replicas " + replicas +
             " --timeout 120s");
         final String settled = "\\S+ +\\d+ +live +\\d+(,\\d+){" + (replicas - 1) + "} .*";
         rig.await(() ->
         {
-            final Outcome list = rig.cluster().synod("log list " + Orders.TOPIC + "/");
-            final List<String> rows = list.output().lines().filter(row -> row.startsWith(Orders.TOPIC + "/")).toList();
+            final Outcome list = rig.cluster().synod("log list " + topic.name() + "/");
+            final List<String> rows = list.output().lines().filter(row -> row.startsWith(topic.name() + "/")).toList();
             return list.isSuccess() && !rows.isEmpty() ?
                 rows.stream().filter(row -> !row.matches(settled)).toList() : List.of(list.toString());
         });

@@ -10,7 +10,7 @@ import java.util.List;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.NamedStore;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
 /**
  * Restarts a member with a damaged replica of a named log or of the catalog. The cluster must replace the replica
@@ -42,7 +42,14 @@ final class DamageReplica implements Procedure
     /** A log that has a replica on each of the three members. */
     static String anyLog(final Rig rig)
     {
-        return rig.random().nextBoolean() ? NamedStore.LOG : Orders.logOf(rig.random().nextInt(Orders.PARTITIONS));
+        return anyLog(rig, rig.random().nextInt(3) == 0 ? SoakTopic.CLICKS : SoakTopic.ORDERS);
+    }
+
+    /** A partition of the topic; or, instead of a native one, sometimes a store. */
+    static String anyLog(final Rig rig, final SoakTopic topic)
+    {
+        return !topic.isKafka() && rig.random().nextBoolean() ?
+            NamedStore.LOG : topic.logOf(rig.random().nextInt(topic.partitions()));
     }
 
     /** Makes the journal of a stopped member's replica unreadable. */

@@ -2,18 +2,24 @@
 package io.synod.soak.procedures;
 
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
-/** Drops one partition of the orders topic. The errors that its clients get must explain how to continue. */
-final class DropPart implements Procedure
+/** Drops one partition of a topic. The errors that its clients get must explain how to continue. */
+final class DropPart extends TopicProcedure
 {
+    DropPart(final SoakTopic topic)
+    {
+        super(topic);
+    }
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        final String partition = Orders.logOf(rig.random().nextInt(AddPartitions.partitionsOfOrders(rig)));
+        final String partition = topic.logOf(rig.random().nextInt(partitions(rig)));
         rig.drop("log", partition);
         rig.expectUnhealthySoon(partition + " is missing");
         // Repeat "topic create", as a deployment script would. Whatever the result, no consumer may skip a record.
-        rig.cluster().synod(Orders.CREATE);
+        rig.cluster().synod(topic.creation());
+        repairForKafka(rig);
     }
 }

@@ -2,22 +2,31 @@
 package io.synod.soak.procedures;
 
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
-/** Drops the orders topic while its clients are running, and creates it again. */
-final class DropTopic implements Procedure
+/** Drops a topic while its clients are running, and creates it again. */
+final class DropTopic extends TopicProcedure
 {
+    DropTopic(final SoakTopic topic)
+    {
+        super(topic);
+    }
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        final int partitions = AddPartitions.partitionsOfOrders(rig);
-        rig.drop("topic", Orders.TOPIC);
+        final int partitions = partitions(rig);
+        rig.drop("topic", topic.name());
+        if (topic.isKafka())
+        {
+            rig.clients().require("dropped");
+        }
         rig.idle(0, 2);
-        rig.synodUntilDone(Orders.CREATE);
-        if (partitions > Orders.PARTITIONS)
+        rig.synodUntilDone(topic.creation());
+        if (partitions > topic.partitions())
         {
             // The ledger expects new records in every partition that the topic has had.
-            rig.synodUntilDone("topic alter " + Orders.TOPIC + " --partitions " + partitions + " --timeout 120s");
+            rig.synodUntilDone("topic alter " + topic.name() + " --partitions " + partitions + " --timeout 120s");
         }
     }
 }

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.SoakTopic;
 
 /**
  * An operator's action or a machine failure that the soak test applies while all workloads run. List each new procedure
@@ -14,15 +16,20 @@ public interface Procedure
 {
     static List<Procedure> all()
     {
-        return List.of(new Upgrade(), new KillMember(), new KillAllMembers(), new PauseMember(), new KillClients(),
-            new PauseClients(), new RollingRestart(), new TransferLeader(), new ReplaceMember(), new MoveMember(),
-            new ChangeAddress(), new RotateCredentials(), new RevokeClient(), new Restore(), new LoseMajority(),
-            new RestoreStream(), new RestoreThrough(), new RestoreTopic(), new DamageReplica(), new RecoverLog(),
-            new Recover(), new FillDisk(), new TakeSnapshots(), new DropTopic(), new DropPart(), new DropOffsets(),
-            new ResetGroup(), new AlterFullTopic(), new ExpireTopic(), new AlterTopic(), new AddPartitions(),
-            new Split(), new CrashDatabase(), new ExceedRights(), new SetZones(), new WrongClock(),
-            new BlockMachine(), new DivergeMember(),
-            new DamageRecords());
+        final List<Procedure> all = new ArrayList<>(List.of(new Upgrade(), new KillMember(), new KillAllMembers(),
+            new PauseMember(), new KillClients(), new PauseClients(), new RollingRestart(), new TransferLeader(),
+            new ReplaceMember(), new MoveMember(), new ChangeAddress(), new RotateCredentials(), new RevokeClient(),
+            new Restore(), new LoseMajority(), new RestoreStream(), new RestoreThrough(), new DamageReplica(),
+            new Recover(), new FillDisk(), new TakeSnapshots(), new AlterFullTopic(), new ExpireTopic(), new Split(),
+            new CrashDatabase(), new ExceedRights(), new SetZones(), new WrongClock(), new BlockMachine(),
+            new DivergeMember(), new DamageRecords()));
+        for (final SoakTopic topic : List.of(SoakTopic.ORDERS, SoakTopic.CLICKS))
+        {
+            all.addAll(List.of(new RestoreTopic(topic), new RecoverLog(topic), new DropTopic(topic),
+                new DropPart(topic), new DropOffsets(topic), new ResetGroup(topic), new AlterTopic(topic),
+                new AddPartitions(topic)));
+        }
+        return all;
     }
 
     /** The class name in lower case with hyphens, such as {@code drop-part}. */

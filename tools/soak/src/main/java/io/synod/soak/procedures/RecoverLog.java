@@ -7,19 +7,25 @@ import java.util.List;
 
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.SoakTopic;
 
 /**
  * Two replicas of one log are damaged, and the operator recovers the log from the third, as described in
  * docs/operating/membership.md. No record may be lost: the two members are killed one after the other, and every write
  * between the two kills needs the survivor's vote, so the survivor is up to date.
  */
-final class RecoverLog implements Procedure
+final class RecoverLog extends TopicProcedure
 {
+    RecoverLog(final SoakTopic topic)
+    {
+        super(topic);
+    }
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
         rig.awaitNoMoves();
-        final String log = DamageReplica.anyLog(rig);
+        final String log = DamageReplica.anyLog(rig, topic);
         final int id = rig.idOf(log);
         final List<Member> members = new ArrayList<>(rig.cluster().members());
         Collections.shuffle(members, rig.random());

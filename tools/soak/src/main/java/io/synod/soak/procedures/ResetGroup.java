@@ -2,17 +2,22 @@
 package io.synod.soak.procedures;
 
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
 /** Stops the consumers, and resets a group's offsets to the beginning. See docs/programming/consumers.md. */
-final class ResetGroup implements Procedure
+final class ResetGroup extends TopicProcedure
 {
+    ResetGroup(final SoakTopic topic)
+    {
+        super(topic);
+    }
+
     @Override
     public void apply(final Rig rig) throws Exception
     {
         rig.clients().killAndDrain();
-        final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
-        rig.synodUntilDone("group reset " + Orders.TOPIC + " " + group + " --to-beginning");
+        final String group = anyGroup(rig);
+        rig.synodUntilDone("group reset " + topic.name() + " " + group + " --to-beginning");
         rig.restartClients();
     }
 }

@@ -7,38 +7,43 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
 /**
- * Backs up the orders topic under load, and restores it under another name, as described in
+ * Backs up a topic under load, and restores it under another name, as described in
  * docs/operating/restore-one-log.md. The restored topic must have all records that the original had before the backup,
  * and none that the original lacks afterwards. Its group offsets must not be lower than before the backup.
  */
-final class RestoreTopic implements Procedure
+final class RestoreTopic extends TopicProcedure
 {
     private static final String TIMEOUT = " --timeout 120s";
     private static final Pattern NEXT = Pattern.compile("\"next\":(\\d+|null)");
     private static final Pattern COMMAND = Pattern.compile("\\s*\\d+ .*");
+
+    RestoreTopic(final SoakTopic topic)
+    {
+        super(topic);
+    }
 
     @Override
     public void apply(final Rig rig) throws Exception
     {
         final String backup = rig.newName("backup");
         final String copy = rig.newName("copy");
-        final String group = Orders.GROUPS.get(rig.random().nextInt(Orders.GROUPS.size()));
-        final List<Long> offsetsBefore = offsets(rig, Orders.TOPIC, group);
+        final String group = anyGroup(rig);
+        final List<Long> offsetsBefore = offsets(rig, topic.name(), group);
         final int partitions = offsetsBefore.size();
         if (partitions == 0)
         {
             throw new IllegalStateException("'group show' lists no partition of the group " + group);
         }
-        final List<List<String>> before = records(rig, Orders.TOPIC, partitions);
-        rig.synodUntilDone("backup " + backup + " --log " + Orders.TOPIC);
-        rig.synod("topic restore " + backup + " " + Orders.TOPIC + " --as " + copy + TIMEOUT);
+        final List<List<String>> before = records(rig, topic.name(), partitions);
+        rig.synodUntilDone("backup " + backup + " --log " + topic.name());
+        rig.synod("topic restore " + backup + " " + topic.name() + " --as " + copy + TIMEOUT);
 
         final List<Long> offsets = offsets(rig, copy, group);
         final List<List<String>> restored = records(rig, copy, partitions);
-        final List<List<String>> after = records(rig, Orders.TOPIC, partitions);
+        final List<List<String>> after = records(rig, topic.name(), partitions);
         for (int partition = 0; partition < partitions; partition++)
         {
             if (!startsWith(restored.get(partition), before.get(partition)) ||

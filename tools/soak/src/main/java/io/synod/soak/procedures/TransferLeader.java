@@ -7,13 +7,11 @@ import java.util.regex.Pattern;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Orders;
+import io.synod.soak.workloads.SoakTopic;
 
-/** Moves the leaders of the main log and of a topic, with {@code member transfer} or by a temporary priority. */
+/** Moves the leaders of the main log and of two topics, with {@code member transfer} or by a temporary priority. */
 final class TransferLeader implements Procedure
 {
-    private static final Pattern VOTER = Pattern.compile("(?m)^" + Orders.TOPIC + "/0 +(\\d+) +\\S+ +follower");
-
     @Override
     public void apply(final Rig rig) throws Exception
     {
@@ -28,22 +26,24 @@ final class TransferLeader implements Procedure
                 List.of());
             rig.synodUntilDone("member priority " + successor.id() + " 0");
         }
-        transferTopic(rig);
+        transferTopic(rig, SoakTopic.ORDERS.name());
+        transferTopic(rig, SoakTopic.CLICKS.name());
     }
 
-    private static void transferTopic(final Rig rig) throws Exception
+    private static void transferTopic(final Rig rig, final String topic) throws Exception
     {
         rig.awaitNoMoves();
-        final List<String> voters = VOTER.matcher(rig.cluster().synod("topic describe " + Orders.TOPIC).output())
+        final Pattern voter = Pattern.compile("(?m)^" + topic + "/0 +(\\d+) +\\S+ +follower");
+        final List<String> voters = voter.matcher(rig.cluster().synod("topic describe " + topic).output())
             .results().map(match -> match.group(1)).toList();
         final String chosen = voters.isEmpty() ?
             Integer.toString(rig.anyMember().id()) : voters.get(rig.random().nextInt(voters.size()));
-        rig.synodUntilDone("member transfer " + chosen + " --log " + Orders.TOPIC);
+        rig.synodUntilDone("member transfer " + chosen + " --log " + topic);
         rig.await(() ->
         {
-            final Outcome first = rig.cluster().synod("log describe " + Orders.TOPIC + "/0 --json");
+            final Outcome first = rig.cluster().synod("log describe " + topic + "/0 --json");
             return first.output().contains("\"leader\":" + chosen + ",") ? List.of() : List.of(first.toString());
         });
-        rig.synodUntilDone("log alter --prefix " + Orders.TOPIC + "/ --leader auto");
+        rig.synodUntilDone("log alter --prefix " + topic + "/ --leader auto");
     }
 }

@@ -262,14 +262,15 @@ public final class Rig
     /** Tells the ledger that a successful restore may have lost records. Call it before any member starts. */
     public void onRestored(final long backupNs, final long stoppedNs) throws IOException, InterruptedException
     {
-        clients.require("restored");
+        clients.require("cut");
         ledger.announceRestore(backupNs, stoppedNs);
         losses++;
     }
 
     /** Recovers a log from a replica that has every acknowledged record. Clients may stop, but lose no record. */
-    public void recoverLog(final String name) throws IOException
+    public void recoverLog(final String name) throws IOException, InterruptedException
     {
+        clients.require("cut");
         shell.print("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
         losses++;
     }

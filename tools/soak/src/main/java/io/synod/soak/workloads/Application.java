@@ -30,8 +30,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * The soak test's client process, which runs all workloads. It takes the orders {@code create}, {@code start}, {@code
- * audit}, {@code restored} and {@code resume TASK} from its standard input, answers each with {@link Event#DONE}, and
- * exits when the input ends.
+ * audit}, {@code cut}, {@code dropped} and {@code resume TASK} from its standard input, answers each with {@link
+ * Event#DONE}, and exits when the input ends.
  */
 public final class Application
 {
@@ -74,7 +74,8 @@ public final class Application
         {
             case "create" -> create();
             case "audit" -> audit();
-            case "restored" -> workloads.forEach(Workload::onRestored);
+            case "cut" -> workloads.forEach(Workload::beforeCut);
+            case "dropped" -> workloads.forEach(Workload::onDropped);
             case "resume" -> tasks.get(order[1]).resume();
             case "start" ->
             {

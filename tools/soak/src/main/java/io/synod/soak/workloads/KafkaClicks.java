@@ -3,6 +3,8 @@ package io.synod.soak.workloads;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,19 +25,21 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.SaslLogin;
 
 /**
- * Runs an idempotent Kafka producer, and two Kafka consumers in a group. As the manual requires, these clients are
- * replaced after a restore and when their password has been retired.
+ * Runs an idempotent Kafka producer, and two Kafka consumers in a group. They continue through restores and
+ * recoveries. As the manual requires, they are replaced when their password is retired, and the consumers after a drop.
  */
 final class KafkaClicks implements Workload
 {
-    private static final String TOPIC = "clicks";
-    private static final String GROUP = "clicks-readers";
-    private static final int PARTITIONS = 2;
+    private static final String TOPIC = SoakTopic.CLICKS.name();
+    private static final String GROUP = SoakTopic.CLICKS.groups().get(0);
     private static final Grant GRANT = new Grant("kafka", "--may append,read --logs " + TOPIC,
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
 
     private final Map<String, Receipt> receipts = new ConcurrentHashMap<>();
     private final Set<KafkaConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
+    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
+    /** The records that were in flight at a cut, and that the manual therefore allows to be stored twice. */
+    private final Set<String> repeatable = ConcurrentHashMap.newKeySet();
     private volatile CompletableFuture<Void> producerEnd = new CompletableFuture<>();
     private long sent;
 
@@ -53,7 +57,7 @@ final class KafkaClicks implements Workload
     @Override
     public List<String> creationCommands()
     {
-        return List.of("topic create " + TOPIC + " --partitions " + PARTITIONS);
+        return List.of(SoakTopic.CLICKS.creation());
     }
 
     @Override
@@ -67,13 +71,15 @@ final class KafkaClicks implements Workload
     private static Map<String, Object> settings()
     {
         final SaslLogin login = SaslLogin.of(KeyFile.read(Path.of(GRANT.file())));
-        return Map.of("bootstrap.servers", Application.setting("kafka"), "security.protocol", "SASL_PLAINTEXT",
-            "sasl.mechanism", "SCRAM-SHA-256",
+        final Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", Application.setting("kafka"),
+            "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "SCRAM-SHA-256",
             "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" +
             login.user() + "\" password=\"" + login.password() + "\";",
             "group.id", GROUP, "auto.offset.reset", "earliest", "session.timeout.ms", 15_000,
-            // Retry slowly, or the clients would starve the members of CPU on a slow machine.
-            "retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000);
+            "metadata.max.age.ms", 20_000));
+        // Retry slowly, or the clients would starve the members of CPU on a slow machine.
+        settings.putAll(Map.of("retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000));
+        return settings;
     }
 
     /** Sends records without waiting for acknowledgements, so that several batches are in flight during a fault. */
@@ -88,11 +94,13 @@ final class KafkaClicks implements Workload
             {
                 final String id = application.newId();
                 final long number = ++sent;
-                final int partition = (int)(number % PARTITIONS);
+                final int partition = (int)(number % producer.partitionsFor(TOPIC).size());
                 Event.SENT.report(TOPIC, id, TOPIC + "/" + partition);
                 final ProducerRecord<String, String> record = new ProducerRecord<>(TOPIC, partition, id, id);
+                inFlight.add(id);
                 final Future<?> unused = producer.send(record, (stored, failure) ->
                 {
+                    inFlight.remove(id);
                     if (failure != null)
                     {
                         end.completeExceptionally(failure);
@@ -135,29 +143,42 @@ final class KafkaClicks implements Workload
     }
 
     @Override
-    public void onRestored()
+    public void beforeCut()
     {
-        producerEnd.complete(null);
+        repeatable.addAll(inFlight);
+        if (Application.isReleased())
+        {
+            // The last release has no leader epochs, so its manual says to replace all clients.
+            producerEnd.complete(null);
+            consumers.forEach(KafkaConsumer::wakeup);
+        }
+    }
+
+    @Override
+    public void onDropped()
+    {
         consumers.forEach(KafkaConsumer::wakeup);
     }
 
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        final long[] lastNumbers = new long[PARTITIONS];
-        return Map.of(TOPIC, Orders.readAll(auditor, TOPIC, record ->
+        final Map<Integer, Long> lastNumbers = new HashMap<>();
+        final List<String> ids = Orders.readAll(auditor, TOPIC, record ->
         {
             final Receipt receipt = receipts.get(record.value());
-            if (receipt != null)
+            if (receipt != null && !repeatable.contains(record.value()))
             {
-                if (receipt.offset() != record.sequence() - 1 || receipt.number() < lastNumbers[record.partition()])
+                final Long before = lastNumbers.put(record.partition(), receipt.number());
+                if (receipt.offset() != record.sequence() - 1 || (before != null && receipt.number() < before))
                 {
                     Event.VIOLATION.report("a Kafka record is out of order, or not at its reported offset",
                         record.value() + " has the sequence " + record.sequence() + " and " + receipt);
                 }
-                lastNumbers[record.partition()] = receipt.number();
             }
             return record.value();
-        }));
+        });
+        final Set<String> seen = new HashSet<>();
+        return Map.of(TOPIC, ids.stream().filter(id -> seen.add(id) || !repeatable.contains(id)).toList());
     }
 }

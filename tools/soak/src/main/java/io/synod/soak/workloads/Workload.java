@@ -38,10 +38,16 @@ public interface Workload
     /** Registers the workload's consumers with the ledger, and starts its tasks. */
     void start(Application application) throws Exception;
 
-    /** Does what the manual requires of clients after a restore. Called before the members start again. */
-    default void onRestored()
+    /** Called before logs continue from a restore or a recovery. */
+    default void beforeCut()
     {
-        // Native clients notice a restore automatically.
+        // Native clients notice that automatically.
+    }
+
+    /** Does what the manual requires of Kafka clients whose topic has been dropped. */
+    default void onDropped()
+    {
+        // Native clients get an error that says what to do.
     }
 
     /**

@@ -1,0 +1,52 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.soak.procedures;
+
+import java.io.IOException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.SoakTopic;
+
+/** A procedure that exists twice: for the topic of the native clients, and for that of the Kafka clients. */
+abstract class TopicProcedure implements Procedure
+{
+    final SoakTopic topic;
+
+    TopicProcedure(final SoakTopic topic)
+    {
+        this.topic = topic;
+    }
+
+    @Override
+    public final String name()
+    {
+        return (topic.isKafka() ? "kafka-" : "") + Procedure.super.name();
+    }
+
+    /** The topic's current number of partitions. */
+    final int partitions(final Rig rig) throws IOException
+    {
+        final String topics = rig.synod("topic list --timeout 120s");
+        final Matcher row = Pattern.compile("(?m)^" + topic.name() + " +(\\d+) ").matcher(topics);
+        if (!row.find())
+        {
+            throw new IllegalStateException("'synod topic list' does not show " + topic.name() + ":\n" + topics);
+        }
+        return Integer.parseInt(row.group(1));
+    }
+
+    final String anyGroup(final Rig rig)
+    {
+        return topic.groups().get(rig.random().nextInt(topic.groups().size()));
+    }
+
+    /** Follows the advice of {@code doctor}. Native clients get that advice in their errors, and wait for it. */
+    final void repairForKafka(final Rig rig) throws Exception
+    {
+        if (topic.isKafka())
+        {
+            rig.synodUntilDone("topic repair " + topic.name() + " --timeout 120s");
+        }
+    }
+}
