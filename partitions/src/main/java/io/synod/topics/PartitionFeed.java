@@ -3,6 +3,8 @@ package io.synod.topics;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +13,7 @@ import java.util.concurrent.Future;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.ErrorReports;
@@ -24,8 +27,10 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.support.Causes;
+import io.synod.topics.format.FragmentReader;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
+import io.synod.topics.format.LargeRecord;
 
 /**
  * Reads the commands of one assigned partition for its {@link PartitionReader}, starting at the assignment's offset.
@@ -50,7 +55,11 @@ final class PartitionFeed implements CommandHandler
     private final ErrorReports reports;
     private final Runnable wake;
     private final Queue<Command> commands = new ArrayDeque<>();
+    /** The commands from the stub of a {@link LargeRecord} on, which wait until its fragments are read. */
+    private final Queue<Command> waiting = new ArrayDeque<>();
     private Subscription subscription;
+    /** Not null while commands are waiting. */
+    private FragmentReader fragments;
     /**
      * The pending lookup of the partition's end, or null. It is started when retention has deleted the next record and
      * the consumer is configured to skip to the end.
@@ -78,7 +87,11 @@ final class PartitionFeed implements CommandHandler
     /** The subscription to wait for; null if the feed would not read from it now. */
     Subscription awaited()
     {
-        return commands.isEmpty() && end == null ? subscription : null;
+        if (!commands.isEmpty() || end != null)
+        {
+            return null;
+        }
+        return fragments == null ? subscription : fragments.subscription();
     }
 
     void restart()
@@ -93,14 +106,20 @@ final class PartitionFeed implements CommandHandler
     {
         try
         {
+            admitWaiting();
             if (end != null)
             {
                 skipToEnd();
+            }
+            else if (fragments != null)
+            {
+                readLargeRecord();
             }
             else if (read(limit) == 0 && subscription.isClosed())
             {
                 throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
             }
+            admitWaiting();
         }
         catch (final LogTruncatedException ex)
         {
@@ -131,10 +150,54 @@ final class PartitionFeed implements CommandHandler
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
         fetchedBytes += length;
-        commands.add(new Command(sequence, timeNs, bytes));
+        if (!LargeRecord.isFragment(buffer, offset, length))
+        {
+            final byte[] bytes = new byte[length];
+            buffer.getBytes(offset, bytes);
+            final boolean isReady = waiting.isEmpty() && LargeRecord.ofStub(sequence, buffer, offset, length) == null;
+            (isReady ? commands : waiting).add(new Command(sequence, timeNs, bytes));
+        }
+    }
+
+    /** Buffers the waiting commands up to the next stub, and subscribes to that stub's fragments. */
+    private void admitWaiting()
+    {
+        while (fragments == null && !waiting.isEmpty())
+        {
+            final Command next = waiting.peek();
+            final LargeRecord large =
+                LargeRecord.ofStub(next.sequence, new UnsafeBuffer(next.bytes), 0, next.bytes.length);
+            if (large == null)
+            {
+                commands.add(waiting.remove());
+            }
+            else
+            {
+                fragments = new FragmentReader(log(), large, next.sequence);
+            }
+        }
+    }
+
+    private void readLargeRecord()
+    {
+        final Command stub = waiting.peek();
+        final byte[] bytes;
+        try
+        {
+            bytes = fragments.poll();
+        }
+        catch (final LogTruncatedException ex)
+        {
+            throw new LogTruncatedException(stub.sequence, Math.max(stub.sequence + 1, ex.firstSequence()));
+        }
+        if (bytes != null)
+        {
+            fragments.close();
+            fragments = null;
+            waiting.remove();
+            commands.add(new Command(stub.sequence, stub.timeNs, bytes));
+        }
     }
 
     private void onInvalid(final PositionException invalid)
@@ -238,8 +301,10 @@ final class PartitionFeed implements CommandHandler
 
     void close()
     {
-        final Subscription ended = subscription;
+        final List<AutoCloseable> ended = Arrays.asList(subscription, fragments);
         subscription = null;
-        CloseHelper.close(ended);
+        fragments = null;
+        waiting.clear();
+        CloseHelper.closeAll(ended);
     }
 }

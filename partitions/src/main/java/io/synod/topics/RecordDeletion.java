@@ -4,7 +4,6 @@ package io.synod.topics;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogInfo;
-import io.synod.OrderedLog;
 import io.synod.PartitionMarks;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -26,8 +25,10 @@ record RecordDeletion(TopicAssembly assembly, int partition)
                 throw new SynodException(Reason.REJECTED, "the records of '" + name + "' cannot be deleted, because " +
                     "it has a state machine, as the target of an atomic appender does: set a retention instead");
             }
-            return assembly.logs().logAsync(name).thenCompose(OrderedLog::endSequence)
-                .thenCompose(end -> store(log, checked(name, sequence, end) - 1));
+            return assembly.logs().logAsync(name)
+                .thenCompose(open -> open.endSequence()
+                .thenCompose(end -> TrimPoint.find(open, checked(name, sequence, end), end)))
+                .thenCompose(first -> store(log, first - 1));
         });
     }
 

@@ -140,7 +140,7 @@ public final class Topics
                 exists + actual + " partitions, not " + partitions +
                 (partitions > actual ? ": use 'synod topic alter' to add partitions" : ", and cannot have fewer"));
         }
-        final List<String> unmet = wanted.unmetBy(first.options());
+        final List<String> unmet = wanted.withoutProperty(TopicLogs.KAFKA_ID).unmetBy(first.options());
         if (AtomicAppender.isTarget(wanted) && !(AtomicAppender.isTarget(first.options()) &&
             first.options().properties().entrySet().containsAll(wanted.properties().entrySet())))
         {
@@ -241,9 +241,10 @@ public final class Topics
      * @param partition the partition's number.
      * @param sequence  the first record to keep, from 1 to the partition's end sequence; or {@link Long#MAX_VALUE} to
      *     delete all records.
-     * @return the sequence below which records are deleted, which is higher if an earlier call has deleted more. The
-     *     future fails with {@link Reason#INVALID_POSITION} if the sequence is beyond the end, and with {@link
-     *     Reason#REJECTED} if the partition has a state machine, as the target of an atomic appender does.
+     * @return the sequence below which records are deleted. It is higher if an earlier call has deleted more, and lower
+     *     if the data of a Kafka client's large record starts earlier. The future fails with {@link
+     *     Reason#INVALID_POSITION} if the sequence is beyond the end, and with {@link Reason#REJECTED} if the
+     *     partition has a state machine, as the target of an atomic appender does.
      */
     public CompletableFuture<Long> deleteBefore(final String name, final int partition, final long sequence)
     {

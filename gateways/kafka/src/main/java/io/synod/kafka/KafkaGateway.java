@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 
 import org.agrona.CloseHelper;
 
+import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.connections.CurrentTls;
 import io.synod.kafka.admin.ConfigsApi;
@@ -76,7 +77,8 @@ public final class KafkaGateway implements AutoCloseable
             final Leaders leaders = new Leaders(node, brokers);
             final TopicCache topics = new TopicCache(logs, node.localCatalog());
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
-                name -> Topics.on(logs).create(name, config.defaultPartitions()) : null).addTo(apis);
+                name -> Topics.on(logs).create(
+                    name, config.defaultPartitions(), brokers.withTopicId(LogOptions.defaults())) : null).addTo(apis);
             final int maxRecordBytes = node.config().limits().maxCommandLength();
             own(new ProduceApi(topics, leaders, node.config().limits(), config.producerExpiry(), recordMemory,
                 server.traffic())).addTo(apis);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +20,10 @@ import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.NamedLogs;
 import io.synod.ReplicaInfo;
+import io.synod.kafka.cluster.Broker;
+import io.synod.kafka.cluster.Brokers;
 import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -94,6 +99,32 @@ class TakeOverTest
                     List.of(sent.get(index).get().offset(), read.get(index).offset(), read.get(index).value()));
             }
             assertEquals(List.of((long)sent.size()), List.copyOf(consumer.endOffsets(consumer.assignment()).values()));
+        }
+    }
+
+    @Test
+    void aGatewayKeepsItsPartitionAfterAnElectionUnlessItsPortIsClosed() throws Exception
+    {
+        try (KafkaCluster cluster = KafkaCluster.start(3))
+        {
+            final NamedLogs logs = cluster.node(0).logs();
+            cluster.createTopic(TOPIC, 1);
+            logs.alter(TOPIC + "/0", options -> options.withLeader(2)).get();
+            cluster.stop(2);
+            final int elected = awaitBroker(cluster, List.of(0, 1));
+
+            // Stands in for the gateway of a member that is too busy to lead.
+            final ServerSocket port = new ServerSocket(0, 4096, InetAddress.getByName("127.0.0.1"));
+            try (Brokers busy = new Brokers(logs, new Broker(2, "127.0.0.1", port.getLocalPort())))
+            {
+                try (port)
+                {
+                    busy.start();
+                    final RawKafka raw = cluster.raw(elected);
+                    KafkaCluster.await("the wanted leader's gateway", () -> Wire.leaderOf(raw, TOPIC) == 2);
+                }
+                awaitBroker(cluster, List.of(0, 1));
+            }
         }
     }
 

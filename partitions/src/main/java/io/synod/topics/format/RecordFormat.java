@@ -128,6 +128,10 @@ public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timesta
     public static RecordFormat decode(final DirectBuffer buffer, final int offset, final int length)
     {
         final byte version = length < MIN_LENGTH ? 0 : buffer.getByte(offset);
+        if (LargeRecord.ofStub(Long.MAX_VALUE, buffer, offset, length) != null)
+        {
+            throw new IllegalArgumentException("the command refers to fragments that the partition does not have");
+        }
         if (version != PLAIN && version != EXTENDED)
         {
             throw new IllegalArgumentException("the command is not a record of format " + PLAIN + " or " + EXTENDED +

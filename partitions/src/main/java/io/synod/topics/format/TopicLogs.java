@@ -27,6 +27,8 @@ public record TopicLogs(String topic)
 {
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
+    /** The property with the random half of the id that Kafka clients see. Each creator of a topic has another. */
+    public static final String KAFKA_ID = "topic.kafkaId";
 
     /** The key prefix of the properties that store a gateway's settings. All partitions have the same values. */
     private static final String CONFIG = "topic.config.";

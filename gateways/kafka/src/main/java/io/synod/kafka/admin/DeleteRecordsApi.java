@@ -42,7 +42,7 @@ public final class DeleteRecordsApi
         apis.add(ApiKeys.DELETE_RECORDS, 0, 2, DeleteRecordsRequestData.class, request ->
             Futures.all(request.data().topics().stream().map(topic -> delete(request, topic)).toList())
             // Fetches read the deletions from this member's copy of the catalog.
-            .thenCompose(results -> cache.sync().thenApply(synced ->
+            .thenCompose(results -> cache.syncFully().handle((synced, ex) ->
             {
                 final DeleteRecordsResponseData response = new DeleteRecordsResponseData();
                 response.topics().addAll(results);

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogOptions;
+import io.synod.kafka.cluster.KafkaTopic;
 import io.synod.messaging.TargetRetention;
 import io.synod.topics.format.TopicLogs;
 
@@ -38,11 +39,6 @@ final class TopicConfigs
      * the properties that are added when the topic is created or gains partitions.
      */
     private static final int MAX_OPTIONS_LENGTH = LogOptions.MAX_TEXT_LENGTH - 200;
-    /**
-     * {@code max.message.bytes} may differ from the gateway's record size limit by 1/20 of that limit. Applications
-     * often set it to one of Kafka's defaults, which are within this tolerance.
-     */
-    private static final int SIZE_TOLERANCE_PARTS = 20;
     private static final long MAX_AGE_MS = Duration.ofNanos(Long.MAX_VALUE).toMillis();
 
     private final TopicPolicy policy;
@@ -168,9 +164,8 @@ final class TopicConfigs
             case MIN_INSYNC_REPLICAS -> Math.min(Integer.parseInt(value), options.replicas()) <= majority() ? null :
                 "a record is acknowledged once a majority has it, which is " + majority() + " of " +
                 options.replicas() + " replicas";
-            case MAX_MESSAGE_BYTES -> isNearLimit(Integer.parseInt(value)) ? null :
-                "in all topics, a record can have " + policy.maxRecordBytes() + " bytes. The members' option " +
-                "limits.maxCommandLength sets that";
+            case MAX_MESSAGE_BYTES -> Integer.parseInt(value) <= KafkaTopic.MAX_BATCH_BYTES ? null :
+                "a batch can have at most " + KafkaTopic.MAX_BATCH_BYTES + " bytes";
             default -> null;
         };
     }
@@ -178,11 +173,6 @@ final class TopicConfigs
     private int majority()
     {
         return options.replicas() / 2 + 1;
-    }
-
-    private boolean isNearLimit(final int bytes)
-    {
-        return Math.abs(bytes - policy.maxRecordBytes()) <= policy.maxRecordBytes() / SIZE_TOLERANCE_PARTS;
     }
 
     void reset(final TopicConfig config)

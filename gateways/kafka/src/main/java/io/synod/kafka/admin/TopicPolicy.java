@@ -7,7 +7,7 @@ package io.synod.kafka.admin;
  * @param partitions the default number of partitions for a new topic.
  * @param createsTopics    whether a Metadata request creates a missing topic.
  * @param acceptsCompacted whether a topic may ask for compaction. It is never actually compacted.
- * @param maxRecordBytes the maximum size of a record.
+ * @param maxRecordBytes the default of {@code max.message.bytes}.
  */
 public record TopicPolicy(int partitions, boolean createsTopics, boolean acceptsCompacted, int maxRecordBytes)
 {

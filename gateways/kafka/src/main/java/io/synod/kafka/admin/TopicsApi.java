@@ -98,7 +98,7 @@ public final class TopicsApi
                 // The client may be repeating a creation that was interrupted. The lookup completes that creation.
                 return cache.lookUp(name).handle((found, ex) -> alreadyExists(topic));
             }
-            final LogOptions options = optionsOf(topic);
+            final LogOptions options = brokers.withTopicId(optionsOf(topic));
             final int partitions =
                 checkPartitions(topic.numPartitions() == USE_DEFAULT ? policy.partitions() : topic.numPartitions());
             if (validateOnly)
@@ -107,7 +107,7 @@ public final class TopicsApi
             }
             return topics.create(name, partitions, options).thenCompose(created -> cache.lookUp(name))
                 .thenCombine(brokers.store(), (created, store) ->
-                // Another client may have created the topic at the same moment, with other configs.
+                // Another client may have created the topic at the same moment, with another id or configs.
                 options.unmetBy(created.partitions().get(0).options()).isEmpty() ?
                 resultOf(partitions, options).setTopicId(created.id(store.clusterId())) : alreadyExists(topic));
         });
@@ -164,7 +164,8 @@ public final class TopicsApi
             cache.listAll() : CompletableFuture.completedFuture(List.of());
         return Outcome.ofEach(asked, topic -> topic, request.data().timeoutMs(), topic -> all
             .thenCombine(brokers.store(), (listed, store) -> nameOf(request, topic, listed, store.clusterId()))
-            .thenCompose(kafkaName -> delete(administered(request, kafkaName)).thenApply(done -> kafkaName)))
+            .thenCompose(kafkaName ->
+                delete(administered(request, kafkaName), topic.topicId()).thenApply(done -> kafkaName)))
             .thenApply(outcomes ->
             {
                 final DeleteTopicsResponseData response = new DeleteTopicsResponseData();
@@ -186,6 +187,15 @@ public final class TopicsApi
             .filter(each -> each.id(clusterId).equals(topic.topicId()))
             .filter(each -> request.session().access().mayDescribe(each.name())).findFirst()
             .flatMap(each -> TopicNames.toKafka(each.name())).orElseThrow(Errors.UNKNOWN_TOPIC_ID::exception);
+    }
+
+    /** An id was found in this member's copy of the catalog, so the topic may have been created again since. */
+    private CompletableFuture<Void> delete(final String name, final Uuid id)
+    {
+        return id.equals(Uuid.ZERO_UUID) ? delete(name) : cache.lookUp(name)
+            .thenCombine(brokers.store(), (current, store) -> current.id(store.clusterId()).equals(id))
+            .thenCompose(isSame ->
+            isSame ? delete(name) : CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception()));
     }
 
     private CompletableFuture<Void> delete(final String name)

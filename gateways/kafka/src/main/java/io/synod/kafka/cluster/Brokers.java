@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import io.synod.Consistency;
+import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.failure.Reason;
 import io.synod.kafka.protocol.KafkaErrors;
@@ -45,7 +46,9 @@ public final class Brokers implements AutoCloseable
     private final Broker self;
     private final Thread thread = new Daemon("synod-kafka-brokers").newThread(this::run);
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
+    private final PortChecks ports = new PortChecks();
     private volatile GatewayStore store;
+    private volatile HeldLease ownLease;
     private volatile NavigableMap<Integer, Broker> brokers;
     private volatile boolean haveEpochs;
 
@@ -73,12 +76,35 @@ public final class Brokers implements AutoCloseable
     }
 
     /**
+     * Whether a gateway is known to be running, however slowly. It is false for all while this gateway has no lease,
+     * because its list may then be out of date.
+     */
+    boolean isAlive(final int id)
+    {
+        final Broker broker = brokers.get(id);
+        final HeldLease lease = ownLease;
+        return broker != null && lease != null && lease.isHeld() && (id == self.id() || ports.isListening(broker));
+    }
+
+    /**
      * Returns the leader epoch to report: -1 until all running gateways know epochs. Clients would otherwise ignore the
      * metadata of the older gateways.
      */
     public int reported(final int epoch)
     {
         return haveEpochs ? epoch : -1;
+    }
+
+    /** Whether no gateway of release 0.2.0 is running. It is false until this gateway has registered. */
+    public boolean areUpgraded()
+    {
+        return haveEpochs;
+    }
+
+    /** Returns the options for a new topic, with a random id unless an older gateway would report another. */
+    public LogOptions withTopicId(final LogOptions options)
+    {
+        return haveEpochs ? KafkaTopic.withNewId(options) : options;
     }
 
     /** Completes when this gateway is registered for the first time. */
@@ -159,6 +185,7 @@ public final class Brokers implements AutoCloseable
             final Map<String, String> addresses = new HashMap<>();
             listed.keys().forEach(key -> addresses.put(key.key(), key.text()));
             publish(addresses);
+            ownLease = lease;
             try (Watch watch = shared.watch(KeyRange.prefix(PREFIX), listed.revision() + 1, changes ->
             {
                 changes.forEach(change -> addresses.compute(

@@ -38,13 +38,18 @@ final class CatalogSync
         return catalog.revision() >= reached;
     }
 
+    /** Completes when the copy has all changes from before this call. */
+    CompletableFuture<Void> current()
+    {
+        return runs.next().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+    }
+
     /** Completes when the copy has all changes from before this call, or after a short time if it is usable. */
     CompletableFuture<Void> recent()
     {
-        final CompletableFuture<Void> current = runs.next();
         return isUsable() ?
-            current.exceptionally(ex -> null).completeOnTimeout(null, FALLBACK_MS, TimeUnit.MILLISECONDS) :
-            current.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            runs.next().exceptionally(ex -> null).completeOnTimeout(null, FALLBACK_MS, TimeUnit.MILLISECONDS) :
+            current();
     }
 
     private CompletableFuture<Void> catchUp()

@@ -3,11 +3,13 @@ package io.synod.kafka.cluster;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import org.apache.kafka.common.Uuid;
 
 import io.synod.LogInfo;
+import io.synod.LogOptions;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -19,6 +21,17 @@ import io.synod.topics.format.TopicParts;
  */
 public record KafkaTopic(String name, List<LogInfo> partitions)
 {
+    /** The highest {@code max.message.bytes}, and the most that a batch may have after decompression. */
+    public static final int MAX_BATCH_BYTES = 16 << 20;
+
+    private static final Pattern HEX = Pattern.compile("[0-9a-f]{1,16}");
+
+    /** Adds a random id to the options of a new topic. */
+    static LogOptions withNewId(final LogOptions options)
+    {
+        return options.withProperty(TopicLogs.KAFKA_ID, Long.toHexString(Uuid.randomUuid().getMostSignificantBits()));
+    }
+
     /** Returns empty if one of the topic's logs is missing or is still being created. */
     static Optional<KafkaTopic> of(final TopicParts parts)
     {
@@ -32,9 +45,15 @@ public record KafkaTopic(String name, List<LogInfo> partitions)
             Optional.empty() : Optional.of(new KafkaTopic(parts.names().topic(), logs));
     }
 
-    /** Returns the topic id that Kafka clients see. A topic that is deleted and recreated gets a new id. */
+    /**
+     * Returns the topic id that Kafka clients see. A topic that is deleted and recreated gets a new id. The cluster's
+     * id stands in for the random half if the topic was not created by a gateway, or by one of release 0.2.0.
+     */
     public Uuid id(final Uuid clusterId)
     {
-        return new Uuid(clusterId.getMostSignificantBits(), Long.parseLong(TopicLogs.topicIdOf(partitions.get(0))));
+        final LogInfo first = partitions.get(0);
+        final long random = first.options().property(TopicLogs.KAFKA_ID).filter(HEX.asMatchPredicate())
+            .map(text -> Long.parseUnsignedLong(text, 16)).orElse(clusterId.getMostSignificantBits());
+        return new Uuid(random, Long.parseLong(TopicLogs.topicIdOf(first)));
     }
 }

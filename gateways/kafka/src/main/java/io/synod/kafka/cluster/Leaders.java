@@ -8,11 +8,13 @@ import java.util.concurrent.CompletableFuture;
 import io.synod.LogInfo;
 import io.synod.catalog.CatalogEntry;
 import io.synod.logs.LocalReplica;
+import io.synod.logs.agent.LocalCatalog;
 import io.synod.node.SynodNode;
 
 /**
- * Decides which broker serves a log: the gateway on the log's leader, or else the first replica that has a gateway, or
- * else a gateway chosen by the log's id. Gateways may briefly disagree, so correctness must not depend on this choice.
+ * Decides which broker serves a log: the gateway on the log's wanted leader while that is alive, or else the one on its
+ * leader, or else the first replica that has a gateway, or else a gateway chosen by the log's id. Gateways may briefly
+ * disagree, so correctness must not depend on this choice.
  */
 public final class Leaders
 {
@@ -20,6 +22,7 @@ public final class Leaders
     public static final int NONE = -1;
 
     private final SynodNode node;
+    private final LocalCatalog catalog;
     private final Brokers brokers;
     private final RemoteLeaders remote;
 
@@ -27,7 +30,8 @@ public final class Leaders
     {
         this.node = node;
         this.brokers = brokers;
-        remote = new RemoteLeaders(node.localCatalog(), member -> brokers.all().containsKey(member));
+        catalog = node.localCatalog();
+        remote = new RemoteLeaders(catalog, member -> brokers.all().containsKey(member));
     }
 
     /** This member's replica of a log; empty if it has none. */
@@ -41,7 +45,13 @@ public final class Leaders
     {
         final int self = brokers.self().id();
         return localReplica(log).map(replica -> brokerOf(log, replica.leaderMemberId()) == self)
-            .orElseGet(() -> !log.replicas().contains(self) && substituteFor(log) == self);
+            .orElseGet(() -> (log.replicas().contains(self) ? brokerOf(log, NONE) : substituteFor(log)) == self);
+    }
+
+    /** See {@link Brokers#areUpgraded}. */
+    public boolean areGatewaysUpgraded()
+    {
+        return brokers.areUpgraded();
     }
 
     /** See {@link Brokers#reported}. */
@@ -53,7 +63,7 @@ public final class Leaders
     /** The id of the broker that serves a log, or {@link #NONE}. */
     public CompletableFuture<Integer> brokerOf(final LogInfo log)
     {
-        final LogInfo current = node.localCatalog().entry(log.id()).map(CatalogEntry::info).orElse(log);
+        final LogInfo current = catalog.entry(log.id()).map(CatalogEntry::info).orElse(log);
         return prepare(List.of(current)).thenApply(prepared -> knownBrokerOf(current));
     }
 
@@ -71,7 +81,24 @@ public final class Leaders
 
     private int brokerOf(final LogInfo log, final int leader)
     {
+        final int wanted = catalog.entry(log.id()).map(entry -> entry.wanted().leader()).orElse(leader);
+        if (wanted != leader && staysWith(log, wanted, leader))
+        {
+            return wanted;
+        }
         return leader == NONE || brokers.all().containsKey(leader) ? leader : substituteFor(log);
+    }
+
+    /**
+     * Whether the wanted leader's gateway serves a log that its member does not lead. A busy member can lose an
+     * election within a second, and moving its producers would reorder the records of those that are not idempotent.
+     */
+    private boolean staysWith(final LogInfo log, final int wanted, final int leader)
+    {
+        final boolean mayElect =
+            2 * log.replicas().stream().filter(brokers.all()::containsKey).count() > log.replicas().size();
+        return (leader != NONE || mayElect) && log.replicas().contains(wanted) && brokers.areUpgraded() &&
+            brokers.isAlive(wanted);
     }
 
     private int substituteFor(final LogInfo log)

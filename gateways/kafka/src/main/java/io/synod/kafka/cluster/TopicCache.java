@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -93,6 +94,12 @@ public final class TopicCache
     public CompletableFuture<Void> sync()
     {
         return sync.recent();
+    }
+
+    /** Like {@link #sync}, but waits up to ten seconds, and then fails. */
+    public CompletableFuture<Void> syncFully()
+    {
+        return sync.current();
     }
 
     /** Like {@link #lookUp}, but uses the member's copy of the catalog if that has the topic. */
@@ -215,6 +222,13 @@ public final class TopicCache
         return logs.logAsync(info.name()).thenCompose(log -> log.logId() >= info.id() ?
             CompletableFuture.completedFuture(log) :
             log.endSequence().handle((end, ex) -> info.name()).thenCompose(logs::logAsync));
+    }
+
+    /** Returns the current value of a topic config, if it is set. The partition's own copy may be out of date. */
+    public Optional<String> config(final Partition partition, final String key)
+    {
+        final LogInfo log = catalog.entry(partition.info().id()).map(CatalogEntry::info).orElse(partition.info());
+        return Optional.ofNullable(TopicLogs.configsOf(log.options()).get(key));
     }
 
     /** Makes the next use of a topic look it up again. */

@@ -33,9 +33,9 @@ record Profile(
         final List<String> topics = protocols.values().stream().limit(1)
             .flatMap(metadata -> ConsumerPayloads.topicsOf(request.protocolType(), metadata).stream())
             .distinct().filter(mayUse).toList();
-        // Version 0 has no rebalance timeout.
+        // Version 0 has no rebalance timeout, and one of 0 would evict the member before it can sync.
         final int rebalanceMs =
-            request.rebalanceTimeoutMs() < 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
+            request.rebalanceTimeoutMs() <= 0 ? request.sessionTimeoutMs() : request.rebalanceTimeoutMs();
         return new Profile(request.groupInstanceId(), Objects.requireNonNullElse(clientId, ""), host,
             request.sessionTimeoutMs(), rebalanceMs, protocols, topics);
     }

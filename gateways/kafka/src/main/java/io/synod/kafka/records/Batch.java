@@ -9,9 +9,12 @@ import java.util.List;
  * @param producerId    negative unless the producer is idempotent.
  * @param firstSequence Kafka's sequence number of the first record.
  * @param entries       the commands, in groups that each fit one entry of the log. Usually there is one group.
+ * @param large         the records that are too long for a command. Their stubs in the only entry are still empty.
  * @param heapBytes     an estimate of the memory that the commands take.
  */
-record Batch(long producerId, short epoch, int firstSequence, List<List<byte[]>> entries, long heapBytes)
+record Batch(
+    long producerId, short epoch, int firstSequence, List<List<byte[]>> entries, List<LargeWrites.Large> large,
+    long heapBytes)
 {
     boolean isIdempotent()
     {

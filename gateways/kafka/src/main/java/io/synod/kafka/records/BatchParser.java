@@ -20,11 +20,13 @@ import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 import io.synod.OrderedLog;
+import io.synod.kafka.cluster.KafkaTopic;
+import io.synod.topics.format.LargeRecord;
 
 /** Validates the batch that a Produce request has for one partition, and converts its records to commands. */
 final class BatchParser
 {
-    static final int MAX_EXPANDED_LENGTH = 16 << 20;
+    static final int MAX_EXPANDED_LENGTH = KafkaTopic.MAX_BATCH_BYTES;
     static final int MAX_RECORDS = 250_000;
     /** Kafka's default for {@code message.timestamp.after.max.ms}. {@link TimeSearch} relies on this bound. */
     static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
@@ -97,12 +99,20 @@ final class BatchParser
     {
         final int count = batch.countOrNull();
         final List<List<byte[]>> entries = new ArrayList<>();
+        final List<LargeWrites.Large> large = new ArrayList<>();
         List<byte[]> entry = null;
         long entryLength = 0;
         long totalLength = 0;
         for (int index = 0; index < count; index++)
         {
-            final byte[] command = commandOf(DefaultRecord.readFrom(body, 0, batch.baseTimestamp(), 0, null), nowMs);
+            final Record record = DefaultRecord.readFrom(body, 0, batch.baseTimestamp(), 0, null);
+            byte[] command = commandOf(record, nowMs);
+            totalLength += command.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
+            if (command.length > maxCommandLength)
+            {
+                large.add(new LargeWrites.Large(index, command, RecordMapping.timestampOf(record)));
+                command = new byte[LargeRecord.STUB_LENGTH];
+            }
             final int length = command.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
             if (entry == null || entry.size() == OrderedLog.MAX_ATOMIC_COMMANDS ||
                 entryLength + length > maxCommandLength)
@@ -113,8 +123,7 @@ final class BatchParser
             }
             entry.add(command);
             entryLength += length;
-            totalLength += length;
-            if (totalLength > 2L * MAX_EXPANDED_LENGTH)
+            if (totalLength > LargeRecord.MAX_LENGTH)
             {
                 throw Errors.MESSAGE_TOO_LARGE.exception("the batch has too many headers");
             }
@@ -123,28 +132,22 @@ final class BatchParser
         {
             throw invalid("the batch has more records than its header says");
         }
-        return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, totalLength);
+        if (!large.isEmpty() && (entries.size() > 1 || entryLength > LargeRecord.MAX_DISTANCE))
+        {
+            throw Errors.MESSAGE_TOO_LARGE.exception("a record above " + maxCommandLength + " bytes shares its " +
+                "batch with too many others: lower the producer's batch.size");
+        }
+        return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, large, totalLength);
     }
 
-    private byte[] commandOf(final Record record, final long nowMs)
+    private static byte[] commandOf(final Record record, final long nowMs)
     {
         if (record.timestamp() > nowMs + MAX_TIMESTAMP_LEAD_MS)
         {
             throw Errors.INVALID_TIMESTAMP.exception(
                 "the timestamp " + record.timestamp() + " is more than an hour ahead of the broker's clock");
         }
-        final byte[] command = RecordMapping.toCommand(record);
-        if (command.length > maxCommandLength)
-        {
-            throw tooLarge(command.length);
-        }
-        return command;
-    }
-
-    private ApiException tooLarge(final int length)
-    {
-        return Errors.MESSAGE_TOO_LARGE.exception(
-            "a record takes " + length + " bytes, and limits.maxCommandLength is " + maxCommandLength);
+        return RecordMapping.toCommand(record);
     }
 
     private static ApiException invalid(final String message)

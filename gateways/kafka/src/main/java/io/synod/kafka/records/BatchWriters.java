@@ -19,6 +19,7 @@ import org.apache.kafka.common.protocol.Errors;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.logs.LocalReplica;
+import io.synod.role.Limits;
 
 /** The open {@link BatchWriter} of each producer and partition. Thread-safe. */
 final class BatchWriters implements AutoCloseable
@@ -42,12 +43,14 @@ final class BatchWriters implements AutoCloseable
     private final Duration producerExpiry;
     /** Half of a log's sessions. The rest is left for native clients, and for sessions that are still closing. */
     private final int maxPerPartition;
+    private final int maxCommandLength;
 
-    BatchWriters(final Leaders leaders, final Duration producerExpiry, final int maxSessions)
+    BatchWriters(final Leaders leaders, final Duration producerExpiry, final Limits limits)
     {
         this.leaders = leaders;
         this.producerExpiry = producerExpiry;
-        maxPerPartition = Math.max(1, maxSessions / 2);
+        maxPerPartition = Math.max(1, limits.maxSessions() / 2);
+        maxCommandLength = limits.maxCommandLength();
         final Future<?> unused = timer.scheduleWithFixedDelay(
             () -> endIf(writer -> writer.isStale(STALE_NS)), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
@@ -61,19 +64,23 @@ final class BatchWriters implements AutoCloseable
         {
             final Writers writers =
                 old != null ? old : new Writers(new Turns(maxPerPartition), new ConcurrentHashMap<>());
-            offset.set(writers.turns.add(
-                submission.writerId(), submission.batch().isSplit(), () -> start(writers, submission)));
+            offset.set(writers.turns.add(submission.writerId(), submission.batch(), () ->
+                submission.batch().large().isEmpty() ? start(writers, submission) : startLarge(writers, submission)));
             return writers;
         }).turns.startReady();
         return offset.get();
     }
 
-    /** Only one thread at a time calls this for a partition. */
-    private CompletableFuture<Long> start(final Writers writers, final Submission submission)
+    private CompletableFuture<Long> startLarge(final Writers writers, final Submission submission)
     {
-        final Partition partition = submission.partition();
-        final Batch batch = submission.batch();
-        if (timer.isShutdown() || !leaders.isServedHere(partition.info()))
+        checkWanted(submission);
+        return new LargeWrites(submission.partition().log(), maxCommandLength).store(submission.batch())
+            .thenCompose(batch -> start(writers, submission.with(batch)));
+    }
+
+    private void checkWanted(final Submission submission)
+    {
+        if (timer.isShutdown() || !leaders.isServedHere(submission.partition().info()))
         {
             throw Errors.NOT_LEADER_OR_FOLLOWER.exception();
         }
@@ -81,6 +88,14 @@ final class BatchWriters implements AutoCloseable
         {
             throw Errors.NETWORK_EXCEPTION.exception();
         }
+    }
+
+    /** Only one thread at a time calls this for a partition. */
+    private CompletableFuture<Long> start(final Writers writers, final Submission submission)
+    {
+        checkWanted(submission);
+        final Partition partition = submission.partition();
+        final Batch batch = submission.batch();
         final short epoch = batch.isIdempotent() ? batch.epoch() : 0;
         final long ballot = leaders.localReplica(partition.info()).map(LocalReplica::leaderBallot).orElse(0L);
         final BatchWriter old = writers.byId.get(submission.writerId());

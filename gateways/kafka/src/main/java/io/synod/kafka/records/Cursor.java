@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
 
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -13,6 +14,8 @@ import io.synod.CommandHandler;
 import io.synod.Subscription;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.Futures;
+import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.topics.format.LargeRecord;
 
 /** A subscription to one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
 final class Cursor implements CommandHandler, AutoCloseable
@@ -31,16 +34,29 @@ final class Cursor implements CommandHandler, AutoCloseable
         }
     }
 
+    /** Like {@link Full}, for a large record that must be loaded first. */
+    private static final class AtStub extends RuntimeException
+    {
+        AtStub()
+        {
+            super(null, null, false, false);
+        }
+    }
+
     private final Partition partition;
     private final Subscription subscription;
     private final long startOffset;
+    private final MemoryBudget largeMemory;
+    /** Not null while the subscription's next command is the stub of a large record. */
+    private LargeRead large;
     private CompletableFuture<Long> endSequence;
     private Predicate<SimpleRecord> sink;
     private long currentOffset;
     private long usedNs;
 
-    Cursor(final Partition partition, final long offset)
+    Cursor(final Partition partition, final long offset, final MemoryBudget largeMemory)
     {
+        this.largeMemory = largeMemory;
         this.partition = partition;
         startOffset = offset;
         subscription = partition.log().subscribe(offset + 1, this);
@@ -51,9 +67,10 @@ final class Cursor implements CommandHandler, AutoCloseable
         return partition;
     }
 
-    Subscription subscription()
+    /** The subscription to wait for; null while a large record waits for memory. */
+    Subscription awaited()
     {
-        return subscription;
+        return large == null ? subscription : large.awaited();
     }
 
     /** The offset at which the next read starts. */
@@ -101,9 +118,9 @@ final class Cursor implements CommandHandler, AutoCloseable
         try
         {
             int count = POLL_LIMIT;
-            while (count == POLL_LIMIT)
+            while (count == POLL_LIMIT && (large == null || large.poll(partition.log())))
             {
-                count = subscription.poll(POLL_LIMIT);
+                count = pollToStub();
             }
             if (count == 0 && subscription.isClosed())
             {
@@ -121,13 +138,45 @@ final class Cursor implements CommandHandler, AutoCloseable
         }
     }
 
+    private int pollToStub()
+    {
+        try
+        {
+            return subscription.poll(POLL_LIMIT);
+        }
+        catch (final AtStub ex)
+        {
+            return POLL_LIMIT;
+        }
+    }
+
     @Override
     public void onCommand(
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
         currentOffset = sequence - 1;
-        if (!sink.test(RecordMapping.toRecord(sequence, timeNs, buffer, offset, length)))
+        final LargeRecord stub = LargeRecord.ofStub(sequence, buffer, offset, length);
+        if (stub != null && large == null)
+        {
+            large = new LargeRead(stub, sequence, timeNs, largeMemory);
+            throw new AtStub();
+        }
+        if (stub != null)
+        {
+            large.record().ifPresent(this::pass);
+            large.close();
+            large = null;
+        }
+        else if (!LargeRecord.isFragment(buffer, offset, length))
+        {
+            pass(RecordMapping.toRecord(sequence, timeNs, buffer, offset, length));
+        }
+    }
+
+    private void pass(final SimpleRecord record)
+    {
+        if (!sink.test(record))
         {
             throw Full.INSTANCE;
         }
@@ -150,6 +199,6 @@ final class Cursor implements CommandHandler, AutoCloseable
         {
             endSequence.cancel(false);
         }
-        subscription.close();
+        CloseHelper.closeAll(subscription, large);
     }
 }

@@ -12,6 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.OrderedLog;
 import io.synod.kafka.cluster.Partition;
+import io.synod.kafka.protocol.MemoryBudget;
 
 /**
  * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch finds its records already
@@ -30,6 +31,8 @@ final class Cursors implements AutoCloseable
     private final Map<Position, Deque<Cursor>> byPosition = new HashMap<>();
     /** The least recently used first. */
     private final Map<Cursor, Position> idle = new LinkedHashMap<>();
+    /** The budget for the large records that cursors have loaded, or are loading. */
+    private final MemoryBudget largeMemory = new MemoryBudget();
     private int openCount;
 
     /** Returns a cursor at the offset, which the caller must give back or discard. */
@@ -48,7 +51,7 @@ final class Cursors implements AutoCloseable
             }
             discard(remove(oldest()));
         }
-        final Cursor cursor = new Cursor(partition, offset);
+        final Cursor cursor = new Cursor(partition, offset, largeMemory);
         openCount++;
         return cursor;
     }

@@ -118,9 +118,10 @@ final class Fetch
     {
         for (final PartitionFetch part : parts)
         {
-            if (part.isWaiting())
+            final Subscription awaited = part.awaited();
+            if (awaited != null)
             {
-                subscriptions.add(part.subscription());
+                subscriptions.add(awaited);
             }
         }
         final long elapsedNs = nowNs - startNs;

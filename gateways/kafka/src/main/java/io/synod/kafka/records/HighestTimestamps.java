@@ -76,7 +76,7 @@ final class HighestTimestamps
             final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
             final int length)
         {
-            final long recordMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+            final long recordMs = RecordMapping.timestampOf(sequence, timeNs, buffer, offset, length);
             best = recordMs > best.timestampMs() ? new TimeSearch.Found(sequence - 1, recordMs) : best;
         }
     }

@@ -130,7 +130,9 @@ final class PartitionFetch
         {
             final int epoch = history.epochs().epochAt(cursor.currentOffset());
             epochEnd = history.epochs().endOf(epoch);
-            batch = MemoryRecords.builder(ByteBuffer.allocate(Math.max(INITIAL_CAPACITY, length)),
+            final int capacity = Math.max(INITIAL_CAPACITY,
+                DefaultRecordBatch.RECORD_BATCH_OVERHEAD + length + DefaultRecord.MAX_RECORD_OVERHEAD);
+            batch = MemoryRecords.builder(ByteBuffer.allocate(capacity),
                 RecordBatch.MAGIC_VALUE_V2, Compression.NONE, TimestampType.CREATE_TIME, cursor.currentOffset(),
                 RecordBatch.NO_TIMESTAMP, context.leaders().reported(epoch));
         }
@@ -164,14 +166,15 @@ final class PartitionFetch
     }
 
     /** Whether more records are wanted. */
-    boolean isWaiting()
+    private boolean isWaiting()
     {
         return cursor != null && !isFull;
     }
 
-    Subscription subscription()
+    /** The subscription to wait for; null if there is none. */
+    Subscription awaited()
     {
-        return cursor.subscription();
+        return isWaiting() ? cursor.awaited() : null;
     }
 
     boolean hasFailed()

@@ -76,6 +76,7 @@ public final class ProduceApi implements AutoCloseable
     private final BatchParser parser;
     private final BatchWriters writers;
     private final MemoryBudget memory;
+    private final int defaultMaxBytes;
     private final SecureRandom random = new SecureRandom();
 
     /** {@code memory} is the budget for records that are not acknowledged yet. */
@@ -88,7 +89,8 @@ public final class ProduceApi implements AutoCloseable
         this.topics = topics;
         this.leaders = leaders;
         parser = new BatchParser(limits.maxCommandLength());
-        writers = new BatchWriters(leaders, producerExpiry, limits.maxSessions());
+        writers = new BatchWriters(leaders, producerExpiry, limits);
+        defaultMaxBytes = limits.maxCommandLength();
     }
 
     public void addTo(final Apis apis)
@@ -209,6 +211,7 @@ public final class ProduceApi implements AutoCloseable
         }
         final int epoch = topics.histories().of(partition.info()).check(-1).epochs().current();
         final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs());
+        checkSize(partition, part.data.records().sizeInBytes(), !batch.large().isEmpty());
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();
         memory.take(heapBytes);
@@ -224,6 +227,25 @@ public final class ProduceApi implements AutoCloseable
                     partition.onAcknowledged(offset == BatchWriter.UNKNOWN_OFFSET ? 0 : offset + count);
                 }
             });
+    }
+
+    /**
+     * Applies {@code max.message.bytes} to a batch as it was sent. The default applies only to batches with a large
+     * record, because release 0.2.0 accepts all others.
+     */
+    private void checkSize(final Partition partition, final int bytes, final boolean hasLargeRecord)
+    {
+        final int limit = topics.config(partition, "max.message.bytes").map(Integer::parseInt)
+            .orElse(hasLargeRecord ? defaultMaxBytes : Integer.MAX_VALUE);
+        if (bytes > limit)
+        {
+            throw Errors.MESSAGE_TOO_LARGE.exception(
+                "the batch has " + bytes + " bytes, and the topic's max.message.bytes is " + limit);
+        }
+        if (hasLargeRecord && !leaders.areGatewaysUpgraded())
+        {
+            throw Errors.NOT_ENOUGH_REPLICAS.exception("a gateway of release 0.2.0 could not read a large record");
+        }
     }
 
     private ProduceResponseData responseOf(final Request<?> request, final List<Part> parts)

@@ -16,6 +16,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
+import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.RecordFormat;
 
 /** Converts single records between Kafka's format and that of Synod's topics. */
@@ -32,10 +33,32 @@ final class RecordMapping
         {
             headers.add(new RecordFormat.Field(header.key(), header.value()));
         }
-        final OptionalLong timestampMs =
-            record.timestamp() < 0 ? OptionalLong.empty() : OptionalLong.of(record.timestamp());
-        return new RecordFormat(
-            Utils.toNullableArray(record.key()), headers, timestampMs, Utils.toNullableArray(record.value())).encode();
+        return new RecordFormat(Utils.toNullableArray(record.key()), headers, timestampOf(record),
+            Utils.toNullableArray(record.value())).encode();
+    }
+
+    static OptionalLong timestampOf(final Record record)
+    {
+        return record.timestamp() < 0 ? OptionalLong.empty() : OptionalLong.of(record.timestamp());
+    }
+
+    /** The timestamp of a command's record; -1 for the fragment of a large record. Throws as {@link #toRecord} does. */
+    static long timestampOf(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final LargeRecord large = LargeRecord.ofStub(sequence, buffer, offset, length);
+        if (large != null)
+        {
+            return timestampOf(large.timestampMs(), timeNs);
+        }
+        return LargeRecord.isFragment(buffer, offset, length) ?
+            RecordBatch.NO_TIMESTAMP : toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+    }
+
+    private static long timestampOf(final OptionalLong producersMs, final long timeNs)
+    {
+        // Kafka has no timestamps before 1970.
+        return Math.max(RecordBatch.NO_TIMESTAMP, producersMs.orElse(TimeUnit.NANOSECONDS.toMillis(timeNs)));
     }
 
     /** Throws an exception with the code {@code CORRUPT_MESSAGE} if the command is not a record. */
@@ -54,9 +77,6 @@ final class RecordMapping
         final Header[] headers = new Header[parts.headers().size()];
         Arrays.setAll(headers,
             index -> new RecordHeader(parts.headers().get(index).name(), parts.headers().get(index).value()));
-        // Kafka has no timestamps before 1970.
-        final long timestampMs =
-            Math.max(RecordBatch.NO_TIMESTAMP, parts.timestampMs().orElse(TimeUnit.NANOSECONDS.toMillis(timeNs)));
-        return new SimpleRecord(timestampMs, parts.key(), parts.value(), headers);
+        return new SimpleRecord(timestampOf(parts.timestampMs(), timeNs), parts.key(), parts.value(), headers);
     }
 }

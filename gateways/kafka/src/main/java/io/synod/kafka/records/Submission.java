@@ -15,6 +15,11 @@ import io.synod.kafka.cluster.Partition;
 record Submission(
     Partition partition, int leaderEpoch, Batch batch, BooleanSupplier isBehindFailure, BooleanSupplier isAbandoned)
 {
+    Submission with(final Batch other)
+    {
+        return new Submission(partition, leaderEpoch, other, isBehindFailure, isAbandoned);
+    }
+
     /** Identifies the batch's writer in its partition. All non-idempotent producers share one. */
     long writerId()
     {

@@ -179,7 +179,7 @@ final class TimeSearch implements AutoCloseable
         {
             if (found.equals(NOTHING) && sequence >= startSequence)
             {
-                final long recordMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+                final long recordMs = RecordMapping.timestampOf(sequence, timeNs, buffer, offset, length);
                 found = recordMs >= timestampMs ? new Found(sequence - 1, recordMs) : NOTHING;
             }
         }

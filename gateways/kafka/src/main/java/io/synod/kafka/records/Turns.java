@@ -19,7 +19,8 @@ import io.synod.kafka.protocol.Futures;
  */
 final class Turns
 {
-    private record Turn(long writerId, boolean isSplit, Supplier<CompletableFuture<Long>> start,
+    private record Turn(
+        long writerId, boolean isSplit, boolean isLarge, Supplier<CompletableFuture<Long>> start,
         CompletableFuture<Long> result)
     {
     }
@@ -29,6 +30,8 @@ final class Turns
     /** The number of batches in flight, by writer. */
     private final Map<Long, Integer> busy = new HashMap<>();
     private int splitInFlight;
+    /** A batch with a large record runs alone: it reaches its writer late, so the writer's next one must wait. */
+    private boolean isLargeInFlight;
     /** Whether a thread is starting batches. Only one does, so that they start in order. */
     private boolean isStarting;
 
@@ -39,9 +42,10 @@ final class Turns
 
     /** Queues a batch. The caller must call {@link #startReady} afterwards. */
     synchronized CompletableFuture<Long> add(
-        final long writerId, final boolean isSplit, final Supplier<CompletableFuture<Long>> start)
+        final long writerId, final Batch batch, final Supplier<CompletableFuture<Long>> start)
     {
-        final Turn turn = new Turn(writerId, isSplit, start, new CompletableFuture<>());
+        final Turn turn =
+            new Turn(writerId, batch.isSplit(), !batch.large().isEmpty(), start, new CompletableFuture<>());
         waiting.add(turn);
         return turn.result;
     }
@@ -83,11 +87,16 @@ final class Turns
         final Turn turn = waiting.remove();
         busy.merge(turn.writerId, 1, Integer::sum);
         splitInFlight += turn.isSplit ? 1 : 0;
+        isLargeInFlight = turn.isLarge;
         return turn;
     }
 
     private boolean mayStart(final Turn turn)
     {
+        if (turn.isLarge || isLargeInFlight)
+        {
+            return busy.isEmpty();
+        }
         final int others = busy.size() - (busy.containsKey(turn.writerId) ? 1 : 0);
         return others == 0 || (!turn.isSplit && splitInFlight == 0 && others < maxBusyWriters);
     }
@@ -113,5 +122,6 @@ final class Turns
     {
         busy.compute(turn.writerId, (id, count) -> count == 1 ? null : count - 1);
         splitInFlight -= turn.isSplit ? 1 : 0;
+        isLargeInFlight = false;
     }
 }

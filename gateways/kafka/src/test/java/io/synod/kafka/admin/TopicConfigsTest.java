@@ -144,8 +144,7 @@ final class TopicConfigsTest
         "message.timestamp.before.max.ms=5    | timestamps",
         "message.timestamp.after.max.ms=5     | an hour",
         "min.insync.replicas=3                | 2 of 3 replicas",
-        "max.message.bytes=2000000            | limits.maxCommandLength",
-        "max.message.bytes=1000               | limits.maxCommandLength",
+        "max.message.bytes=16777217           | at most 16777216 bytes",
         "remote.storage.enable=true           | tiered storage" })
     void rejectsWhatItCannotHonor(final String setting, final String reason)
     {

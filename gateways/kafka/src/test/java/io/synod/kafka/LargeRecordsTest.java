@@ -1,0 +1,233 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.Codec;
+import io.synod.OrderedLog;
+import io.synod.logs.LocalReplica;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.PartitionException;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
+import io.synod.topics.Topics;
+import io.synod.topics.format.LargeRecord;
+import io.synod.topics.format.RecordFormat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+/** Records that are longer than a command, on three members. */
+@Tag("slow")
+@Tag("once")
+class LargeRecordsTest
+{
+    private static final int FRAGMENT_LENGTH = 100;
+
+    private static KafkaCluster cluster;
+
+    @BeforeAll
+    static void start() throws Exception
+    {
+        cluster = KafkaCluster.start(3);
+    }
+
+    @AfterEach
+    void closeClients()
+    {
+        cluster.closeClients();
+    }
+
+    @AfterAll
+    static void stop()
+    {
+        cluster.close();
+    }
+
+    private static Topic create(final String name, final Map<String, String> configs) throws Exception
+    {
+        cluster.admin().createTopics(List.of(new NewTopic(name, 1, (short)3).configs(configs))).all().get();
+        return Topics.on(cluster.node(0).logs()).open(name).get();
+    }
+
+    private static KafkaProducer<String, String> producer(final String compression)
+    {
+        return cluster.producer("max.request.size", "20000000", "compression.type", compression);
+    }
+
+    private static KafkaConsumer<String, String> consumerAt(final String topic, final long offset)
+    {
+        final KafkaConsumer<String, String> consumer = cluster.consumer("auto.offset.reset", "earliest");
+        consumer.assign(List.of(new TopicPartition(topic, 0)));
+        consumer.seek(new TopicPartition(topic, 0), offset);
+        return consumer;
+    }
+
+    /** Stands for a value in assertions, whose messages would otherwise have megabytes. */
+    private static String summary(final long offset, final String value)
+    {
+        return offset + ":" + value.length() + ":" + value.hashCode();
+    }
+
+    private static List<String> fetch(final String topic, final long offset, final int count) throws Exception
+    {
+        return KafkaCluster.poll(consumerAt(topic, offset), count).stream()
+            .map(record -> summary(record.offset(), record.value())).toList();
+    }
+
+    private static List<String> consumeNatively(final Topic topic, final int count) throws Exception
+    {
+        final List<String> read = new ArrayList<>();
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup(), Codec.bytes(),
+            record -> read.add(summary(record.sequence() - 1, new String(record.value(), UTF_8)))))
+        {
+            KafkaCluster.await(count + " records", () ->
+            {
+                consumer.poll(10, Duration.ofMillis(100));
+                return read.size() >= count;
+            });
+        }
+        return read;
+    }
+
+    private static String randomText(final int length)
+    {
+        final byte[] bytes = new byte[length];
+        new Random(length).nextBytes(bytes);
+        for (int index = 0; index < length; index++)
+        {
+            bytes[index] &= Byte.MAX_VALUE;
+        }
+        return new String(bytes, UTF_8);
+    }
+
+    @Test
+    void keepsItsPlaceAndSurvivesTheDeletionOfEarlierRecords() throws Exception
+    {
+        final Topic topic = create("videos", Map.of("max.message.bytes", "9000000"));
+        final TopicPartition partition = new TopicPartition("videos", 0);
+        final List<String> values = List.of("before", randomText(8 << 20), "after");
+        final KafkaProducer<String, String> producer = producer("none");
+        final List<Future<RecordMetadata>> sent = new ArrayList<>();
+        values.forEach(value ->
+            sent.add(producer.send(new ProducerRecord<>("videos", 0, 1L + sent.size(), "k", value))));
+        final List<String> expected = new ArrayList<>();
+        for (int index = 0; index < values.size(); index++)
+        {
+            expected.add(summary(sent.get(index).get().offset(), values.get(index)));
+        }
+
+        assertEquals(expected, fetch("videos", 0, 3));
+        assertEquals(expected, consumeNatively(topic, 3));
+        final long offset = sent.get(1).get().offset();
+        assertEquals(offset, consumerAt("videos", 0).offsetsForTimes(Map.of(partition, 2L)).get(partition).offset());
+
+        assertEquals(1, cluster.admin().deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(offset)))
+            .lowWatermarks().get(partition).get().lowWatermark());
+        final ConsumerRecord<String, String> large = KafkaCluster.poll(consumerAt("videos", offset), 1).get(0);
+        assertEquals(List.of(expected.get(1), "k", 2L),
+            List.of(summary(large.offset(), large.value()), large.key(), large.timestamp()));
+    }
+
+    @Test
+    void theLimitCountsCompressedBytes() throws Exception
+    {
+        create("documents", Map.of());
+        create("notes", Map.of("max.message.bytes", "1000"));
+        final String document = "row ".repeat(500_000);
+
+        assertTooLarge(producer("none").send(new ProducerRecord<>("documents", document)));
+        assertTooLarge(producer("none").send(new ProducerRecord<>("notes", "v".repeat(1000))));
+        assertEquals(0, producer("gzip").send(new ProducerRecord<>("notes", "v".repeat(1000))).get().offset());
+        final long offset = producer("gzip").send(new ProducerRecord<>("documents", document)).get().offset();
+        assertEquals(List.of(summary(offset, document)), fetch("documents", 0, 1));
+    }
+
+    private static void assertTooLarge(final Future<RecordMetadata> sent)
+    {
+        assertInstanceOf(RecordTooLargeException.class, assertThrows(ExecutionException.class, sent::get).getCause());
+    }
+
+    /** Appends the fragments of a record with other commands between them, and returns its stub. */
+    private static byte[] appendFragments(final OrderedLog log, final String value, final byte[] between)
+        throws Exception
+    {
+        final byte[] command = commandOf(value);
+        final long first = log.append(LargeRecord.fragment(command, 0, 0, FRAGMENT_LENGTH)).get();
+        log.append(between).get();
+        log.append(LargeRecord.fragment(command, first, FRAGMENT_LENGTH - LargeRecord.HEADER_LENGTH, 1000)).get();
+        return new LargeRecord(first, command.length, OptionalLong.empty()).stub();
+    }
+
+    private static byte[] commandOf(final String value)
+    {
+        return new RecordFormat(null, List.of(), OptionalLong.empty(), value.getBytes(UTF_8)).encode();
+    }
+
+    @Test
+    void skipsUnusedFragmentsAndStopsAtAStubWithoutFragments() throws Exception
+    {
+        final Topic topic = create("mixed", Map.of());
+        final OrderedLog log = topic.partitionLog(0);
+        final String value = "v".repeat(150);
+        final byte[] foreign = LargeRecord.fragment(commandOf("w".repeat(150)), 0, 0, FRAGMENT_LENGTH);
+        appendFragments(log, "u".repeat(150), commandOf("native"));
+        log.append(appendFragments(log, value, foreign)).get();
+        log.append(new LargeRecord(2, 500, OptionalLong.empty()).stub()).get();
+
+        final List<String> expected = List.of(summary(1, "native"), summary(6, value));
+        assertEquals(expected, fetch("mixed", 0, 2));
+        assertThrows(KafkaException.class, () -> fetch("mixed", 7, 1));
+        final PartitionException stop = assertThrows(PartitionException.class, () -> consumeNatively(topic, 3));
+        assertEquals(8, stop.sequence());
+    }
+
+    @Test
+    void aRecordIsGoneOnceItsFirstFragmentIs() throws Exception
+    {
+        final Topic topic = create("expired", Map.of());
+        final Topics topics = Topics.on(cluster.node(0).logs());
+        final OrderedLog log = topic.partitionLog(0);
+        final byte[] stub = appendFragments(log, "v".repeat(150), commandOf("native"));
+        assertEquals(1, topics.deleteBefore("expired", 0, Long.MAX_VALUE).get(), "its stub may still come");
+
+        log.append(commandOf("native")).get();
+        assertEquals(5, topics.deleteBefore("expired", 0, Long.MAX_VALUE).get());
+        for (int id = 0; id < 3; id++)
+        {
+            final int member = id;
+            KafkaCluster.await("the deletion", () ->
+                cluster.node(member).localReplica(log.logId()).map(LocalReplica::firstSequence).orElse(0L) == 5);
+        }
+        log.append(stub).get();
+        log.append(commandOf("next")).get();
+
+        assertEquals(List.of(summary(5, "next")), fetch("expired", 4, 1));
+        assertEquals(List.of(summary(5, "next")), consumeNatively(topic, 1));
+    }
+}
