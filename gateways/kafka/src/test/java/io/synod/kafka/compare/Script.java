@@ -55,6 +55,7 @@ import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartiti
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsTopic;
 import org.apache.kafka.common.message.ListOffsetsResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -82,8 +83,8 @@ import io.synod.kafka.Wire;
 import io.synod.kafka.protocol.Apis;
 
 /**
- * Sends seeded requests to one broker, and notes each field of the responses. The requests depend only on the seed,
- * and on the ids that the broker assigns.
+ * Sends seeded requests to a cluster, and notes each field of the responses. The requests depend only on the seed,
+ * and on the ids that the cluster assigns.
  */
 final class Script
 {
@@ -107,15 +108,18 @@ final class Script
     private final Map<String, Integer> sequences = new HashMap<>();
     private final Map<String, ProduceRequestData> lastIdempotent = new HashMap<>();
     private final Map<String, Membership> members = new HashMap<>();
-    private final RawKafka raw;
+    private final List<RawKafka> brokers;
     private final Apis served;
     private final Random random;
     private long producerId;
+    /** The broker that gets the next request. */
+    private RawKafka raw;
 
-    /** {@code served} has the versions to choose from. */
-    Script(final RawKafka raw, final Apis served, final long seed)
+    /** {@code brokers} are in the order of their ids, and the first coordinates. {@code served} has the versions. */
+    Script(final List<RawKafka> brokers, final Apis served, final long seed)
     {
-        this.raw = raw;
+        this.brokers = brokers;
+        raw = brokers.get(0);
         this.served = served;
         random = new Random(seed);
     }
@@ -135,7 +139,10 @@ final class Script
             }
             else if (kind < 65)
             {
-                useRecords(topic, random.nextInt(8) == 0 ? random.nextInt(4) : 0);
+                final int partition = random.nextInt(8) == 0 ? random.nextInt(4) : 0;
+                raw = brokerOf(topic, partition);
+                useRecords(topic, partition);
+                raw = brokers.get(0);
             }
             else
             {
@@ -143,6 +150,19 @@ final class Script
             }
         }
         return calls;
+    }
+
+    private RawKafka brokerOf(final String topic, final int partition) throws Exception
+    {
+        final int[] id = {0};
+        KafkaCluster.await("a leader", () ->
+        {
+            id[0] = raw.call(Wire.metadata(topic).setAllowAutoTopicCreation(false), 12, MetadataResponseData.class)
+                .topics().find(topic).partitions().stream().filter(each -> each.partitionIndex() == partition)
+                .mapToInt(MetadataResponsePartition::leaderId).findFirst().orElse(0);
+            return id[0] >= 0;
+        });
+        return brokers.get(id[0]);
     }
 
     private <T> T pick(final List<T> choices)
@@ -192,6 +212,8 @@ final class Script
             final CreatableTopic asked = new CreatableTopic().setName(kind == 1 ? "in valid" : topic)
                 .setNumPartitions(kind == 2 ? 0 : count).setReplicationFactor((short)(kind == 3 ? 0 : 1));
             asked.configs().add(new CreatableTopicConfig().setName("retention.ms").setValue("-1"));
+            // About a fifth of the batches are larger.
+            asked.configs().add(new CreatableTopicConfig().setName("max.message.bytes").setValue("135"));
             final CreateTopicsRequestData request = new CreateTopicsRequestData().setValidateOnly(kind == 4);
             request.topics().add(asked);
             final short error = call(request, CreateTopicsResponseData.class, 0).topics().iterator().next().errorCode();
