@@ -872,7 +872,9 @@
                 <!-- Its warnings fail the build too, by failOnWarning. Off is only what contradicts our manners:
                      a Javadoc here says why, and has no summary line to repeat the name; and we have no Guava
                      to split with, nor its makers' annotations for what is deprecated. -->
-                <synod.errorProne>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StringConcatToTextBlock:OFF -Xep:InlineMeSuggester:OFF</synod.errorProne>
+                <synod.errorProne>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-.*|(?!.*/(${synod.lintedClasses})\.java).* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:OperatorPrecedence:OFF -Xep:EnumOrdinal:OFF -Xep:StringConcatToTextBlock:OFF -Xep:InlineMeSuggester:OFF</synod.errorProne>
+                <!-- A regular expression for the names of the files that Error Prone checks, without ".java". -->
+                <synod.lintedClasses>.*</synod.lintedClasses>
             </properties>
         </profile>
         <profile>
