@@ -47,7 +47,7 @@ final class AnswerGate
     /** Whether the gate is open, and stays open until a snapshot replaces the state. */
     boolean isSettled()
     {
-        return isSettled && stateId == health.stateId;
+        return isSettled && stateId == health.stateId && !health.isOutvoted;
     }
 
     int work(final long nowNs)

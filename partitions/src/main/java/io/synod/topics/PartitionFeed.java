@@ -66,6 +66,10 @@ final class PartitionFeed implements CommandHandler
      */
     private CompletableFuture<Long> end;
     private long fetchedBytes;
+    /** The sequence after the last fragment that was skipped. */
+    private long afterFragment;
+    /** The oldest retained sequence, if the feed has started there. */
+    private long oldestSequence;
 
     PartitionFeed(
         final Topic topic, final Assignment assignment, final Optional<Start> whenOvertaken,
@@ -120,6 +124,11 @@ final class PartitionFeed implements CommandHandler
                 throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
             }
             admitWaiting();
+            if (commands.isEmpty() && waiting.isEmpty() && afterFragment > assignment.nextSequence())
+            {
+                // No stub may ever follow these fragments, and the lag must not count them.
+                assignment.advanceTo(afterFragment);
+            }
         }
         catch (final LogTruncatedException ex)
         {
@@ -151,7 +160,11 @@ final class PartitionFeed implements CommandHandler
         final int length)
     {
         fetchedBytes += length;
-        if (!LargeRecord.isFragment(buffer, offset, length))
+        if (LargeRecord.isFragment(buffer, offset, length))
+        {
+            afterFragment = sequence + 1;
+        }
+        else
         {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
@@ -171,6 +184,11 @@ final class PartitionFeed implements CommandHandler
             if (large == null)
             {
                 commands.add(waiting.remove());
+            }
+            else if (large.firstSequence() < oldestSequence)
+            {
+                // Retention had deleted this record before the feed started.
+                waiting.remove();
             }
             else
             {
@@ -223,6 +241,7 @@ final class PartitionFeed implements CommandHandler
         if (assignment.nextSequence() == GroupKeys.BEGINNING)
         {
             subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
+            oldestSequence = truncation.firstSequence();
             wake.run();
         }
         else if (whenOvertaken.isEmpty())
@@ -237,6 +256,7 @@ final class PartitionFeed implements CommandHandler
         else
         {
             skipTo(truncation.firstSequence());
+            oldestSequence = truncation.firstSequence();
         }
     }
 
@@ -305,6 +325,8 @@ final class PartitionFeed implements CommandHandler
         subscription = null;
         fragments = null;
         waiting.clear();
+        afterFragment = 0;
+        oldestSequence = 0;
         CloseHelper.closeAll(ended);
     }
 }

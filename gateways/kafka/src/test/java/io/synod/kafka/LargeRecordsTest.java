@@ -19,7 +19,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.RecordTooLargeException;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Codec;
+import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.logs.LocalReplica;
 import io.synod.topics.ConsumerOptions;
@@ -178,10 +181,17 @@ class LargeRecordsTest
         throws Exception
     {
         final byte[] command = commandOf(value);
-        final long first = log.append(LargeRecord.fragment(command, 0, 0, FRAGMENT_LENGTH)).get();
+        final LargeRecord record =
+            new LargeRecord(log.append(firstFragment(value)).get(), 0, command.length, OptionalLong.empty());
         log.append(between).get();
-        log.append(LargeRecord.fragment(command, first, FRAGMENT_LENGTH - LargeRecord.HEADER_LENGTH, 1000)).get();
-        return new LargeRecord(first, command.length, OptionalLong.empty()).stub();
+        log.append(record.fragment(command, FRAGMENT_LENGTH - LargeRecord.HEADER_LENGTH, 1000)).get();
+        return record.stub();
+    }
+
+    private static byte[] firstFragment(final String value)
+    {
+        final byte[] command = commandOf(value);
+        return new LargeRecord(0, 0, command.length, OptionalLong.empty()).fragment(command, 0, FRAGMENT_LENGTH);
     }
 
     private static byte[] commandOf(final String value)
@@ -195,10 +205,9 @@ class LargeRecordsTest
         final Topic topic = create("mixed", Map.of());
         final OrderedLog log = topic.partitionLog(0);
         final String value = "v".repeat(150);
-        final byte[] foreign = LargeRecord.fragment(commandOf("w".repeat(150)), 0, 0, FRAGMENT_LENGTH);
         appendFragments(log, "u".repeat(150), commandOf("native"));
-        log.append(appendFragments(log, value, foreign)).get();
-        log.append(new LargeRecord(2, 500, OptionalLong.empty()).stub()).get();
+        log.append(appendFragments(log, value, firstFragment("w".repeat(150)))).get();
+        log.append(new LargeRecord(2, 0, 500, OptionalLong.empty()).stub()).get();
 
         final List<String> expected = List.of(summary(1, "native"), summary(6, value));
         assertEquals(expected, fetch("mixed", 0, 2));
@@ -224,10 +233,33 @@ class LargeRecordsTest
             KafkaCluster.await("the deletion", () ->
                 cluster.node(member).localReplica(log.logId()).map(LocalReplica::firstSequence).orElse(0L) == 5);
         }
-        log.append(stub).get();
-        log.append(commandOf("next")).get();
+        log.appendAll(List.of(commandOf("first"), stub, commandOf("next"))).get();
 
-        assertEquals(List.of(summary(5, "next")), fetch("expired", 4, 1));
-        assertEquals(List.of(summary(5, "next")), consumeNatively(topic, 1));
+        final List<String> expected = List.of(summary(4, "first"), summary(6, "next"));
+        assertEquals(expected, fetch("expired", 4, 2));
+        assertEquals(expected, consumeNatively(topic, 2));
+    }
+
+    @Test
+    void aResentBatchIsStoredOnceAndADeletionKeepsItsLargeRecordsTogether() throws Exception
+    {
+        final Topic topic = Topics.on(cluster.node(0).logs())
+            .create("pairs", 1, LogOptions.defaults().withReplicas(1)).get();
+        final RawKafka raw = cluster.raw(cluster.node(0).logs().find("pairs/0").get().orElseThrow().replicas().get(0));
+        final String[] values = {"a".repeat(1_100_000), "b".repeat(1_100_000)};
+        final MemoryRecords batch =
+            MemoryRecords.withIdempotentRecords(Compression.lz4().build(), 7, (short)0, 0, Wire.records(values));
+        assertEquals(4, Wire.produce(raw, "pairs", batch).baseOffset());
+        assertEquals(4, Wire.produce(raw, "pairs", batch).baseOffset());
+        assertEquals(1, Topics.on(cluster.node(0).logs()).deleteBefore("pairs", 0, 4).get());
+
+        final List<String> read = new ArrayList<>();
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(),
+            record -> read.add(summary(record.sequence() - 1, record.value()))))
+        {
+            KafkaCluster.await("the unused fragments", () -> consumer.poll(10, Duration.ofMillis(100)) == 0 &&
+                consumer.assignments().stream().anyMatch(each -> each.nextSequence() == 11));
+        }
+        assertEquals(List.of(summary(4, values[0]), summary(5, values[1])), read);
     }
 }

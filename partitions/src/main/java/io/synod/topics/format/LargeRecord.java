@@ -10,23 +10,26 @@ import org.agrona.DirectBuffer;
 /**
  * A record whose {@linkplain RecordFormat command} is too long for the log. Its writer first appends that command in
  * <i>fragments</i>, which readers skip. It then appends a <i>stub</i>, which refers to them and has the record's
- * position. So the record exists either whole or not at all. Numbers are little-endian.
+ * position. So the record exists either whole or not at all. The large records of one batch share a <i>run</i> of
+ * fragments, so that a deletion keeps them together. Numbers are little-endian.
  * <pre>
- * fragment                                       stub
- * int32  3, 'F', 'R', 'G'                        int32  3, 'S', 'T', 'B'
- * int64  firstSequence; 0 in the first one       int64  firstSequence
- * int32  where its bytes belong in the command   int32  length
- *        the bytes                               int64  the timestamp, or the lowest int64 for none
+ * fragment                                      stub
+ * int32  3, 'F', 'R', 'G'                       int32  3, 'S', 'T', 'B'
+ * int64  firstSequence; 0 in the run's first    int64  firstSequence
+ * int32  the position of its bytes in the run   int32  position
+ *        the bytes, of one record               int32  length
+ *                                               int64  the timestamp, or the lowest int64 for none
  * </pre>
  *
- * @param firstSequence the sequence of the first fragment.
+ * @param firstSequence the sequence of the run's first fragment.
+ * @param position      where the record's command starts in the run.
  * @param length        the length of the record's command.
  */
-public record LargeRecord(long firstSequence, int length, OptionalLong timestampMs)
+public record LargeRecord(long firstSequence, int position, int length, OptionalLong timestampMs)
 {
     public static final int MAX_LENGTH = 32 << 20;
     public static final int HEADER_LENGTH = 16;
-    public static final int STUB_LENGTH = 24;
+    public static final int STUB_LENGTH = 28;
     /** The most bytes that a writer may put between the fragments of a record and its stub. */
     public static final int MAX_DISTANCE = 1 << 20;
 
@@ -37,22 +40,27 @@ public record LargeRecord(long firstSequence, int length, OptionalLong timestamp
     private static final long NO_TIMESTAMP = Long.MIN_VALUE;
     private static final ByteOrder ORDER = ByteOrder.LITTLE_ENDIAN;
 
-    /** Returns the fragment with the bytes of a command from {@code position}, up to {@code maxLength} in all. */
-    public static byte[] fragment(
-        final byte[] command, final long firstSequence, final int position, final int maxLength)
+    /** Returns the fragment with the bytes of this record's command from an index, up to {@code maxLength} in all. */
+    public byte[] fragment(final byte[] command, final int from, final int maxLength)
     {
-        final int count = Math.min(command.length - position, maxLength - HEADER_LENGTH);
-        return header(HEADER_LENGTH + count, FRAGMENT, firstSequence, position).put(command, position, count).array();
+        final int count = Math.min(length - from, maxLength - HEADER_LENGTH);
+        return header(HEADER_LENGTH + count, FRAGMENT, position + from).put(command, from, count).array();
+    }
+
+    /** Returns this record with the sequence that its run's first fragment has got. */
+    public LargeRecord startingAt(final long sequence)
+    {
+        return new LargeRecord(sequence, position, length, timestampMs);
     }
 
     public byte[] stub()
     {
-        return header(STUB_LENGTH, STUB, firstSequence, length).putLong(timestampMs.orElse(NO_TIMESTAMP)).array();
+        return header(STUB_LENGTH, STUB, position).putInt(length).putLong(timestampMs.orElse(NO_TIMESTAMP)).array();
     }
 
-    private static ByteBuffer header(final int capacity, final int kind, final long firstSequence, final int position)
+    private ByteBuffer header(final int capacity, final int kind, final int inRun)
     {
-        return ByteBuffer.allocate(capacity).order(ORDER).putInt(kind).putLong(firstSequence).putInt(position);
+        return ByteBuffer.allocate(capacity).order(ORDER).putInt(kind).putLong(firstSequence).putInt(inRun);
     }
 
     /** Returns null unless the command is a valid stub. */
@@ -63,10 +71,11 @@ public record LargeRecord(long firstSequence, int length, OptionalLong timestamp
             return null;
         }
         final long first = buffer.getLong(offset + FIRST_SEQUENCE_OFFSET, ORDER);
-        final int total = buffer.getInt(offset + POSITION_OFFSET, ORDER);
-        final long timestampMs = buffer.getLong(offset + HEADER_LENGTH, ORDER);
+        final int position = buffer.getInt(offset + POSITION_OFFSET, ORDER);
+        final int total = buffer.getInt(offset + HEADER_LENGTH, ORDER);
+        final long timestampMs = buffer.getLong(offset + HEADER_LENGTH + Integer.BYTES, ORDER);
         return first < 1 || first >= sequence || total < 1 || total > MAX_LENGTH ? null : new LargeRecord(
-            first, total, timestampMs == NO_TIMESTAMP ? OptionalLong.empty() : OptionalLong.of(timestampMs));
+            first, position, total, timestampMs == NO_TIMESTAMP ? OptionalLong.empty() : OptionalLong.of(timestampMs));
     }
 
     public static boolean isFragment(final DirectBuffer buffer, final int offset, final int length)
@@ -82,13 +91,13 @@ public record LargeRecord(long firstSequence, int length, OptionalLong timestamp
         return first > 0 && first < sequence ? first : sequence;
     }
 
-    /** Whether a command is this record's fragment with the bytes from {@code position}. */
+    /** Whether a command is this record's fragment with the bytes from the index {@code from}. */
     boolean continuesWith(
-        final int position, final long sequence, final DirectBuffer buffer, final int offset, final int commandLength)
+        final int from, final long sequence, final DirectBuffer buffer, final int offset, final int commandLength)
     {
         return isFragment(buffer, offset, commandLength) &&
             startOf(sequence, buffer, offset, commandLength) == firstSequence &&
-            buffer.getInt(offset + POSITION_OFFSET, ORDER) == position &&
-            commandLength - HEADER_LENGTH <= length - position;
+            buffer.getInt(offset + POSITION_OFFSET, ORDER) == position + from &&
+            commandLength - HEADER_LENGTH <= length - from;
     }
 }

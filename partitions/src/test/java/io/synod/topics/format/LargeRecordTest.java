@@ -17,10 +17,11 @@ class LargeRecordTest
     @Test
     void hasTheDocumentedFormat()
     {
-        assertEquals("03465247" + "0500000000000000" + "01000000" + "0b0c",
-            HexFormat.of().formatHex(LargeRecord.fragment(new byte[] {10, 11, 12, 13}, 5, 1, 18)));
-        assertEquals("03535442" + "0500000000000000" + "04000000" + "0700000000000000",
-            HexFormat.of().formatHex(new LargeRecord(5, 4, OptionalLong.of(7)).stub()));
+        final LargeRecord record = new LargeRecord(5, 8, 4, OptionalLong.of(7));
+        assertEquals("03465247" + "0500000000000000" + "09000000" + "0b0c",
+            HexFormat.of().formatHex(record.fragment(new byte[] {10, 11, 12, 13}, 1, 18)));
+        assertEquals("03535442" + "0500000000000000" + "08000000" + "04000000" + "0700000000000000",
+            HexFormat.of().formatHex(record.stub()));
     }
 
     @Test
@@ -29,7 +30,7 @@ class LargeRecordTest
         for (int seed = 0; seed < 2000; seed++)
         {
             final Random random = new Random(seed);
-            final LargeRecord record = new LargeRecord(1 + random.nextInt(99), 1 + random.nextInt(1 << 24),
+            final LargeRecord record = new LargeRecord(1 + random.nextInt(99), seed, 1 + random.nextInt(1 << 24),
                 random.nextBoolean() ? OptionalLong.empty() : OptionalLong.of(random.nextInt()));
             final UnsafeBuffer stub = new UnsafeBuffer(record.stub());
             assertEquals(record, LargeRecord.ofStub(100, stub, 0, stub.capacity()), "seed " + seed);

@@ -73,6 +73,11 @@ final class Cursor implements CommandHandler, AutoCloseable
         return large == null ? subscription : large.awaited();
     }
 
+    boolean hasLargeRecord()
+    {
+        return large != null && large.hasMemory();
+    }
+
     /** The offset at which the next read starts. */
     long nextOffset()
     {

@@ -22,6 +22,8 @@ final class Cursors implements AutoCloseable
 {
     /** How long an unused cursor is kept. This is longer than a consumer usually takes to process one response. */
     static final long IDLE_NS = TimeUnit.SECONDS.toNanos(15);
+    /** The same for a cursor with a large record, while the memory for those is used up. */
+    private static final long LARGE_IDLE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int MAX_OPEN = 8192;
 
     private record Position(OrderedLog log, long offset)
@@ -76,6 +78,11 @@ final class Cursors implements AutoCloseable
         while (!idle.isEmpty() && nowNs - oldest().usedNs() >= IDLE_NS)
         {
             discard(remove(oldest()));
+        }
+        if (!largeMemory.isAvailable())
+        {
+            idle.keySet().stream().filter(each -> each.hasLargeRecord() && nowNs - each.usedNs() >= LARGE_IDLE_NS)
+                .toList().forEach(each -> discard(remove(each)));
         }
     }
 

@@ -64,6 +64,11 @@ final class LargeRead implements AutoCloseable
         return Optional.ofNullable(record);
     }
 
+    boolean hasMemory()
+    {
+        return fragments != null;
+    }
+
     /** The subscription to wait for; null while the record waits for memory, or is loaded. */
     Subscription awaited()
     {

@@ -33,23 +33,30 @@ record LargeWrites(OrderedLog log, int maxCommandLength)
     CompletableFuture<Batch> store(final Batch batch)
     {
         final List<byte[]> entry = new ArrayList<>(batch.entries().get(0));
-        CompletableFuture<?> stored = CompletableFuture.completedFuture(null);
+        CompletableFuture<Long> run = CompletableFuture.completedFuture(0L);
+        int position = 0;
         for (final Large large : batch.large())
         {
-            stored = stored.thenCompose(earlier -> append(large.command, 0, 0)).thenAccept(first ->
-                entry.set(large.index, new LargeRecord(first, large.command.length, large.timestampMs).stub()));
+            final LargeRecord record = new LargeRecord(0, position, large.command.length, large.timestampMs);
+            position += large.command.length;
+            run = run.thenCompose(first -> append(record.startingAt(first), large.command, 0)).thenApply(first ->
+            {
+                entry.set(large.index, record.startingAt(first).stub());
+                return first;
+            });
         }
-        return stored.thenApply(done -> new Batch(
+        return run.thenApply(first -> new Batch(
             batch.producerId(), batch.epoch(), batch.firstSequence(), List.of(entry), List.of(), batch.heapBytes()));
     }
 
-    /** Appends the fragments from a position on, and returns the sequence of the record's first fragment. */
-    private CompletableFuture<Long> append(final byte[] command, final long firstSequence, final int position)
+    /** Appends a record's fragments from an index on, and returns the sequence of the run's first fragment. */
+    private CompletableFuture<Long> append(final LargeRecord record, final byte[] command, final int from)
     {
-        final byte[] fragment = LargeRecord.fragment(command, firstSequence, position, maxCommandLength);
-        final int next = position + fragment.length - LargeRecord.HEADER_LENGTH;
+        final byte[] fragment = record.fragment(command, from, maxCommandLength);
+        final int next = from + fragment.length - LargeRecord.HEADER_LENGTH;
         return Futures.attempt(() -> log.appendAsync(fragment)).orTimeout(FRAGMENT_SECONDS, TimeUnit.SECONDS)
-            .thenApply(sequence -> position == 0 ? sequence : firstSequence).thenCompose(first ->
-                next == command.length ? CompletableFuture.completedFuture(first) : append(command, first, next));
+            .thenApply(sequence -> record.firstSequence() == 0 ? sequence : record.firstSequence())
+            .thenCompose(first -> next == command.length ?
+            CompletableFuture.completedFuture(first) : append(record.startingAt(first), command, next));
     }
 }

@@ -248,7 +248,7 @@ final class PartitionFetch
         final long lastOffset = cursor.nextOffset() - 1;
         if (batch != null)
         {
-            batch.overrideLastOffset(lastOffset);
+            batch.overrideLastOffset(Math.min(lastOffset, epochEnd - 1));
             return batch.build();
         }
         if (lastOffset < request.fetchOffset())
