@@ -126,6 +126,27 @@ class BusyGatewayTest
     }
 
     @Test
+    void batchesWithoutAcksAreStoredAlthoughTheConnectionIsReset() throws Exception
+    {
+        final int count = 40;
+        final RawKafka raw = cluster.raw(leader);
+        assertEquals("0", send(raw, Wire.batch("v0")));
+        final MemoryBudget memory = cluster.recordMemory(leader);
+        memory.take(Integer.MAX_VALUE);
+        for (int index = 1; index < count; index++)
+        {
+            raw.send(Wire.produce(topic, Wire.batch("v" + index)).setAcks((short)0), Wire.PRODUCE_VERSION);
+        }
+        KafkaCluster.await("a waiting batch", () -> memory.waiting() > 0);
+        raw.reset();
+        // The gateway has seen the reset by the time it responds on a new connection.
+        assertEquals(List.of("0=v0"), Wire.readAll(cluster.raw(leader), topic));
+
+        memory.release(Integer.MAX_VALUE);
+        KafkaCluster.await("all records", () -> endOffset() == count);
+    }
+
+    @Test
     void acceptsARequestWithAFullBatchForEachOfManyPartitions() throws Exception
     {
         final int count = 20;

@@ -87,6 +87,13 @@ public final class RawKafka implements AutoCloseable
         }
     }
 
+    /** Closes the connection with a reset, which discards what has not been sent. */
+    void reset() throws IOException
+    {
+        socket.setSoLinger(true, 0);
+        socket.close();
+    }
+
     @Override
     public void close() throws IOException
     {

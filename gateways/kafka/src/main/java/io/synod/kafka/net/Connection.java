@@ -123,7 +123,15 @@ final class Connection extends ChannelInboundHandlerAdapter
     @Override
     public void exceptionCaught(final ChannelHandlerContext context, final Throwable cause)
     {
-        fail(cause instanceof IOException ? Level.DEBUG : Level.WARNING, cause.toString());
+        if (cause instanceof IOException)
+        {
+            // A client that has closed its socket answers a late response with a reset. Its requests still count.
+            final Future<?> unused = channel.close();
+        }
+        else
+        {
+            fail(Level.WARNING, cause.toString());
+        }
     }
 
     private void advance()

@@ -26,7 +26,7 @@ import io.synod.transport.keys.SaslLogin;
 
 /**
  * Runs an idempotent Kafka producer, and two Kafka consumers in a group. They continue through restores and
- * recoveries. As the manual requires, they are replaced when their password is retired, and the consumers after a drop.
+ * recoveries. As the manual requires, they are replaced when their password is retired or their topic is dropped.
  */
 final class KafkaClicks implements Workload
 {
@@ -149,14 +149,14 @@ final class KafkaClicks implements Workload
         if (Application.isReleased())
         {
             // The last release has no leader epochs, so its manual says to replace all clients.
-            producerEnd.complete(null);
-            consumers.forEach(KafkaConsumer::wakeup);
+            onDropped();
         }
     }
 
     @Override
     public void onDropped()
     {
+        producerEnd.complete(null);
         consumers.forEach(KafkaConsumer::wakeup);
     }
 
