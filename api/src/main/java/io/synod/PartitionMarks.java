@@ -143,7 +143,7 @@ public record PartitionMarks(String log, LogOptions options)
 
     private Optional<String> property(final String name)
     {
-        return isPartition() ? options.property(key(name)) : Optional.empty();
+        return options.property(key(name)).filter(value -> isPartition());
     }
 
     private OptionalLong sequence(final String name)

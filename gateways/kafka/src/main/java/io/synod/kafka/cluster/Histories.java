@@ -53,7 +53,8 @@ public final class Histories
     public History of(final LogInfo log)
     {
         final History given = History.of(log);
-        final History copied = catalog.entry(log.id()).map(CatalogEntry::info).map(History::of).orElse(given);
+        final History copied = catalog.entry(log.id()).filter(entry -> !entry.options().equals(log.options()))
+            .map(CatalogEntry::info).map(History::of).orElse(given);
         final int order = Integer.compare(copied.epochs().current(), given.epochs().current());
         final History newest = order < 0 || (order == 0 && given.isPending()) ? given : copied;
         if (newest.isPending())

@@ -37,11 +37,23 @@ public final class MetadataApi
     private static final int MAX_VERSION = 13;
     private static final int MAX_TOPICS = NamedLogs.MAX_LOGS;
     private static final long CREATION_SECONDS = 10;
+    /** How long a list of all topics is given to other clients too. It is below the time after which they retry. */
+    private static final long SHARE_NS = TimeUnit.MILLISECONDS.toNanos(80);
+
+    /** What a list of all topics depends on, except for the partitions' leaders. */
+    private record Question(MetadataRequestData request, Access access, long revision, List<Broker> brokers)
+    {
+    }
+
+    private record Answer(Question question, MetadataResponseData response, long timeNs)
+    {
+    }
 
     private final Brokers brokers;
     private final Leaders leaders;
     private final TopicCache topics;
     private final Function<String, CompletableFuture<?>> creator;
+    private volatile Answer lastList;
 
     /** {@code creator} creates a missing topic that a client asks about. It is null if auto-creation is disabled. */
     public MetadataApi(
@@ -79,7 +91,29 @@ public final class MetadataApi
     {
         return brokers.store().thenCombine(topics.sync().exceptionally(ex -> null), (store, synced) -> store)
             .thenComposeAsync(store -> request.session().closed().isDone() ?
-            CompletableFuture.completedFuture(null) : metadata(request, store), request.session().executor());
+            CompletableFuture.completedFuture(null) : shared(request, store), request.session().executor());
+    }
+
+    /** Many clients list all topics at once when they start, or when a gateway has stopped. */
+    private CompletableFuture<MetadataResponseData> shared(
+        final Request<MetadataRequestData> request, final GatewayStore store)
+    {
+        if (request.data().topics() != null)
+        {
+            return metadata(request, store);
+        }
+        final Question question = new Question(
+            request.data(), request.session().access(), topics.revision(), List.copyOf(brokers.all().values()));
+        final Answer last = lastList;
+        if (last != null && System.nanoTime() - last.timeNs < SHARE_NS && last.question.equals(question))
+        {
+            return CompletableFuture.completedFuture(last.response);
+        }
+        return metadata(request, store).thenApply(response ->
+        {
+            lastList = new Answer(question, response, System.nanoTime());
+            return response;
+        });
     }
 
     private CompletableFuture<MetadataResponseData> metadata(

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogInfo;
+import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.catalog.CatalogEntry;
@@ -115,6 +116,11 @@ public final class TopicCache
     public CompletableFuture<List<KafkaTopic>> listAll()
     {
         return sync().thenApply(synced -> listCopy());
+    }
+
+    long revision()
+    {
+        return catalog.revision();
     }
 
     /** Like {@link #listAll}, for a caller that has called {@link #sync}. */
@@ -227,8 +233,9 @@ public final class TopicCache
     /** Returns the current value of a topic config, if it is set. The partition's own copy may be out of date. */
     public Optional<String> config(final Partition partition, final String key)
     {
-        final LogInfo log = catalog.entry(partition.info().id()).map(CatalogEntry::info).orElse(partition.info());
-        return Optional.ofNullable(TopicLogs.configsOf(log.options()).get(key));
+        final LogOptions options =
+            catalog.entry(partition.info().id()).map(CatalogEntry::options).orElse(partition.info().options());
+        return Optional.ofNullable(TopicLogs.configsOf(options).get(key));
     }
 
     /** Makes the next use of a topic look it up again. */

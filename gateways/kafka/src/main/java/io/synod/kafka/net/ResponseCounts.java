@@ -4,6 +4,8 @@ package io.synod.kafka.net;
 import java.nio.ByteBuffer;
 
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.MetadataResponseData;
+import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -36,6 +38,14 @@ final class ResponseCounts
         {
             addError(traffic, key, fetch.errorCode());
             fetch.responses().forEach(topic -> topic.partitions().forEach(partition -> add(traffic, partition)));
+        }
+        else if (body instanceof MetadataResponseData metadata)
+        {
+            for (final MetadataResponseTopic topic : metadata.topics())
+            {
+                addError(traffic, key, topic.errorCode());
+                topic.partitions().forEach(partition -> addError(traffic, key, partition.errorCode()));
+            }
         }
         else
         {
