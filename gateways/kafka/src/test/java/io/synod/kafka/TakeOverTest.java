@@ -114,7 +114,7 @@ class TakeOverTest
             final int elected = awaitBroker(cluster, List.of(0, 1));
 
             // Stands in for the gateway of a member that is too busy to lead.
-            final ServerSocket port = new ServerSocket(0, 4096, InetAddress.getByName("127.0.0.1"));
+            final ServerSocket port = new ServerSocket(0, 4096, InetAddress.getByAddress(new byte[] {127, 0, 0, 1}));
             try (Brokers busy = new Brokers(logs, new Broker(2, "127.0.0.1", port.getLocalPort())))
             {
                 try (port)
