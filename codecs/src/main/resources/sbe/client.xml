@@ -4,7 +4,7 @@
     peer.xml: nothing is given a new meaning, what is new goes to the end of a block with sinceVersion, golden bytes pin
     it, and a reader takes blocks by the length that stands in the frame.
 
-    Requests have ids 1 to 20 and 45 to 47, answers 21 to 40, 44, 48 and 50 to 52; the data of subscriptions has ids 41 to 43 and a separate
+    Requests have ids 1 to 20, 45 to 47 and 54, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
@@ -341,6 +341,19 @@
         <field name="nonce" id="1" type="int64" description="Of the query"/>
         <field name="growth" id="2" type="int64" description="Of the files of named logs, in bytes per second"/>
         <data name="lines" id="3" type="body" description="ASCII lines: kind, number and text, with spaces between"/>
+    </sbe:message>
+
+    <sbe:message name="VersionStatus" id="53" description="Before a Status: the versions of one state machine">
+        <field name="nonce" id="1" type="int64" description="Of the query"/>
+        <field name="schemaHash" id="2" type="int64" description="Of the description of the supported version; any value"/>
+        <field name="supported" id="3" type="int32" description="The newest version that the member's code supports; up to 65535"/>
+        <field name="active" id="4" type="int32" description="As far as the member has applied the log; up to 65535"/>
+        <field name="isAutomatic" id="5" type="int32" description="1 if the member allows an activation without an operator"/>
+        <data name="names" id="6" type="body" description="ASCII: the state machine's name, a space and the log's; each may be empty"/>
+    </sbe:message>
+
+    <sbe:message name="ActivateVersions" id="54" description="A request: lets the leader activate new versions for a second; answered with Status">
+        <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
     </sbe:message>
 
     <sbe:message name="LinkStatus" id="40" description="Before a Status: the member's link to one peer">

@@ -233,6 +233,21 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="VersionPoll" id="23" sinceVersion="5" description="A leader asks which version of a state machine the receiver has">
+        <field name="ballot" id="1" type="Ballot" description="At which the sender leads"/>
+        <field name="round" id="2" type="int64" description="Counts the sender's polls; any value"/>
+        <field name="key" id="3" type="int64" description="0, or the name of one of several state machines"/>
+    </sbe:message>
+
+    <sbe:message name="VersionReport" id="24" sinceVersion="5" description="The answer to VersionPoll">
+        <field name="ballot" id="1" type="Ballot" description="Of the poll"/>
+        <field name="round" id="2" type="int64" description="Of the poll"/>
+        <field name="key" id="3" type="int64" description="Of the poll"/>
+        <field name="schemaHash" id="4" type="int64" description="Of the description of that version; any value"/>
+        <field name="supported" id="5" type="int32" description="The newest version that the sender's code supports; up to 65535"/>
+        <field name="isAutomatic" id="6" type="int32" description="1 if the sender allows an activation without an operator"/>
+    </sbe:message>
+
     <sbe:message name="SnapshotRequest" id="14" description="Asks for a snapshot: peers have truncated what is needed">
         <field name="neededSlot" id="1" type="Slot" description="First slot that the sender lacks; from 1"/>
         <field name="digest" id="2" type="int64" description="Of the snapshot that it has a part of; 0 if it has none"/>

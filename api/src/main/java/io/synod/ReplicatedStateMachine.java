@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongLongConsumer;
@@ -149,6 +150,16 @@ public interface ReplicatedStateMachine
     default void digestParts(final LongLongConsumer parts)
     {
         parts.accept(0, digest());
+    }
+
+    /**
+     * Passes each state machine that this one runs, with its key as in {@link #digestParts}. A state machine that is
+     * not {@link Versioned} is passed as null. Called once, before {@link #onStart}.
+     */
+    @Internal
+    default void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        parts.accept(this instanceof final Versioned versioned ? versioned : null, 0);
     }
 
     /**

@@ -280,6 +280,10 @@ public final class MappedJournal extends IndexedRecords implements Journal
         {
             directory.mark().onRestored();
         }
+        else if (entry.kind() == EntryKind.VERSION)
+        {
+            directory.mark().onVersion();
+        }
         else if (BatchDescriptor.opensProducer(entry))
         {
             directory.mark().onProducer();

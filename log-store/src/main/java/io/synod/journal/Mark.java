@@ -21,11 +21,12 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  *   +---------------+-------+-------+---------------+---------------+---------------+-------+-------+-----+
  * </pre>
  * The format version rises when the journal first uses a feature that older releases cannot read, so that they reject
- * the journal. Formats 2 to 4 have one more field before {@code crc}: the position of the first segment.
+ * the journal. Formats 2 to 5 have one more field before {@code crc}: the position of the first segment.
  * <ul>
  * <li>Format 2: segments were removed, or a peer's snapshot was installed.
  * <li>Format 3: the journal contains the entry that announces a restore from a backup.
  * <li>Format 4: the journal contains an entry that opens a producer (a named series of sessions).
+ * <li>Format 5: the journal contains an entry that activates a version of a state machine.
  * </ul>
  * <p>
  * The durable position is written to this file after each fsync of the journal, but this file is not synced then. After
@@ -37,7 +38,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 final class Mark implements AutoCloseable
 {
     static final String NAME = "mark";
-    static final int FORMAT_VERSION = 4;
+    static final int FORMAT_VERSION = 5;
 
     private static final String NEW_NAME = "mark.tmp";
     private static final int COPY_LENGTH = 512;
@@ -46,6 +47,7 @@ final class Mark implements AutoCloseable
     private static final int WHOLE_FORMAT = 1;
     private static final int CUT_FORMAT = 2;
     private static final int RESTORED_FORMAT = 3;
+    private static final int PRODUCERS_FORMAT = 4;
     private static final int CHECKSUM_OFFSET = 48;
     private static final int FIRST_POSITION_OFFSET = 48;
     private static final int TRUNCATED_CHECKSUM_OFFSET = 56;
@@ -69,7 +71,10 @@ final class Mark implements AutoCloseable
     private volatile boolean isWhole = true;
     /** Whether the journal contains the entry that announces a restore. Set by the writer thread. */
     private volatile boolean isRestored;
-    private boolean hasProducers;
+
+    /** The format if it is one of those that are synced before their first entry; otherwise 0. */
+    private int syncedFormat;
+
     private long durablePosition;
     private long bootId;
     private int state;
@@ -224,9 +229,20 @@ final class Mark implements AutoCloseable
      */
     synchronized void onProducer()
     {
-        if (!hasProducers)
+        raiseAndForce(PRODUCERS_FORMAT);
+    }
+
+    /** Like {@link #onProducer}, for an entry that activates a version. Releases before 0.3.0 do not know its kind. */
+    synchronized void onVersion()
+    {
+        raiseAndForce(FORMAT_VERSION);
+    }
+
+    private void raiseAndForce(final int format)
+    {
+        if (syncedFormat < format)
         {
-            hasProducers = true;
+            syncedFormat = format;
             storeAndForce();
         }
     }
@@ -305,7 +321,7 @@ final class Mark implements AutoCloseable
         level = source.getInt(44, LITTLE_ENDIAN) == 0 ? Durability.FLUSHED : Durability.WRITTEN;
         isWhole = checksumOffset(source) == CHECKSUM_OFFSET;
         isRestored = SmallFile.formatVersion(source) == RESTORED_FORMAT;
-        hasProducers = SmallFile.formatVersion(source) == FORMAT_VERSION;
+        syncedFormat = SmallFile.formatVersion(source) >= PRODUCERS_FORMAT ? SmallFile.formatVersion(source) : 0;
         firstPosition = isWhole ? 0 : source.getLong(FIRST_POSITION_OFFSET, LITTLE_ENDIAN);
     }
 
@@ -318,7 +334,7 @@ final class Mark implements AutoCloseable
     {
         counter++;
         SmallFile.putHead(copy, MAGIC,
-            hasProducers ? FORMAT_VERSION : isRestored ? RESTORED_FORMAT : isWhole ? WHOLE_FORMAT : CUT_FORMAT);
+            syncedFormat != 0 ? syncedFormat : isRestored ? RESTORED_FORMAT : isWhole ? WHOLE_FORMAT : CUT_FORMAT);
         copy.putInt(12, life, LITTLE_ENDIAN);
         copy.putLong(16, counter, LITTLE_ENDIAN);
         copy.putLong(24, durablePosition, LITTLE_ENDIAN);

@@ -16,6 +16,7 @@ import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.Entry;
 import io.synod.protocol.EntryChecksum;
 import io.synod.protocol.EntryKind;
+import io.synod.protocol.VersionDescriptor;
 import io.synod.role.Acceptor;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
@@ -64,6 +65,22 @@ final class MarkFormatTest
             assertEquals(4, newestFormat());
         }
         assertEquals(4, formatAfter(EntryKind.RESTORED, 2), "for good");
+    }
+
+    @Test
+    void theFirstActivationChangesTheFormatBeforeAnyFsyncOfTheJournal() throws IOException
+    {
+        final DirectBuffer body = VersionDescriptor.encode(0, 1, new byte[3]);
+        try (MappedJournal journal = Journals.open(DiskStorage.open(directory.resolve("journal"))))
+        {
+            final Entry entry = new Entry().slot(1).ballot(3).originBallot(3).kind(EntryKind.VERSION).epoch(1)
+                .firstSequence(1).timeNs(1).body(body, 0, body.capacity());
+            assertTrue(new Acceptor(journal).takeDecided(entry.checksum(new EntryChecksum().compute(entry))) > 0);
+
+            assertEquals(5, newestFormat());
+        }
+
+        assertEquals(5, formatAfter(EntryKind.RESTORED, 2), "for good");
     }
 
     @Test

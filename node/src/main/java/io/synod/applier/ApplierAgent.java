@@ -87,6 +87,7 @@ public final class ApplierAgent implements Agent
         replies = new ReplyCache(answersPerSession);
         applier = new Applier(reader, machine, outbox, history, skips, replies, calls,
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
+        mailbox.versions(applier.versions().versioned());
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =

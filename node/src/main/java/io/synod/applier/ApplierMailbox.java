@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
+import io.synod.machine.VersionedPart;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.MachineReplies;
 
@@ -38,6 +40,8 @@ public final class ApplierMailbox
     private final StatusTables tables = new StatusTables();
     /** See {@link #applyShort}. Set before the threads start. */
     private LongPredicate shortWork = decided -> false;
+    private List<VersionedPart> versions = List.of();
+    private boolean isActivationAutomatic = true;
     private final GuardedLimit limit = new GuardedLimit(this::report);
     private final Sleeper applier;
 
@@ -85,6 +89,28 @@ public final class ApplierMailbox
     public void keepOffReplicaThread()
     {
         shortWork = decided -> false;
+    }
+
+    /** Sets whether new versions are activated without an operator. Call this before the replica runs. */
+    public void activateAutomatically(final boolean isAutomatic)
+    {
+        isActivationAutomatic = isAutomatic;
+    }
+
+    boolean isActivationAutomatic()
+    {
+        return isActivationAutomatic;
+    }
+
+    void versions(final List<VersionedPart> parts)
+    {
+        versions = parts;
+    }
+
+    /** The state machines whose code has a version above 0. Set when the applier is created. */
+    public List<VersionedPart> versions()
+    {
+        return versions;
     }
 
     boolean isSmall()

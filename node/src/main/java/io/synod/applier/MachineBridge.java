@@ -15,8 +15,10 @@ import io.synod.server.ClientService;
 import io.synod.server.MachineResponses;
 import io.synod.transport.DigestAdapter;
 import io.synod.transport.FrameSink;
+import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SampleChannel;
+import io.synod.transport.VersionChannel;
 import io.synod.transport.client.MachineMethod;
 
 /**
@@ -35,6 +37,7 @@ public final class MachineBridge
     private final AnswerGate gate;
     private final WithheldReplies withheld = new WithheldReplies();
     private final MachineWatch watch;
+    private final VersionRollout rollout;
     private final ControlledMessageHandler onMessage = this::onMessage;
     /**
      * The first command whose reply this member may send. Earlier commands were decided before this member started, so
@@ -74,12 +77,19 @@ public final class MachineBridge
         links = new DigestLinks(mailbox, replica.view(), identity, sink, versions);
         gate = new AnswerGate(mailbox, replica, links);
         watch = new MachineWatch(mailbox, replica);
+        rollout = new VersionRollout(mailbox, replica, identity, sink, versions);
     }
 
     /** Whether frames with this template id are for {@link #onFrame}. */
     public static boolean takes(final int templateId)
     {
-        return templateId == DigestAdapter.TEMPLATE_ID || templateId == SampleChannel.TEMPLATE_ID;
+        return templateId == DigestAdapter.TEMPLATE_ID || templateId == SampleChannel.TEMPLATE_ID ||
+            VersionChannel.takes(templateId);
+    }
+
+    public VersionRollout rollout()
+    {
+        return rollout;
     }
 
     /** Whether the state has been compared with the peers' states since startup, as far as that is possible. */
@@ -129,10 +139,17 @@ public final class MachineBridge
         return queries.work(nowNs);
     }
 
-    /** Handles a peer's digests and samples. */
+    /** Handles a peer's digests, samples and messages about versions. */
     public void onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        links.onFrame(buffer, offset, length);
+        if (VersionChannel.takes(PeerAdapter.templateId(buffer, offset, length)))
+        {
+            rollout.onFrame(buffer, offset, length);
+        }
+        else
+        {
+            links.onFrame(buffer, offset, length);
+        }
     }
 
     /**
@@ -148,7 +165,7 @@ public final class MachineBridge
     public int work(final long nowNs)
     {
         links.work(nowNs);
-        int workCount = gate.work(nowNs);
+        int workCount = gate.work(nowNs) + rollout.work(nowNs);
         if (!withheld.isEmpty() && mailbox.health().mayAnswer())
         {
             workCount += withheld.send(service.machineResponses());
@@ -178,7 +195,8 @@ public final class MachineBridge
         final long awaitedNs = outbox.awaitedTimeNs();
         final long timerNs = replica.role() != Role.LEADER || awaitedNs == ApplierOutbox.NEVER ?
             Replica.UNTIL_WOKEN : Math.max(awaitedNs, replica.timeNs()) - replica.timeNs();
-        return Math.min(Math.min(timerNs, links.restNs()), Math.min(gate.restNs(), watch.restNs()));
+        final long peersNs = Math.min(links.restNs(), rollout.restNs());
+        return Math.min(Math.min(timerNs, peersNs), Math.min(gate.restNs(), watch.restNs()));
     }
 
     /**

@@ -16,6 +16,7 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
@@ -73,6 +74,7 @@ public final class AdminRequests implements AdminReplyInbox
         private NamedLogsStatus namedLogs;
         private PlacementStatus placement = PlacementStatus.EMPTY;
         private final Map<Integer, LinkStatus> links = new TreeMap<>();
+        private final Map<String, MachineVersion> versions = new TreeMap<>();
         private final List<Alarm> alarms = new ArrayList<>();
     }
 
@@ -237,6 +239,12 @@ public final class AdminRequests implements AdminReplyInbox
     }
 
     @Override
+    public void onVersionStatus(final int memberId, final long repliedNonce, final MachineVersion version)
+    {
+        partsOf(memberId, repliedNonce).versions.put(version.log() + " " + version.machine(), version);
+    }
+
+    @Override
     public void onAlarm(final int memberId, final long repliedNonce, final Alarm alarm)
     {
         final List<Alarm> alarms = partsOf(memberId, repliedNonce).alarms;
@@ -255,6 +263,7 @@ public final class AdminRequests implements AdminReplyInbox
         status.namedLogs = before.namedLogs;
         status.placement = before.placement;
         status.links.addAll(before.links.values());
+        status.versions = new ArrayList<>(before.versions.values());
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);
         if (cluster != null)

@@ -66,6 +66,7 @@ public final class Diagnosis
             }
         }
         checkDurability();
+        new VersionDiagnosis(now).diagnose(symptoms);
         new NamedLogsView(now).diagnose(symptoms, lacksMajority());
         symptoms.addAll(ZoneDiagnosis.of(now));
         return symptoms;

@@ -15,6 +15,7 @@ import io.synod.diagnosis.ClusterSample;
 import io.synod.diagnosis.MemberAnswer;
 import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.diagnosis.VersionDiagnosis;
 import io.synod.process.LeaderChange;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MemberStatus;
@@ -63,6 +64,7 @@ final class ClusterState
             final boolean isShown = names == PageAccess.Names.SHOWN;
             state.put("namedLogs", !named.isEnabled() ? List.of() : toJson(
                 Stream.concat(Stream.of(named.members()), named.details().stream().filter(table -> isShown)).toList()));
+            state.put("versions", toJson(new VersionDiagnosis(sample.now()).table().stream().toList()));
             state.put("findings", sample.symptoms().stream().map(symptom -> Map.of(
                 "found", isShown ? symptom.found() : symptom.withoutNames(),
                 "means", symptom.means(), "remedy", symptom.remedy())).toList());

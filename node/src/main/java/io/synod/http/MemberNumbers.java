@@ -17,6 +17,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.MachineMethod;
+import io.synod.transport.client.MachineVersion;
 
 import static io.synod.http.MetricVisitor.Kind.COUNTER;
 import static io.synod.http.MetricVisitor.Kind.GAUGE;
@@ -69,6 +70,7 @@ public final class MemberNumbers
             out.add(peer(id), metrics.roundTimes(id));
         }
         addLinks(metrics.links(), out);
+        addVersions(metrics, out);
         if (metrics.namedLogs() != null)
         {
             NamedLogNumbers.visitTotals(metrics.namedLogs(), process.replicaManager(), out);
@@ -78,6 +80,19 @@ public final class MemberNumbers
             out.begin(COUNTER, "synod_named_elections_total", "Elections of named logs that this member has won.");
             process.survey().elections().forEach((metric, count) -> out.add(causeOf(metric), count));
         }
+    }
+
+    private static void addVersions(final MemberMetrics metrics, final MetricVisitor out)
+    {
+        final List<MachineVersion> versions = metrics.versions("");
+        out.begin(GAUGE, "synod_machine_active_version", "The active version of a state machine on the main log.");
+        versions.forEach(version -> out.add(Map.of("machine", version.machine()), version.active()));
+        out.begin(GAUGE, "synod_machine_supported_version", "The newest version that this member's code supports.");
+        versions.forEach(version -> out.add(Map.of("machine", version.machine()), version.supported()));
+        out.begin(GAUGE, "synod_machine_pending_versions",
+            "State machines of all logs whose code on this member is newer than the active version.");
+        out.add(Map.of(),
+            versions.stream().filter(MachineVersion::isPending).count() + metrics.pendingInNamedLogs().size());
     }
 
     private static void addStuckMethod(final MachineMethod stuck, final MetricVisitor out)

@@ -21,6 +21,7 @@ import io.synod.transport.client.Alarm;
 import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogSize;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ZoneRisk;
@@ -136,6 +137,9 @@ public final class LogSurvey implements Runnable
                 log.plan().name(), lag.getKey(), Math.max(0, lag.getValue()))));
         final Stream<LogNote> stops = led.stream().flatMap(log -> log.stoppedPartitions().entrySet().stream()
             .map(stop -> new LogNote(LogNote.Kind.READER_STOPPED, log.plan().name(), stop.getKey(), stop.getValue())));
+        manager.nodes().pendingInNamedLogs(open.stream()
+            .flatMap(log -> log.metrics().versions(log.plan().name()).stream()).filter(MachineVersion::isPending)
+            .sorted(Comparator.comparing(MachineVersion::log)).toList());
         manager.nodes().placement(new PlacementStatus(view.zones, view.risks, sizes(open),
             open.stream().mapToLong(log -> Math.max(0, log.metrics().get(Metric.DISK_GROWTH))).sum()));
         manager.nodes().namedLogs(new NamedLogsStatus(view.logs.size(),

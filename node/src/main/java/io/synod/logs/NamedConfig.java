@@ -65,7 +65,8 @@ public final class NamedConfig
             live(node.live(), plan),
             // Forming the log requires all founders. The catalog decides which members are admitted later.
             new StartRules(plan.isJoining(), false, false, 0),
-            node.readLeaseNs());
+            node.readLeaseNs(),
+            node.activation());
     }
 
     /**

@@ -19,6 +19,7 @@ import io.synod.protocol.Entry;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
+import io.synod.protocol.VersionDescriptor;
 import io.synod.transport.client.BatchCursor;
 import io.synod.transport.client.MachineMethod;
 
@@ -39,6 +40,7 @@ public final class Applier
     private final ReplyCache answers;
     private final MachineCalls calls;
     private final Sampler sampler;
+    private final MachineVersions versions;
     private final ReplicatedTimers timers = new ReplicatedTimers();
     private final GuardedTimers guardedTimers;
     private final Entry entry = new Entry();
@@ -96,6 +98,7 @@ public final class Applier
         this.answers = answers;
         this.calls = calls;
         sampler = new Sampler(machine, calls);
+        versions = new MachineVersions(machine);
         shortWork = new ShortWork(reader, machine, calls, sampler);
         guardedTimers = new GuardedTimers(timers, calls, isStartTimer);
         calls.enter(MachineMethod.ON_START);
@@ -158,6 +161,11 @@ public final class Applier
                 applyTimers();
             }
         }
+        if (entry.kind() == EntryKind.VERSION)
+        {
+            applyVersion();
+            return true;
+        }
         if (entry.kind() != EntryKind.BATCH)
         {
             applySession();
@@ -184,6 +192,16 @@ public final class Applier
         {
             applyTimer(timers.take());
         }
+        calls.exit();
+    }
+
+    private void applyVersion()
+    {
+        final DirectBuffer body = entry.buffer();
+        final int at = entry.offset();
+        calls.enter(MachineMethod.ON_UPGRADE);
+        versions.activate(VersionDescriptor.key(body, at), VersionDescriptor.version(body, at),
+            VersionDescriptor.schema(body, at), timeNs, digests.lastSequence());
         calls.exit();
     }
 
@@ -403,8 +421,7 @@ public final class Applier
         Verify.that(isStateWhole, "no snapshot could be restored, so none can be taken");
         stopSlot = Long.MAX_VALUE;
         final ApplierState own = new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
-            skippedDigest, timers.copy(),
-            answers.copy());
+            skippedDigest, timers.copy(), answers.copy(), versions.active());
         final StateSample expected = trial.isDue() ? newSample() : null;
         calls.enter(MachineMethod.SNAPSHOT);
         final MachineState state = MachineState.take(machine, own, startTimers());
@@ -424,6 +441,7 @@ public final class Applier
     {
         final MachineInput buffered = new MachineInput(in, calls);
         final ApplierState state = ApplierState.read(new DataInputStream(buffered));
+        versions.checkSnapshot(state.versions(), state.lastSequence());
         isStateWhole = false;
         restoreMachine(buffered, state);
         timers.replaceBy(state.timers());
@@ -465,6 +483,7 @@ public final class Applier
         try
         {
             calls.enter(MachineMethod.RESTORE);
+            versions.restore(state.versions());
             machine.restore(in);
             isLeftUnread = in.skipUnread();
         }
@@ -501,6 +520,11 @@ public final class Applier
     public long appliedThrough()
     {
         return nextSlot - 1;
+    }
+
+    public MachineVersions versions()
+    {
+        return versions;
     }
 
     MachineCalls calls()

@@ -5,10 +5,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.Versioned;
 
 /**
  * The {@link Applier}'s own state at a slot. A snapshot begins with this state, followed by the state machine's data.
@@ -16,7 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The layout is: two ints for format and version, the five longs, the number of timers, each timer's id and deadline,
  * the length of the answers, and the answers. All but the answers are big-endian. Version 1 had no answers. Versions 2
  * and 3 have the same layout. Version 3 is written only if an answer is too long for releases that read up to version
- * 2, so that they reject the snapshot.
+ * 2, so that they reject the snapshot. Version 4 adds the number of state machines with an active version, and the key
+ * and the version of each. It is written only if there is one.
  *
  * @param appliedThrough the last applied slot.
  * @param timeNs         the replicated time of that slot.
@@ -24,6 +29,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param skippedDigest  the digest of all skipped commands and timers.
  * @param timers the pending timers, from {@link ReplicatedTimers#copy}.
  * @param answers the cached replies, from {@link ReplyCache#copy}; empty for none.
+ * @param versions the active versions, from {@link MachineVersions#active}.
  */
 record ApplierState(
     long appliedThrough,
@@ -32,16 +38,19 @@ record ApplierState(
     long machineDigest,
     long skippedDigest,
     LongArrayList timers,
-    DirectBuffer answers)
+    DirectBuffer answers,
+    Map<Long, Integer> versions)
 {
     private static final int FORMAT = 0x53594e53;
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
+    private static final int VERSION_WITH_LONG_REPLIES = 3;
     private static final int VERSION_WITH_SHORT_REPLIES = 2;
 
     void write(final DataOutputStream out) throws IOException
     {
         out.writeInt(FORMAT);
-        out.writeInt(ReplyCache.hasLongReply(answers) ? VERSION : VERSION_WITH_SHORT_REPLIES);
+        out.writeInt(!versions.isEmpty() ? VERSION :
+            ReplyCache.hasLongReply(answers) ? VERSION_WITH_LONG_REPLIES : VERSION_WITH_SHORT_REPLIES);
         out.writeLong(appliedThrough);
         out.writeLong(lastSequence);
         out.writeLong(timeNs);
@@ -54,6 +63,15 @@ record ApplierState(
         }
         out.writeInt(answers.capacity());
         out.write(answers.byteArray(), answers.wrapAdjustment(), answers.capacity());
+        if (!versions.isEmpty())
+        {
+            out.writeInt(versions.size());
+            for (final Map.Entry<Long, Integer> active : versions.entrySet())
+            {
+                out.writeLong(active.getKey());
+                out.writeInt(active.getValue());
+            }
+        }
     }
 
     static ApplierState read(final DataInputStream in) throws IOException
@@ -100,6 +118,22 @@ record ApplierState(
             timers.addLong(in.readLong());
         }
         return new ApplierState(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
-            version == 1 ? new UnsafeBuffer(new byte[0]) : ReplyCache.read(in));
+            version == 1 ? new UnsafeBuffer(new byte[0]) : ReplyCache.read(in),
+            version == VERSION ? readVersions(in) : Map.of());
+    }
+
+    private static Map<Long, Integer> readVersions(final DataInputStream in) throws IOException
+    {
+        final Map<Long, Integer> versions = new TreeMap<>();
+        for (int left = in.readInt(); left > 0; left--)
+        {
+            final long key = in.readLong();
+            final int version = in.readInt();
+            if (version < 1 || version > Versioned.MAX_VERSION || versions.put(key, version) != null)
+            {
+                throw new IOException("the versions in the snapshot are malformed: use another snapshot");
+            }
+        }
+        return versions;
     }
 }

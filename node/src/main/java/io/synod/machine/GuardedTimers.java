@@ -66,7 +66,7 @@ final class GuardedTimers implements ReplicatedStateMachine.Timers
         final MachineMethod method = calls.method();
         return switch (method)
         {
-            case ON_COMMAND, ON_TIMER, ON_RESTORED, ON_START, RESTORE -> method;
+            case ON_COMMAND, ON_TIMER, ON_RESTORED, ON_UPGRADE, ON_START, RESTORE -> method;
             default -> throw new SynodException(Reason.MISUSE, "timers cannot be changed " +
                 (method == MachineMethod.NONE ? "outside the state machine's methods" : "in " + method.javaName()) +
                 ", because the other members would not change theirs: use onCommand or onTimer");

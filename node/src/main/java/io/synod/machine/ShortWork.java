@@ -41,7 +41,7 @@ final class ShortWork
     boolean isShortEntry(final long slot, final long deadlineNs)
     {
         return reader.read(slot, entry) && entry.timeNs() < deadlineNs && entry.kind() != EntryKind.RESTORED &&
-            !sampler.isDueAfter(entry) &&
+            entry.kind() != EntryKind.VERSION && !sampler.isDueAfter(entry) &&
             (entry.kind() != EntryKind.BATCH || entry.length() <= MAX_BYTES && areShort());
     }
 

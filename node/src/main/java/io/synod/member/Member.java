@@ -29,10 +29,12 @@ import io.synod.journal.JournalReader;
 import io.synod.journal.MappedJournal;
 import io.synod.journal.UncachedInput;
 import io.synod.machine.SkipList;
+import io.synod.machine.VersionedPart;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
 import io.synod.member.clients.LocalSubscription;
 import io.synod.member.clients.MemberWiring;
+import io.synod.member.config.Activation;
 import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.BootstrapSenders;
@@ -221,13 +223,27 @@ public final class Member implements AutoCloseable
         final ApplierMailbox mailbox,
         final DivergenceReports divergences)
     {
-        return new ApplierAgent(reader, machine, mailbox,
+        final Agent applier = new ApplierAgent(reader, machine, mailbox,
             () -> metrics.get(Metric.DECIDED_THROUGH),
             sequence -> metrics.set(Metric.APPLIED_SEQUENCE, sequence), divergences,
             config.memberId(), config.desk().maxInFlight(), SkipList.read(config.directory()),
             snapshots.store, SystemNanoClock.INSTANCE);
+        mailbox.activateAutomatically(config.activation() == Activation.AUTOMATIC);
+        mailbox.versions().forEach(this::checkFits);
+        metrics.versions(mailbox.versions(), config.activation() == Activation.AUTOMATIC);
+        return applier;
     }
 
+    private void checkFits(final VersionedPart part)
+    {
+        final int length = part.activation().capacity();
+        final int limit = config.replica().limits().maxBatchLength();
+        if (length > limit)
+        {
+            throw new ConfigException("limits.maxBatchLength=" + limit + " is too small for the description of " +
+                "version " + part.supported() + " of " + part + ": raise it to " + length + " on all members");
+        }
+    }
 
     /** Returns a journal reader for an applier. */
     public JournalEntries newReader()

@@ -11,6 +11,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.applier.ApplierMailbox;
 import io.synod.applier.GuardedLimit;
 import io.synod.applier.MachineBridge;
+import io.synod.applier.VersionAnswers;
 import io.synod.backup.RestoreMark;
 import io.synod.journal.MappedJournal;
 import io.synod.member.clients.AeronResponseLinks;
@@ -46,6 +47,7 @@ import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerEncoder;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SnapshotAdapter;
+import io.synod.transport.VersionChannel;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MachineReplies;
@@ -62,9 +64,13 @@ final class ReplicaState
 {
     private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
 
+    /** The most versions of named logs in one status. */
+    private static final int LISTED_VERSIONS = 10;
+
     private final Member member;
     private final MemberConfig config;
     private final Group group;
+    private final PeerIdentity identity;
     final MembershipManager membership;
     private final MappedJournal journal;
     private final MemberMetrics metrics;
@@ -105,7 +111,7 @@ final class ReplicaState
         limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
         links = member.links;
         group = initial.newGroup();
-        final PeerIdentity identity = new PeerIdentity(config.peerIdentity(), group);
+        identity = new PeerIdentity(config.peerIdentity(), group);
         replica = new Replica(config.replica(), group, journal,
             new PeerEncoder(identity, peers), SnapshotSections.newestLog(snapshots.store),
              RestoreMark.read(config.directory()).nextSlot());
@@ -178,6 +184,10 @@ final class ReplicaState
             if (bridge != null)
             {
                 bridge.onFrame(buffer, offset, length);
+            }
+            else if (VersionChannel.takes(templateId))
+            {
+                new VersionAnswers(identity, member.wiring.peers()).onFrame(buffer, offset, length);
             }
         }
         else if (templateId == ClockChannel.TEMPLATE_ID && !config.isNamed())
@@ -410,6 +420,8 @@ final class ReplicaState
             metrics.copyTo(status);
             status.namedLogs = metrics.namedLogs(links::maySee);
             status.placement = metrics.placement().abridged(links::reaches);
+            metrics.pendingInNamedLogs().stream().filter(version -> links.reaches(version.log()))
+                .limit(LISTED_VERSIONS).forEach(status.versions::add);
             status.release = Release.NAME;
             status.voters = group.voters();
             status.epoch = group.epoch();
@@ -513,6 +525,21 @@ final class ReplicaState
         public MachineMethod stuckMethod()
         {
             return bridge == null ? MachineMethod.NONE : bridge.stuckMethod();
+        }
+
+        @Override
+        public boolean checkHoldsCommand()
+        {
+            return bridge != null && bridge.rollout().checkHoldsCommand();
+        }
+
+        @Override
+        public void activateVersions()
+        {
+            if (bridge != null)
+            {
+                bridge.rollout().onOrder();
+            }
         }
 
         @Override

@@ -21,6 +21,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.protocol.Proposal;
 import io.synod.session.Claimant;
 import io.synod.transport.aeron.MemberAddress;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
@@ -183,6 +184,23 @@ public final class ClusterAdmin implements AutoCloseable
         Objects.requireNonNull(order.change(), "change must not be null");
         clusterParty.require(Right.ADMINISTER);
         return new PendingChange(calls, order).run(NANOSECONDS.convert(timeout));
+    }
+
+    /**
+     * Activates the newest version of each of the log's {@linkplain io.synod.Versioned state machines}, and waits until
+     * the leader has applied it. This is needed only with the option {@code machineVersions=manual}. Afterward, no
+     * member can be rolled back. Needs the right {@code administer}.
+     *
+     * @param timeout how long to wait.
+     * @return the leader's report on each state machine that was upgraded; empty if none had a newer version.
+     * @throws SynodException with {@link Reason#REJECTED} if a member has other code or does not respond, and with
+     *     {@link Reason#TIMED_OUT} or {@link Reason#UNREACHABLE} if the outcome is unknown.
+     * @throws InterruptedException if this thread is interrupted.
+     */
+    public synchronized List<MachineVersion> activateVersions(final Duration timeout) throws InterruptedException
+    {
+        party.require(Right.ADMINISTER);
+        return PendingActivation.run(calls, NANOSECONDS.convert(timeout));
     }
 
     /**

@@ -276,7 +276,7 @@ public record NodeConfig(
         return new ProcessConfig(
             new MemberConfig(memberId, members, setup.listenAddress(), dataDirectory, clientIdentity(),
                 replicaConfig(), journalConfig(), deskConfig(), transport, setup.live(), setup.startRules(),
-                setup.readLease().toNanos()),
+                setup.readLease().toNanos(), setup.get(NodeOptions.MACHINE_VERSIONS)),
             clusterName,
             idleMode::newStrategy,
             DivergenceFault::new, setup.get(NodeOptions.NAMED_LOGS),

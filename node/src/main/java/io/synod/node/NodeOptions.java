@@ -14,6 +14,7 @@ import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.journal.Durability;
 import io.synod.journal.JournalConfig;
+import io.synod.member.config.Activation;
 import io.synod.member.config.LogLevel;
 import io.synod.options.Option;
 import io.synod.options.OptionType;
@@ -111,6 +112,11 @@ final class NodeOptions
         "Members that can fail together, such as a rack or an availability zone, have the same zone. The replicas of " +
         "each named log are spread over the zones.")
         .byDefault("none", values -> ""));
+    static final Option<Activation> MACHINE_VERSIONS = member(
+        Option.of("machineVersions", OptionType.choice(Activation.class),
+        "`automatic` activates a new version of a state machine once all members run it. `manual`, on any member, " +
+        "waits for `synod activate`, so that a rollback stays possible.")
+        .byDefault(Activation.AUTOMATIC));
     static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +
         "before it acknowledges commands. Set it on all members. Unsafe where machines can be suspended.")

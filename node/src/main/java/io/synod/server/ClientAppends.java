@@ -83,6 +83,10 @@ final class ClientAppends
         {
             return true;
         }
+        if (services.checkHoldsCommand())
+        {
+            return onNoCapacity(connection, requestId, nowNs);
+        }
         // Retransmitted commands have already been counted toward the rate limit.
         final boolean isThrottled =
             !throttle.isOff() && replica.role() == Role.LEADER && requestId > connection.takenThrough;

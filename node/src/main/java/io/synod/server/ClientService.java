@@ -420,6 +420,16 @@ public final class ClientService implements RequestInbox
     }
 
     @Override
+    public void onActivateVersions(final long connectionId, final long nonce)
+    {
+        if (isConnected(connectionId))
+        {
+            services.activateVersions();
+        }
+        onAskStatus(connectionId, nonce);
+    }
+
+    @Override
     public void onAskAnswers(final long connectionId, final long sessionId, final long requestId)
     {
         final Connection connection = connections.served(connectionId);

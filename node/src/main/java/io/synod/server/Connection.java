@@ -87,6 +87,7 @@ final class Connection
             answers.sendNamedLogsStatus(nonce, status.namedLogs);
             answers.sendPlacementStatus(nonce, status.placement);
         }
+        status.versions.forEach(version -> answers.sendVersionStatus(nonce, version));
         status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
         answers.sendStatus(nonce, status);

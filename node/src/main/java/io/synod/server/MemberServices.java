@@ -133,4 +133,16 @@ public interface MemberServices
     {
         return MachineMethod.NONE;
     }
+
+    /** Whether a client's command must wait, so that the activation of a state machine's version precedes it. */
+    default boolean checkHoldsCommand()
+    {
+        return false;
+    }
+
+    /** Called when an operator asks for new versions of the state machines to be activated. */
+    default void activateVersions()
+    {
+        // There is no state machine by default.
+    }
 }

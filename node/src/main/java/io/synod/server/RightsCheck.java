@@ -377,6 +377,15 @@ public final class RightsCheck implements RequestInbox
     }
 
     @Override
+    public void onActivateVersions(final long connectionId, final long nonce)
+    {
+        if (begin(connectionId) && mayAdminister("activation of versions"))
+        {
+            next.onActivateVersions(connectionId, nonce);
+        }
+    }
+
+    @Override
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {

@@ -240,6 +240,12 @@ final class Said implements MemberLinks
         }
 
         @Override
+        public boolean sendActivateVersions(final long nonce)
+        {
+            return true;
+        }
+
+        @Override
         public boolean sendTakeSnapshot(final long nonce)
         {
             return true;

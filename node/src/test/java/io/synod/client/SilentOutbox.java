@@ -141,6 +141,12 @@ class SilentOutbox implements RequestOutbox
     }
 
     @Override
+    public boolean sendActivateVersions(final long nonce)
+    {
+        return true;
+    }
+
+    @Override
     public boolean sendTakeSnapshot(final long nonce)
     {
         return true;

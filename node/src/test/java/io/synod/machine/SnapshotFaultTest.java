@@ -415,7 +415,7 @@ final class SnapshotFaultTest
     {
         final byte[] snapshot = writeAfter(3);
         final byte[] ofLaterRelease = snapshot.clone();
-        ofLaterRelease[7] = 4;
+        ofLaterRelease[7] = 5;
 
         assertThrows(IOException.class, () -> applier.restore(new ByteArrayInputStream(bytes(100))));
         final IOException cut = assertThrows(IOException.class,
@@ -424,7 +424,7 @@ final class SnapshotFaultTest
             IOException.class, () -> applier.restore(new ByteArrayInputStream(ofLaterRelease)));
 
         assertTrue(cut.getMessage().startsWith("the snapshot is truncated before"), cut::getMessage);
-        assertTrue(refusal.getMessage().startsWith("the snapshot has version 4"), refusal::getMessage);
+        assertTrue(refusal.getMessage().startsWith("the snapshot has version 5"), refusal::getMessage);
         assertGoesOn();
     }
 }

@@ -336,6 +336,13 @@ final class Attempts
         return gets(own, "onSnapshotTaken", 1L);
     }
 
+    BooleanSupplier activateVersions()
+    {
+        final Line own = ownLine();
+        own.send(to -> to.sendActivateVersions(1));
+        return gets(own, "onStatus", 1L);
+    }
+
     BooleanSupplier askBackup()
     {
         final Line own = ownLine();

@@ -93,6 +93,7 @@ final class RightsTable
         new Row("AssignSubscription", "another client's name", ADMINISTER, a -> a.assign(a.othersName())),
 
         new Row("TakeSnapshot", "a snapshot", ADMINISTER, Attempts::takeSnapshot),
+        new Row("ActivateVersions", "an activation", ADMINISTER, Attempts::activateVersions),
         new Row("AskBackup", "a backup", READ_LOG.and(ADMINISTER), Attempts::askBackup),
         new Row("ChangeMember", "a change of members", ADMINISTER, Attempts::changeMember));
 

@@ -67,6 +67,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendCredit(1, 1 << 20)),
             script(client -> client.sendAskStatus(1)),
             script(client -> client.sendTakeSnapshot(1)),
+            script(client -> client.sendActivateVersions(1)),
             script(client -> client.sendAskBackup(1, 1, 1 << 20)),
             script(client -> client.sendSavePosition(3, "billing", 0)),
             script(client -> client.sendAskStart(4, -1, "billing")),

@@ -44,7 +44,7 @@ final class RightsCheckTest
             .forEach(name -> NEEDED.put(name, Right.APPEND));
         Stream.of("onSubscribe", "onCredit", "onAskMachine", "onAskPosition", "onAskStart", "onSavePosition")
             .forEach(name -> NEEDED.put(name, Right.READ));
-        Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription")
+        Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription", "onActivateVersions")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
     }
 
@@ -142,7 +142,8 @@ final class RightsCheckTest
         assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
         assertEquals(List.of("", ""), prefixes);
         assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
-        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription"), allowed(log, "administer", "billing/"));
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions"),
+            allowed(log, "administer", "billing/"));
         assertTrue(allowed(log, ALL, "billing/").contains("onAskBackup"));
     }
 
@@ -177,7 +178,8 @@ final class RightsCheckTest
 
         assertEquals(needing(Right.APPEND), allowed(LogScope.named("invoices/eu"), grants));
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/eu"), grants));
-        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription"), allowed(LogScope.named("tmp/a"), grants));
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions"),
+            allowed(LogScope.named("tmp/a"), grants));
         assertEquals(needing(Right.READ), allowed(LogScope.DEFAULT, grants));
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, grants));
         assertEquals(Set.of(), allowed(LogScope.named("other"), grants));

@@ -16,6 +16,7 @@ import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogStatus;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MachineReplies;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
@@ -170,6 +171,12 @@ final class Told implements ReplyOutbox
 
     @Override
     public boolean sendPlacementStatus(final long nonce, final PlacementStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendVersionStatus(final long nonce, final MachineVersion version)
     {
         return true;
     }

@@ -9,11 +9,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 
 import io.synod.MachineContext;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.Versioned;
+import io.synod.machines.WrappedVersions;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.MalformedException;
 import io.synod.messaging.codec.PrefixedSnapshot;
@@ -209,6 +212,13 @@ final class MessagingWrapper implements ReplicatedStateMachine
         outbox.endPause();
         machine.onRestored(timeNs);
         endStep();
+    }
+
+    @Override
+    public void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        machine.versionParts(
+            (code, key) -> parts.accept(WrappedVersions.of(code, outbox::beginStep, this::endStep), key));
     }
 
     @Override

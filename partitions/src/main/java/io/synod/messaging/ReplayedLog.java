@@ -8,8 +8,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.Versioned;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.MalformedException;
 import io.synod.recovery.copy.LogCopy;
@@ -44,6 +46,12 @@ final class ReplayedLog implements ReplicatedStateMachine
         public void restore(final InputStream in) throws IOException
         {
             in.transferTo(OutputStream.nullOutputStream());
+        }
+
+        @Override
+        public void versionParts(final ObjLongConsumer<Versioned> parts)
+        {
+            // Without parts, every activation is ignored.
         }
     }
 
@@ -173,6 +181,12 @@ final class ReplayedLog implements ReplicatedStateMachine
     public void onStart(final Timers timers)
     {
         machine.onStart(timers);
+    }
+
+    @Override
+    public void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        machine.versionParts(parts);
     }
 
     @Override

@@ -124,6 +124,8 @@ public final class BatchDescriptor
                 SubscriptionDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
             case EntryKind.MEMBERSHIP -> entry.commandCount() == 0 &&
                 MembershipDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
+            case EntryKind.VERSION -> entry.commandCount() == 0 &&
+                VersionDescriptor.isWellFormed(entry.buffer(), entry.offset(), entry.length());
             case EntryKind.SESSION_OPEN ->
                 entry.commandCount() == 0 && (entry.length() == 0 || entry.length() == OPEN_LENGTH ||
                     ProducerDescriptor.isWellFormed(

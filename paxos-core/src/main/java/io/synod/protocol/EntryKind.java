@@ -34,6 +34,12 @@ public final class EntryKind
      */
     public static final byte RESTORED = 7;
 
+    /**
+     * Activates a version of a state machine; see {@link VersionDescriptor}. Releases before 0.3.0 reject this kind of
+     * entry.
+     */
+    public static final byte VERSION = 8;
+
     private EntryKind()
     {
     }
@@ -41,6 +47,6 @@ public final class EntryKind
     /** Whether a number from a message or a file is a kind that can be stored. {@link #FAULTY} is not. */
     public static boolean isStorable(final int kind)
     {
-        return kind >= BATCH && kind <= RESTORED;
+        return kind >= BATCH && kind <= VERSION;
     }
 }

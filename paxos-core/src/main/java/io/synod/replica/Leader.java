@@ -266,6 +266,17 @@ final class Leader extends ReplicaPart
         return proposer.membershipSlot() > log.decidedThrough();
     }
 
+    long activateVersion(final DirectBuffer body)
+    {
+        final long refusal = body.capacity() > limits.maxBatchLength() ? Proposal.TOO_LONG : refusal(body.capacity());
+        return refusal != 0 ? refusal : propose(proposer.makeVersion(pipeline.nextSlot(), body, step.timeNs()));
+    }
+
+    boolean hasCommands()
+    {
+        return proposer.isOpen() || proposer.nextSequence() > 1;
+    }
+
     long tick()
     {
         final long refusal = refusal(0);

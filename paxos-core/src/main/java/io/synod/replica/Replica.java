@@ -283,6 +283,16 @@ public final class Replica extends ReplicaPart
     }
 
     /**
+     * Appends an entry that activates a version of a state machine, given as a {@link
+     * io.synod.protocol.VersionDescriptor}. Returns its slot, or a {@link Proposal} code.
+     */
+    public long activateVersion(final DirectBuffer body)
+    {
+        leader.beginInput();
+        return step.end(memberRole.isLeader() ? leader.activateVersion(body) : Proposal.NOT_LEADER);
+    }
+
+    /**
      * Appends an entry without commands, so that replicated time advances while no client appends anything. Returns its
      * slot, or a {@link Proposal} code.
      */

@@ -86,6 +86,12 @@ public final class ReplicaView extends ReplicaPart
         return leader.pipeline.acceptedThrough(peer);
     }
 
+    /** Whether this leader's log has any command, decided or not. */
+    public boolean hasLeaderCommands()
+    {
+        return leader.hasCommands();
+    }
+
     public boolean hasDecidedOwn()
     {
         return leader.pipeline.hasDecidedOwn();

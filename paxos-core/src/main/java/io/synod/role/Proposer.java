@@ -318,6 +318,19 @@ public final class Proposer
         return make(slot, EntryKind.MEMBERSHIP, timeNs).body(journal.bodyBuffer(), at, length);
     }
 
+    /** Creates an entry that activates a version, given as a {@link io.synod.protocol.VersionDescriptor}. */
+    public Entry makeVersion(final long slot, final DirectBuffer body, final long timeNs)
+    {
+        final int at = journal.openBody(body.capacity());
+        if (at == Journal.NO_SPACE)
+        {
+            return null;
+        }
+        journal.bodyBuffer().putBytes(at, body, 0, body.capacity());
+        chainSessions.onEntry(make(slot, EntryKind.VERSION, timeNs).body(journal.bodyBuffer(), at, body.capacity()));
+        return entry;
+    }
+
     /**
      * The slot of the last membership entry in this chain, or {@link Slot#NONE}. Nothing is proposed after it until it
      * is decided, because the new membership decides the later slots.

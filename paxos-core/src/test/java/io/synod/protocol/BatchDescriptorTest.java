@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.protocol;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -110,7 +111,30 @@ final class BatchDescriptorTest
     void refusesKindsThatNoSlotCanHold()
     {
         assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind(EntryKind.FAULTY)));
-        assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)(EntryKind.RESTORED + 1))));
+        assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)(EntryKind.VERSION + 1))));
         assertFalse(BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind((byte)-1)));
+    }
+
+    @Test
+    void anActivationHasAVersionInRangeAndFillsItsBodyExactly()
+    {
+        for (int length = 0; length < 20; length++)
+        {
+            final DirectBuffer body = VersionDescriptor.encode(-3, 0xffff, new byte[length]);
+            final UnsafeBuffer longer = new UnsafeBuffer(new byte[body.capacity() + 8]);
+            longer.putBytes(0, body, 0, body.capacity());
+            for (int given = 0; given <= longer.capacity(); given++)
+            {
+                assertEquals(given == body.capacity(), isActivation(longer, given));
+            }
+            assertEquals(length, VersionDescriptor.schema(body, 0).length);
+        }
+        assertFalse(isActivation(VersionDescriptor.encode(0, 0, new byte[0]), 16));
+        assertFalse(isActivation(VersionDescriptor.encode(0, 0x10000, new byte[0]), 16));
+    }
+
+    private static boolean isActivation(final DirectBuffer body, final int length)
+    {
+        return BatchDescriptor.isWellFormed(Entries.noOp(1, BALLOT).kind(EntryKind.VERSION).body(body, 0, length));
     }
 }

@@ -184,6 +184,18 @@ final class SimApplier implements MemberServices
     }
 
     @Override
+    public boolean checkHoldsCommand()
+    {
+        return bridge.rollout().checkHoldsCommand();
+    }
+
+    @Override
+    public void activateVersions()
+    {
+        bridge.rollout().onOrder();
+    }
+
+    @Override
     public void onRepliesTaken(final long sessionId, final long throughRequest)
     {
         mailbox.inbox().putTaken(sessionId, throughRequest);

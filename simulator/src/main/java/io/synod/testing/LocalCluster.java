@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,9 +54,9 @@ public final class LocalCluster implements AutoCloseable
     private static final int NO_LEADER = -1;
 
     private final Map<String, String> options;
-    /** Null if the members run no state machine. */
-    private final Supplier<? extends ReplicatedStateMachine> machines;
-    private final List<MachineKind> kinds;
+    /** The code of each member. The factory is null if the member runs no state machine. */
+    private final List<Supplier<? extends ReplicatedStateMachine>> machines;
+    private final List<List<MachineKind>> kinds;
     private final String members;
     private final Path directory;
     /** Null for a member that is stopped. */
@@ -66,8 +67,8 @@ public final class LocalCluster implements AutoCloseable
     private LocalCluster(final Builder plan)
     {
         options = new LinkedHashMap<>(plan.options);
-        machines = plan.machines;
-        kinds = List.copyOf(plan.kinds);
+        machines = new ArrayList<>(Collections.nCopies(plan.size, plan.machines));
+        kinds = new ArrayList<>(Collections.nCopies(plan.size, List.copyOf(plan.kinds)));
         nodes = new SynodNode[plan.size];
         final int[] ports = LoopbackPorts.find(plan.size);
         if (ports.length < plan.size)
@@ -189,15 +190,54 @@ public final class LocalCluster implements AutoCloseable
         return launch(memberId);
     }
 
+    /**
+     * Restarts a member with other code, as in a rolling upgrade or a rollback. Later restarts keep that code.
+     *
+     * @param factory returns a new instance for each startup of the member.
+     * @return the new node.
+     */
+    public SynodNode restart(final int memberId, final Supplier<? extends ReplicatedStateMachine> factory)
+    {
+        Objects.requireNonNull(factory, "factory must not be null");
+        synchronized (this)
+        {
+            machines.set(memberId, factory);
+        }
+        return restart(memberId);
+    }
+
+    /**
+     * Restarts a member with other code for named logs. Later restarts keep that code.
+     *
+     * @param kind replaces the member's kind with the same name, if it has one.
+     * @return the new node.
+     */
+    public SynodNode restart(final int memberId, final MachineKind kind)
+    {
+        final String name = kind.name();
+        synchronized (this)
+        {
+            final Stream<MachineKind> others = kinds.get(memberId).stream().filter(old -> !old.name().equals(name));
+            kinds.set(memberId, Stream.concat(others, Stream.of(kind)).toList());
+        }
+        return restart(memberId);
+    }
+
+    /** Returns a member's data directory. */
+    public Path directory(final int memberId)
+    {
+        return directory.resolve("member" + Objects.checkIndex(memberId, nodes.length));
+    }
+
     private synchronized SynodNode launch(final int memberId)
     {
         refuseIfClosed();
-        final NodeBuilder builder = SynodNode.builder(memberId, members, directory.resolve("member" + memberId));
+        final NodeBuilder builder = SynodNode.builder(memberId, members, directory(memberId));
         options.forEach(builder::option);
-        kinds.forEach(builder::machineKind);
-        if (machines != null)
+        kinds.get(memberId).forEach(builder::machineKind);
+        if (machines.get(memberId) != null)
         {
-            builder.stateMachine(machines.get());
+            builder.stateMachine(machines.get(memberId).get());
         }
         nodes[memberId] = builder.start();
         return nodes[memberId];

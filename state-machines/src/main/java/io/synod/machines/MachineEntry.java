@@ -5,10 +5,12 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.Versioned;
 
 /** One of the named state machines in a {@link StateMachines}, with its timers and bookkeeping. */
 final class MachineEntry
@@ -21,7 +23,7 @@ final class MachineEntry
     final MachineName name;
     final ReplicatedStateMachine machine;
     private MachineTimers timers;
-    /** Whether this machine has had a command or timer. Also true while it loads a snapshot, which may fail halfway. */
+    /** Whether this machine has had a command, timer or activation. Also true while it loads a snapshot. */
     private volatile boolean isUsed;
     /** Whether the log's last command was for this machine, or one of its timers fired just before that command. */
     private boolean isChangedLast;
@@ -74,6 +76,19 @@ final class MachineEntry
             markUsed();
             isChangedSince = true;
         }
+    }
+
+    /** Passes this machine under the key of its name, and any machines nested in it under keys derived from that. */
+    void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        machine.versionParts((code, key) -> parts.accept(
+            WrappedVersions.of(code, timeNs -> onActivation(), () -> {}), name.key ^ key * HASH));
+    }
+
+    private void onActivation()
+    {
+        markUsed();
+        isChangedSince = true;
     }
 
     private void markUsed()

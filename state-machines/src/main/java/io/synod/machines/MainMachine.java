@@ -9,6 +9,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.util.List;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
@@ -17,6 +18,7 @@ import org.agrona.collections.LongLongConsumer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
+import io.synod.Versioned;
 import io.synod.annotation.Internal;
 
 /**
@@ -147,6 +149,15 @@ public final class MainMachine implements ReplicatedStateMachine
     {
         parts.accept(0, main.digest());
         others.digestParts(parts);
+    }
+
+    @Internal
+    @Override
+    public void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        main.versionParts(parts);
+        others.versionParts(
+            (code, key) -> parts.accept(WrappedVersions.of(code, timeNs -> hasOthers = true, () -> {}), key));
     }
 
     /** Returns just the main machine's snapshot, until a named machine gets a command or a backup is restored. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ObjLongConsumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
@@ -19,6 +20,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.SynodException;
+import io.synod.Versioned;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.machines.refusal.NoMachine;
@@ -216,6 +218,16 @@ public final class StateMachines implements ReplicatedStateMachine
         for (final MachineEntry machine : machines)
         {
             parts.accept(machine.name.key, machine.wholeDigest());
+        }
+    }
+
+    @Internal
+    @Override
+    public void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        for (final MachineEntry machine : machines)
+        {
+            machine.versionParts(parts);
         }
     }
 

@@ -24,7 +24,8 @@ final class JournalNames
         EntryKind.SESSION_CLOSE, "session-close",
         EntryKind.MEMBERSHIP, "membership",
         EntryKind.SUBSCRIPTION, "subscription",
-        EntryKind.RESTORED, "restored");
+        EntryKind.RESTORED, "restored",
+        EntryKind.VERSION, "version");
 
     private JournalNames()
     {

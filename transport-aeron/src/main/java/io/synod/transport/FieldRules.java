@@ -4,6 +4,7 @@ package io.synod.transport;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
+import io.synod.protocol.VersionDescriptor;
 
 /** Validates the numeric fields of received messages before the protocol core sees them. */
 public final class FieldRules
@@ -38,6 +39,12 @@ public final class FieldRules
     public static boolean isMemberId(final int memberId)
     {
         return memberId >= 0 && memberId <= Ballot.MAX_MEMBER_ID;
+    }
+
+    /** Whether a number is a version of a state machine, including 0. */
+    public static boolean isMachineVersion(final int version)
+    {
+        return version >= 0 && version <= VersionDescriptor.MAX_VERSION;
     }
 
     public static boolean isBallotOrNone(final long ballot)

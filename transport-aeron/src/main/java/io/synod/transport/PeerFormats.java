@@ -24,6 +24,8 @@ import io.synod.codecs.peer.SnapshotRequestDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
 import io.synod.codecs.peer.StateDigestDecoder;
 import io.synod.codecs.peer.StateSampleDecoder;
+import io.synod.codecs.peer.VersionPollDecoder;
+import io.synod.codecs.peer.VersionReportDecoder;
 import io.synod.protocol.PromisePart;
 import io.synod.protocol.Pulse;
 
@@ -72,6 +74,11 @@ final class PeerFormats
     static final FrameFormat STATE_SAMPLES = format()
         .withGroup(StateSampleDecoder.TEMPLATE_ID, StateSampleDecoder.BLOCK_LENGTH,
         StateSampleDecoder.PartsDecoder.sbeBlockLength(), SampleInbox.MAX_PARTS);
+
+    /** The messages for {@link VersionChannel}. */
+    static final FrameFormat VERSIONS = format()
+        .with(VersionPollDecoder.TEMPLATE_ID, VersionPollDecoder.BLOCK_LENGTH)
+        .with(VersionReportDecoder.TEMPLATE_ID, VersionReportDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link SnapshotAdapter}. */
     static final FrameFormat SNAPSHOTS = format()

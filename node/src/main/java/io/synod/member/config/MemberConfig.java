@@ -32,7 +32,8 @@ public record MemberConfig(
     TransportConfig transport,
     LiveOptions live,
     StartRules start,
-    long readLeaseNs)
+    long readLeaseNs,
+    Activation activation)
 {
     /** Longest part of a batch that is sent to a subscriber at once, in bytes. */
     public static final int MAX_PART_LENGTH = 32 << 10;

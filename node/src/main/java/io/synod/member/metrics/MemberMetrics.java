@@ -3,6 +3,7 @@ package io.synod.member.metrics;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
@@ -15,12 +16,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 
+import io.synod.machine.VersionedPart;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.Histogram;
 import io.synod.transport.client.KeyStatus;
 import io.synod.transport.client.LinkStatus;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
@@ -42,6 +45,9 @@ public final class MemberMetrics
     private volatile String members = "";
     private volatile NamedLogsStatus namedLogs;
     private volatile PlacementStatus placement = PlacementStatus.EMPTY;
+    private volatile List<VersionedPart> versions = List.of();
+    private volatile boolean isActivationAutomatic;
+    private volatile List<MachineVersion> pendingInNamedLogs = List.of();
     private volatile Supplier<List<LinkStatus>> links = List::of;
     private final Histogram forceTimes = new Histogram();
     private final Histogram commandTimes = new Histogram();
@@ -101,6 +107,7 @@ public final class MemberMetrics
         status.alarms = alarms.now();
         status.log = logStatus();
         status.links.addAll(links());
+        status.versions = new ArrayList<>(versions(""));
         final long fingerprint = get(Metric.KEYS_FINGERPRINT);
         status.keys = fingerprint == 0 ? null : new KeyStatus(fingerprint, get(Metric.UNKNOWN_SECRET));
         status.role = (int)get(Metric.ROLE);
@@ -193,6 +200,32 @@ public final class MemberMetrics
     public PlacementStatus placement()
     {
         return placement;
+    }
+
+    /** Sets the state machines whose code has a version above 0. */
+    public void versions(final List<VersionedPart> parts, final boolean isAutomatic)
+    {
+        isActivationAutomatic = isAutomatic;
+        versions = parts;
+    }
+
+    /** The versions of the state machines, labeled with a log's name. Thread-safe; not in shared memory. */
+    public List<MachineVersion> versions(final String log)
+    {
+        return versions.isEmpty() ? List.of() : versions.stream().map(part -> new MachineVersion(
+            log, part.name(), part.supported(), part.active(), part.schemaHash(), isActivationAutomatic)).toList();
+    }
+
+    /** Publishes the versions that the node's named logs have yet to activate. Only for the metrics of log 0. */
+    public void pendingInNamedLogs(final List<MachineVersion> pending)
+    {
+        pendingInNamedLogs = pending;
+    }
+
+    /** The versions that the node's named logs have yet to activate. Thread-safe; not in shared memory. */
+    public List<MachineVersion> pendingInNamedLogs()
+    {
+        return pendingInNamedLogs;
     }
 
     /** The member's alarms. Thread-safe; not in shared memory. */

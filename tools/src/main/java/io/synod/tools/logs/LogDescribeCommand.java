@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.logs;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import picocli.CommandLine.Command;
@@ -8,6 +10,7 @@ import picocli.CommandLine.Parameters;
 
 import io.synod.LogDescription;
 import io.synod.NamedLogs;
+import io.synod.diagnosis.VersionDiagnosis;
 import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.LogNameOption;
 
@@ -16,6 +19,8 @@ import io.synod.tools.cli.LogNameOption;
     "last sequence of each replica. It also works without a leader.")
 final class LogDescribeCommand extends DescribeTool
 {
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(1);
+
     @Parameters(paramLabel = "NAME", converter = LogNameOption.class, description = "The log's name.")
     private String name;
 
@@ -23,9 +28,15 @@ final class LogDescribeCommand extends DescribeTool
     public int run(final NamedLogs logs) throws InterruptedException
     {
         final LogDescription log = await(logs.describe(name));
-        return print(List.of(
+        final List<String> heading = new ArrayList<>(List.of(
             "log      " + name + ", id " + log.info().id() + ", " + CommandText.wordOf(log.info().state()),
             "options  " + log.info().options(),
-            "leader   " + log.leader().map(leader -> "member " + leader.member()).orElse("none")), List.of(log), false);
+            "leader   " + log.leader().map(leader -> "member " + leader.member()).orElse("none")));
+        if (log.isInfoCurrent() && log.info().options().machine().isPresent() && log.leader().isPresent())
+        {
+            new VersionDiagnosis(client().admin(name).status(STATUS_TIMEOUT)).lines()
+                .forEach(line -> heading.add("version  " + line));
+        }
+        return print(heading, List.of(log), false);
     }
 }

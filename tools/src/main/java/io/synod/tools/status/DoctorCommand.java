@@ -19,6 +19,7 @@ import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.diagnosis.Symptom;
+import io.synod.diagnosis.VersionDiagnosis;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
@@ -92,6 +93,7 @@ public final class DoctorCommand extends ClientCommand
         final TimeoutDiagnosis diagnosis = new TimeoutDiagnosis(now.stream().map(Answer::address).toList(),
             Probes.ask(current.clusterName(), KeyFile.readIfNamed(current.transport().keys()), now, timeoutNs), "");
         final int exitCode = report(before, now, diagnosis, current, out);
+        new VersionDiagnosis(now).notes().forEach(note -> out.println("note: " + note));
         if (diagnosis.cause().isEmpty() || now.stream().anyMatch(answer -> answer.status() != null))
         {
             StatusFormat.printKeyAdvice(current.transport().keys(), now, out);

@@ -15,6 +15,7 @@ import io.synod.node.NodeReport;
 import io.synod.tools.cli.JsonLines;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.LogStatus;
+import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.keys.Keys;
@@ -92,6 +93,10 @@ final class StatusJson
             item.writeNumberField("ageMs", alarm.ageMs());
             item.writeStringField("cause", alarm.cause());
         });
+        if (!status.versions.isEmpty())
+        {
+            JsonLines.writeArray(json, "versions", status.versions, StatusJson::write);
+        }
         if (status.namedLogs != null)
         {
             write(json, status.namedLogs);
@@ -100,6 +105,15 @@ final class StatusJson
         {
             write(json, status.log);
         }
+    }
+
+    private static void write(final JsonGenerator json, final MachineVersion version) throws IOException
+    {
+        json.writeStringField("log", version.log());
+        json.writeStringField("machine", version.machine());
+        json.writeNumberField("supported", version.supported());
+        json.writeNumberField("active", version.active());
+        json.writeBooleanField("isAutomatic", version.isAutomatic());
     }
 
     private static void write(final JsonGenerator json, final NamedLogsStatus named) throws IOException

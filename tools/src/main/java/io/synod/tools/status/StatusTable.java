@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import io.synod.diagnosis.LinkFormat;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.diagnosis.VersionDiagnosis;
 import io.synod.diagnosis.ZoneDiagnosis;
 import io.synod.node.ClusterAdmin.Answer;
 import io.synod.node.NodeReport;
@@ -46,6 +47,7 @@ final class StatusTable
         out.println(leader == null ? "no leader" : "member " + leader.address().memberId() + " leads, ballot " +
             StatusFormat.ballot(leader.status().leaderBallot));
         printReleases(out, answers);
+        new VersionDiagnosis(answers).lines().forEach(out::println);
         if (!ZoneDiagnosis.zones(answers).isEmpty())
         {
             out.println("zones: " + ZoneDiagnosis.layout(answers));

@@ -35,6 +35,10 @@ public interface AdminReplyInbox
     {
     }
 
+    default void onVersionStatus(final int memberId, final long nonce, final MachineVersion version)
+    {
+    }
+
     default void onLinkStatus(final int memberId, final long nonce, final LinkStatus status)
     {
     }

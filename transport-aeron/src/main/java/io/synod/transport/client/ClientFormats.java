@@ -2,6 +2,7 @@
 package io.synod.transport.client;
 
 import io.synod.codecs.client.AcksDecoder;
+import io.synod.codecs.client.ActivateVersionsDecoder;
 import io.synod.codecs.client.AlarmDecoder;
 import io.synod.codecs.client.AnswerPartDecoder;
 import io.synod.codecs.client.AnswersLostDecoder;
@@ -51,6 +52,7 @@ import io.synod.codecs.client.StatusDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
+import io.synod.codecs.client.VersionStatusDecoder;
 import io.synod.transport.FrameFormat;
 
 /** The messages of the client schema, grouped by their streams. */
@@ -74,6 +76,7 @@ final class ClientFormats
         .withBody(AskPositionDecoder.TEMPLATE_ID, AskPositionDecoder.BLOCK_LENGTH)
         .with(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.BLOCK_LENGTH)
         .with(TakeSnapshotDecoder.TEMPLATE_ID, TakeSnapshotDecoder.BLOCK_LENGTH)
+        .with(ActivateVersionsDecoder.TEMPLATE_ID, ActivateVersionsDecoder.BLOCK_LENGTH)
         .with(ChangeMemberDecoder.TEMPLATE_ID, ChangeMemberDecoder.BLOCK_LENGTH)
         .with(AskAnswersDecoder.TEMPLATE_ID, AskAnswersDecoder.BLOCK_LENGTH)
         .withBody(AskMachineDecoder.TEMPLATE_ID, AskMachineDecoder.BLOCK_LENGTH)
@@ -104,6 +107,7 @@ final class ClientFormats
         .with(LinkStatusDecoder.TEMPLATE_ID, LinkStatusDecoder.BLOCK_LENGTH)
         .withBody(NamedLogsStatusDecoder.TEMPLATE_ID, NamedLogsStatusDecoder.BLOCK_LENGTH)
         .withBody(PlacementStatusDecoder.TEMPLATE_ID, PlacementStatusDecoder.BLOCK_LENGTH)
+        .withBody(VersionStatusDecoder.TEMPLATE_ID, VersionStatusDecoder.BLOCK_LENGTH)
         .withBody(AlarmDecoder.TEMPLATE_ID, AlarmDecoder.BLOCK_LENGTH)
         .with(StartFoundDecoder.TEMPLATE_ID, StartFoundDecoder.BLOCK_LENGTH)
         .with(SnapshotTakenDecoder.TEMPLATE_ID, SnapshotTakenDecoder.BLOCK_LENGTH)

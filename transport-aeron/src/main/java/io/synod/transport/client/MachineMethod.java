@@ -20,7 +20,8 @@ public enum MachineMethod
     SNAPSHOT("snapshot"),
     RESTORE("restore"),
     TABLES("tables"),
-    RECLAIM("reclaim");
+    RECLAIM("reclaim"),
+    ON_UPGRADE("onUpgrade");
 
     private static final MachineMethod[] ALL = values();
 

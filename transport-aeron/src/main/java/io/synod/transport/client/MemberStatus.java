@@ -74,6 +74,12 @@ public final class MemberStatus
     /** Zones and the largest named logs; empty without the option {@code namedLogs}, and before release 0.2.0. */
     public PlacementStatus placement = PlacementStatus.EMPTY;
 
+    /**
+     * The versions of the member's state machines, except for those with version 0. The main log's status also has up
+     * to ten entries for named logs whose newest version is not active yet.
+     */
+    public List<MachineVersion> versions = new ArrayList<>();
+
     /** The problems that the member has detected in itself. */
     public List<Alarm> alarms = new ArrayList<>();
 

@@ -29,6 +29,7 @@ import io.synod.codecs.client.SessionOpenedDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
+import io.synod.codecs.client.VersionStatusDecoder;
 import io.synod.protocol.ProducerDescriptor;
 import io.synod.session.ProducerState;
 import io.synod.transport.CountedFrames;
@@ -113,6 +114,7 @@ public final class ReplyAdapter extends CountedFrames
             case AlarmDecoder.TEMPLATE_ID -> onAlarm(frame, memberId);
             case NamedLogsStatusDecoder.TEMPLATE_ID -> NamedLogsStatusCodec.read(frame, memberId, inbox.admin());
             case PlacementStatusDecoder.TEMPLATE_ID -> PlacementStatusCodec.read(frame, memberId, inbox.admin());
+            case VersionStatusDecoder.TEMPLATE_ID -> VersionStatusCodec.read(frame, memberId, inbox.admin());
             case KeyStatusDecoder.TEMPLATE_ID -> onKeyStatus(frame, memberId);
             case LinkStatusDecoder.TEMPLATE_ID -> onLinkStatus(frame, memberId);
             case LogStatusDecoder.TEMPLATE_ID -> onLogStatus(frame, memberId);

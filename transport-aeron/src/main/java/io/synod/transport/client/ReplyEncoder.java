@@ -284,6 +284,12 @@ public final class ReplyEncoder implements ReplyOutbox
     }
 
     @Override
+    public boolean sendVersionStatus(final long nonce, final MachineVersion version)
+    {
+        return VersionStatusCodec.send(head, nonce, version);
+    }
+
+    @Override
     public boolean sendLinkStatus(final long nonce, final LinkStatus status)
     {
         linkStatus.wrap(buffer, ClientHead.BLOCK)

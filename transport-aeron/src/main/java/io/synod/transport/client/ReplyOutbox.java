@@ -59,6 +59,9 @@ public interface ReplyOutbox
     /** Sends the zones, and the largest named logs of this member. Precedes {@link #sendStatus}. */
     boolean sendPlacementStatus(long nonce, PlacementStatus status);
 
+    /** Sends the versions of one state machine, before the status with the same nonce. */
+    boolean sendVersionStatus(long nonce, MachineVersion version);
+
     /** Sends the measurements of one link of this member. Precedes {@link #sendStatus}. */
     boolean sendLinkStatus(long nonce, LinkStatus status);
 

@@ -5,6 +5,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.codecs.client.ActivateVersionsEncoder;
 import io.synod.codecs.client.AppendAtomicEncoder;
 import io.synod.codecs.client.AppendBatchEncoder;
 import io.synod.codecs.client.AppendEncoder;
@@ -57,6 +58,7 @@ public final class RequestEncoder implements RequestOutbox
     private final CreditEncoder credit = new CreditEncoder();
     private final AskStatusEncoder askStatus = new AskStatusEncoder();
     private final TakeSnapshotEncoder takeSnapshot = new TakeSnapshotEncoder();
+    private final ActivateVersionsEncoder activate = new ActivateVersionsEncoder();
     private final ChangeMemberEncoder changeMember = new ChangeMemberEncoder();
     private final AskBackupEncoder askBackup = new AskBackupEncoder();
     private final SavePositionEncoder savePosition = new SavePositionEncoder();
@@ -247,6 +249,14 @@ public final class RequestEncoder implements RequestOutbox
         takeSnapshot.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
         return head.send(TakeSnapshotEncoder.TEMPLATE_ID, TakeSnapshotEncoder.BLOCK_LENGTH, takeSnapshot.limit());
+    }
+
+    @Override
+    public boolean sendActivateVersions(final long nonce)
+    {
+        activate.wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce);
+        return head.send(ActivateVersionsEncoder.TEMPLATE_ID, ActivateVersionsEncoder.BLOCK_LENGTH, activate.limit());
     }
 
     @Override

@@ -68,6 +68,8 @@ public interface RequestInbox
 
     void onTakeSnapshot(long connectionId, long nonce);
 
+    void onActivateVersions(long connectionId, long nonce);
+
     void onAskBackup(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
 
     void onSavePosition(long connectionId, long nonce, String name, long nextSequence);

@@ -72,6 +72,12 @@ public interface RequestOutbox
     boolean sendTakeSnapshot(long nonce);
 
     /**
+     * Lets the leader activate the versions that all members support, for the next second. The member responds with its
+     * status, so repeat the request until that shows the versions as active. Members before 0.3.0 drop this request.
+     */
+    boolean sendActivateVersions(long nonce);
+
+    /**
      * Asks for a backup of the member's log.
      *
      * @param backupId chosen by the client, at least 1. While this backup is being sent, asking again has no effect.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.client;
 
+import io.synod.codecs.client.ActivateVersionsDecoder;
 import io.synod.codecs.client.AskAnswersDecoder;
 import io.synod.codecs.client.AskBackupDecoder;
 import io.synod.codecs.client.AskMachineDecoder;
@@ -46,6 +47,7 @@ final class RequestReader
     private final CreditDecoder credit = new CreditDecoder();
     private final AskStatusDecoder askStatus = new AskStatusDecoder();
     private final TakeSnapshotDecoder takeSnapshot = new TakeSnapshotDecoder();
+    private final ActivateVersionsDecoder activate = new ActivateVersionsDecoder();
     private final ChangeMemberDecoder changeMember = new ChangeMemberDecoder();
     private final AskBackupDecoder askBackup = new AskBackupDecoder();
     private final SavePositionDecoder savePosition = new SavePositionDecoder();
@@ -78,6 +80,7 @@ final class RequestReader
             case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(frame, connectionId);
             case AskBackupDecoder.TEMPLATE_ID -> onAskBackup(frame, connectionId);
             case TakeSnapshotDecoder.TEMPLATE_ID -> onTakeSnapshot(frame, connectionId);
+            case ActivateVersionsDecoder.TEMPLATE_ID -> onActivateVersions(frame, connectionId);
             case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(frame, connectionId);
             case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(frame, connectionId);
             case AskPositionDecoder.TEMPLATE_ID -> onAskPosition(frame, connectionId);
@@ -290,6 +293,13 @@ final class RequestReader
     {
         takeSnapshot.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.onTakeSnapshot(connectionId, takeSnapshot.nonce());
+        return FrameError.NONE;
+    }
+
+    private FrameError onActivateVersions(final FrameLayout frame, final long connectionId)
+    {
+        activate.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        inbox.onActivateVersions(connectionId, activate.nonce());
         return FrameError.NONE;
     }
 

@@ -3,6 +3,7 @@ package io.synod.transport.client;
 
 import org.agrona.DirectBuffer;
 
+import io.synod.codecs.client.ActivateVersionsDecoder;
 import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.transport.FrameError;
@@ -36,7 +37,7 @@ final class Adapters
             final long accepted = commands.count(FrameError.NONE);
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
-        final boolean isLaterRequest =
+        final boolean isLaterRequest = templateId == ActivateVersionsDecoder.TEMPLATE_ID ||
             templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
         if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {

@@ -37,6 +37,7 @@ enum ClientMessage
     UNSUBSCRIBE,
     ASK_STATUS,
     TAKE_SNAPSHOT,
+    ACTIVATE_VERSIONS,
     CHANGE_MEMBER,
     SAVE_POSITION,
     ASSIGN_SUBSCRIPTION,
@@ -68,6 +69,7 @@ enum ClientMessage
     NAMED_LOGS_STATUS,
     PLACEMENT_STATUS,
     LINK_STATUS,
+    VERSION_STATUS,
     ALARM,
     SNAPSHOT_TAKEN,
     SNAPSHOT_TAKEN_NOT,
@@ -119,6 +121,7 @@ enum ClientMessage
             case ASK_START -> to.requests().sendAskStart(NONCE, StartFound.END_OF_LOG, "billing");
             case ASK_BACKUP -> to.requests().sendAskBackup(5, 18, 1 << 20);
             case TAKE_SNAPSHOT -> to.requests().sendTakeSnapshot(NONCE);
+            case ACTIVATE_VERSIONS -> to.requests().sendActivateVersions(NONCE);
             case CHANGE_MEMBER -> to.requests().sendChangeMember(NONCE, new MemberOrder(MemberChange.PRIORITY, 3, 7));
             case MEMBER_STATE -> to.answers().sendMemberState(state());
             case MEMBER_STATE_REFUSING -> to.answers().sendMemberState(refusingState());
@@ -137,6 +140,8 @@ enum ClientMessage
             case NAMED_LOGS_STATUS -> to.answers().sendNamedLogsStatus(NONCE, namedLogsStatus());
             case PLACEMENT_STATUS -> to.answers().sendPlacementStatus(NONCE, placementStatus());
             case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
+            case VERSION_STATUS ->
+                to.answers().sendVersionStatus(NONCE, new MachineVersion("a/b", "c", 3, 2, -7, true));
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));

@@ -449,6 +449,20 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
+    public void onActivateVersions(final long connectionId, final long nonce)
+    {
+        from(connectionId);
+    }
+
+    @Override
+    public void onVersionStatus(final int memberId, final long nonce, final MachineVersion version)
+    {
+        from(memberId);
+        that(version.supported() >= 0 && version.supported() <= 0xffff);
+        that(version.active() >= 0 && version.active() <= 0xffff);
+    }
+
+    @Override
     public void onTakeSnapshot(final long connectionId, final long nonce)
     {
         from(connectionId);

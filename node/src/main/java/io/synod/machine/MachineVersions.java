@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.machine;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateMachineFault;
+import io.synod.protocol.ConfigException;
+
+/**
+ * Switches the versions of a state machine, or of each of its parts; see {@code docs/internals/machine-versions.md}.
+ * Only the thread that uses the state machine may change this object.
+ */
+public final class MachineVersions
+{
+    private final Map<Long, VersionedPart> byKey = new TreeMap<>();
+    private final List<VersionedPart> versioned;
+
+    /** Throws {@link ConfigException} if a version is out of range. */
+    public MachineVersions(final ReplicatedStateMachine machine)
+    {
+        machine.versionParts((code, key) -> byKey.put(key, new VersionedPart(key, code)));
+        versioned = byKey.values().stream().filter(part -> part.supported() > 0).toList();
+    }
+
+    /** The parts whose code has a version above 0, in the order of their keys. */
+    public List<VersionedPart> versioned()
+    {
+        return versioned;
+    }
+
+    /** The length of the longest entry body that an activation needs. */
+    public int longestActivation()
+    {
+        return versioned.stream().mapToInt(part -> part.activation().capacity()).max().orElse(0);
+    }
+
+    /**
+     * Activates a version, unless this member lacks the part, or that version or a later one is active already.
+     *
+     * @param sequence the last command before the activation.
+     * @throws StateMachineFault if the part's code is too old, or throws.
+     */
+    public void activate(final long key, final int version, final byte[] schema, final long timeNs, final long sequence)
+    {
+        final VersionedPart part = byKey.get(key);
+        if (part == null || version <= part.active())
+        {
+            return;
+        }
+        part.require(version, "the log after command " + sequence, sequence);
+        try
+        {
+            part.upgrade(version, schema, timeNs);
+        }
+        catch (final OutOfMemoryError ex)
+        {
+            throw ex;
+        }
+        catch (final Throwable ex)
+        {
+            throw new StateMachineFault(sequence, part + " threw " + ex + " when version " + version +
+                " was activated, after command " + sequence + ". Deploy code that can upgrade to this version, and " +
+                "restart the member", ex);
+        }
+    }
+
+    /** The active versions above 0, by key. */
+    public Map<Long, Integer> active()
+    {
+        final Map<Long, Integer> active = new TreeMap<>();
+        versioned.stream().filter(part -> part.active() > 0).forEach(part -> active.put(part.key(), part.active()));
+        return active;
+    }
+
+    /** Throws {@link StateMachineFault} if a part's code is older than a snapshot's {@link #active} versions. */
+    public void checkSnapshot(final Map<Long, Integer> active, final long sequence)
+    {
+        byKey.forEach(
+            (key, part) -> part.require(active.getOrDefault(key, 0), "the snapshot at command " + sequence, sequence));
+    }
+
+    /** Switches to the {@link #active} versions of a snapshot. Call this before the state machine restores it. */
+    public void restore(final Map<Long, Integer> active)
+    {
+        byKey.forEach((key, part) -> part.restore(active.getOrDefault(key, 0)));
+    }
+}
