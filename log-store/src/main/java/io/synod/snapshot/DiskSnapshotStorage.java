@@ -8,6 +8,7 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -127,6 +128,53 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     public void delete(final String name) throws IOException
     {
         Files.deleteIfExists(directory.resolve(name));
+    }
+
+    @Override
+    public boolean isOnDisk()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean linkFrom(final Path source, final String name) throws IOException
+    {
+        delete(name);
+
+        return link(directory.resolve(name), source);
+    }
+
+    @Override
+    public boolean linkTo(final String name, final Path target)
+    {
+        return link(target, directory.resolve(name));
+    }
+
+    private static boolean link(final Path link, final Path existing)
+    {
+        try
+        {
+            Files.createLink(link, existing);
+            return true;
+        }
+        catch (final IOException | UnsupportedOperationException | ProviderMismatchException refused)
+        {
+            // Usually another file system. The caller copies the file, which reports any other cause.
+            return false;
+        }
+    }
+
+    @Override
+    public boolean isLink(final String name, final Path other)
+    {
+        try
+        {
+            return Files.isSameFile(directory.resolve(name), other);
+        }
+        catch (final IOException missing)
+        {
+            return false;
+        }
     }
 
     /**

@@ -32,9 +32,10 @@ record FileEnds(SnapshotInfo info, SnapshotFormat.End end)
                 ". Rename it to " + SnapshotNames.complete(head.slot()) + ", or delete it.");
         }
         final int headChecksum = SnapshotFormat.headChecksum(block);
+        final boolean hasFiles = SnapshotFormat.hasFiles(block);
         readFully(name, file, length - END_LENGTH, block.clear());
-        final SnapshotFormat.End end = SnapshotFormat.decodeEnd(name, length, headChecksum, block);
-        return new FileEnds(new SnapshotInfo(head, length, end.writtenMs(), end.digest()), end);
+        final SnapshotFormat.End end = SnapshotFormat.decodeEnd(name, length, headChecksum, hasFiles, block);
+        return new FileEnds(new SnapshotInfo(head, length + end.filesLength(), end.writtenMs(), end.digest()), end);
     }
 
     /** Fills a buffer from the file. A read error or a short file is reported as {@link SnapshotDamage}. */

@@ -121,6 +121,19 @@ final class GrowingFile
         }
     }
 
+    /** Changes bytes of a finished file, durably. */
+    void overwrite(final long offset, final ByteBuffer bytes) throws IOException
+    {
+        try (SnapshotFile finished = storage.openForWriting(name))
+        {
+            finished.write(offset, bytes);
+            if (isForced)
+            {
+                finished.force();
+            }
+        }
+    }
+
     void close()
     {
         if (isOpen)

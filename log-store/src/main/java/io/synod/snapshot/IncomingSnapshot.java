@@ -22,6 +22,8 @@ public final class IncomingSnapshot implements AutoCloseable
     private final GrowingFile file;
     private final PartCheck check;
     private final ByteBuffer part;
+    /** Null until the snapshot file is complete, and if no files are attached to it. */
+    private IncomingFiles files;
     private boolean isClosed;
 
     IncomingSnapshot(
@@ -41,10 +43,13 @@ public final class IncomingSnapshot implements AutoCloseable
         return offered;
     }
 
-    /** Returns the offset of the next byte that is needed, or the snapshot's length if all have arrived. */
+    /**
+     * Returns the offset of the next byte that is needed, or the snapshot's length if all have arrived. It jumps over
+     * attached files that the store already has.
+     */
     public long nextOffset()
     {
-        return check.offset() + part.position();
+        return files == null ? check.offset() + part.position() : files.nextOffset();
     }
 
     /**
@@ -68,15 +73,49 @@ public final class IncomingSnapshot implements AutoCloseable
             throw new SnapshotDamage(file.name, offset, length + " bytes arrived, but the snapshot ends at " +
                 offered.length() + ". Ask another peer.");
         }
-        int taken = 0;
-        while (taken < length)
+        while (nextOffset() < offset + length)
         {
-            taken += take(buffer, index + taken, length - taken);
+            final int taken = (int)(nextOffset() - offset);
+            if (files == null)
+            {
+                take(buffer, index + taken, length - taken);
+                beginFiles();
+            }
+            else
+            {
+                takeFile(buffer, index + taken, length - taken);
+            }
         }
         return true;
     }
 
-    private int take(final DirectBuffer buffer, final int index, final int length) throws IOException
+    private void beginFiles() throws IOException
+    {
+        if (check.isComplete() && check.files().length() > 0)
+        {
+            files = new IncomingFiles(store.pool, check.files(), file.name, check.offset());
+            final long missing = files.missingLength();
+            final long free = store.pool.storage.freeBytes();
+            if (free != SnapshotDiskFull.UNKNOWN && free < missing)
+            {
+                throw file.abandon(new SnapshotDiskFull(file.name, check.offset(), missing, free, null));
+            }
+        }
+    }
+
+    private void takeFile(final DirectBuffer buffer, final int index, final int length) throws IOException
+    {
+        try
+        {
+            files.take(buffer, index, length, part);
+        }
+        catch (final IOException failure)
+        {
+            throw failure instanceof SnapshotDamage ? failure : file.abandon(failure);
+        }
+    }
+
+    private void take(final DirectBuffer buffer, final int index, final int length) throws IOException
     {
         try
         {
@@ -89,7 +128,6 @@ public final class IncomingSnapshot implements AutoCloseable
                 file.write(part.flip());
                 part.clear();
             }
-            return count;
         }
         catch (final SnapshotDamage damage)
         {
@@ -101,13 +139,13 @@ public final class IncomingSnapshot implements AutoCloseable
     /** Makes the snapshot durable and adds it to the store. All its bytes were verified on arrival. */
     public SnapshotInfo finish() throws IOException
     {
-        if (!check.isComplete())
+        if (nextOffset() < offered.length())
         {
             throw new IllegalStateException("snapshot " + file.name + " cannot be finished: " + nextOffset() +
                 " of its " + offered.length() + " bytes are here");
         }
         file.finish();
-        store.publish(file, offered);
+        store.publish(file, offered, check.files());
         close();
         return offered;
     }
@@ -119,6 +157,10 @@ public final class IncomingSnapshot implements AutoCloseable
         if (!isClosed)
         {
             isClosed = true;
+            if (files != null)
+            {
+                files.close();
+            }
             file.close();
             store.onIncomingClosed();
         }
@@ -147,7 +189,7 @@ public final class IncomingSnapshot implements AutoCloseable
         final PartCheck check = new PartCheck(name, offered);
         try
         {
-            final long missing = offered.length() - source.length();
+            final long missing = offered.length() - source.length() - store.pool.length();
             final long free = storage.freeBytes();
             if (free != SnapshotDiskFull.UNKNOWN && free < missing)
             {
@@ -160,7 +202,10 @@ public final class IncomingSnapshot implements AutoCloseable
             file.close();
             throw e;
         }
-        return new IncomingSnapshot(store, offered, file, check, part);
+        final IncomingSnapshot incoming = new IncomingSnapshot(store, offered, file, check, part);
+        incoming.beginFiles();
+
+        return incoming;
     }
 
     /**

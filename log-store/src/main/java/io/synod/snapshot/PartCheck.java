@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.snapshot;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 
 import static io.synod.snapshot.SnapshotFormat.ADVICE;
@@ -26,6 +27,10 @@ final class PartCheck
     private long pieces;
     private long digest;
     private long tableOffset = NONE;
+    /** Collects the table of attached files; null if the snapshot has none. */
+    private ByteArrayOutputStream fileTable;
+    /** Null until the end block is verified. */
+    private FileTable files;
 
     PartCheck(final String file, final SnapshotInfo expected)
     {
@@ -39,9 +44,15 @@ final class PartCheck
         return offset;
     }
 
+    /** Whether the snapshot file is complete. Its attached files follow it. */
     boolean isComplete()
     {
-        return offset == expected.length();
+        return files != null;
+    }
+
+    FileTable files()
+    {
+        return files;
     }
 
     /**
@@ -97,6 +108,7 @@ final class PartCheck
             throw damage("it is the snapshot for " + head + " and not for " + expected.head() + ".");
         }
         headChecksum = SnapshotFormat.headChecksum(part);
+        fileTable = SnapshotFormat.hasFiles(part) ? new ByteArrayOutputStream() : null;
         digest = SnapshotFormat.addToDigest(0, headChecksum);
         offset = HEAD_LENGTH;
     }
@@ -119,6 +131,7 @@ final class PartCheck
         }
         else
         {
+            collectFiles(section, part, bodyLength);
             sections.addPiece(section, offset, bodyLength);
         }
         digest = SnapshotFormat.addToDigest(digest, SnapshotFormat.checksumOf(part));
@@ -126,10 +139,24 @@ final class PartCheck
         offset += PIECE_HEADER_LENGTH + bodyLength;
     }
 
+    private void collectFiles(final int section, final ByteBuffer part, final int bodyLength) throws SnapshotDamage
+    {
+        if (fileTable != null && section == FileTable.SECTION)
+        {
+            if (fileTable.size() + bodyLength > FileTable.MAX_FILES * FileTable.ENTRY_LENGTH)
+            {
+                throw damage("there are more than " + FileTable.MAX_FILES + " attached files.");
+            }
+            final byte[] body = new byte[bodyLength];
+            part.get(PIECE_HEADER_LENGTH, body);
+            fileTable.writeBytes(body);
+        }
+    }
+
     private void acceptTable(final ByteBuffer body) throws SnapshotDamage
     {
         if (!SectionTable.decode(body.order(SnapshotFormat.BYTE_ORDER)).isSame(sections) ||
-            offset + PIECE_HEADER_LENGTH + body.capacity() != expected.length() - END_LENGTH)
+            fileTable == null && offset + PIECE_HEADER_LENGTH + body.capacity() != expected.length() - END_LENGTH)
         {
             throw damage("the section table does not match the pieces before it.");
         }
@@ -138,13 +165,21 @@ final class PartCheck
 
     private void acceptEnd(final ByteBuffer part) throws SnapshotDamage
     {
-        final SnapshotFormat.End end = SnapshotFormat.decodeEnd(file, expected.length(), headChecksum, part);
+        final SnapshotFormat.End end =
+            SnapshotFormat.decodeEnd(file, offset + END_LENGTH, headChecksum, fileTable != null, part);
         if (end.pieces() != pieces || end.digest() != digest || end.tableOffset() != tableOffset ||
             digest != expected.digest())
         {
             throw damage("the trailer does not match the " + pieces + " pieces before it.");
         }
-        offset = expected.length();
+        final FileTable table =
+            fileTable == null ? FileTable.EMPTY : FileTable.decode(fileTable.toByteArray(), end.filesLength());
+        if (table == null || end.length() + end.filesLength() != expected.length())
+        {
+            throw damage("the table of attached files does not match the trailer.");
+        }
+        files = table;
+        offset = end.length();
     }
 
     private SnapshotDamage damage(final String found)

@@ -20,6 +20,8 @@ final class SnapshotCatalog
         Comparator.comparingLong((SnapshotInfo info) -> info.head().slot()).reversed();
 
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
+    /** The snapshots in which {@link #readAll} has found attached files. */
+    private final List<SnapshotInfo> foundWithFiles = new ArrayList<>();
     private volatile List<SnapshotInfo> valid = List.of();
     private volatile SnapshotDamage lastDamage;
 
@@ -45,13 +47,23 @@ final class SnapshotCatalog
         valid = List.copyOf(found);
     }
 
-    private static SnapshotInfo read(final SnapshotStorage storage, final String name, final boolean isForced)
+    List<SnapshotInfo> foundWithFiles()
+    {
+        return foundWithFiles;
+    }
+
+    private SnapshotInfo read(final SnapshotStorage storage, final String name, final boolean isForced)
         throws IOException
     {
         final SnapshotFile file = open(storage, name);
         try
         {
-            final SnapshotInfo info = FileEnds.read(name, file).info();
+            final FileEnds ends = FileEnds.read(name, file);
+            final SnapshotInfo info = ends.info();
+            if (ends.end().filesLength() > 0)
+            {
+                foundWithFiles.add(info);
+            }
             if (isForced)
             {
                 file.force();

@@ -16,7 +16,9 @@ import java.util.zip.CRC32C;
  */
 final class SnapshotFormat
 {
-    static final int FORMAT = 1;
+    /** The newest format. Only a snapshot with attached files has it, so that older releases can read the others. */
+    static final int FORMAT = 2;
+    static final int FORMAT_OFFSET = 8;
     static final ByteOrder BYTE_ORDER = ByteOrder.LITTLE_ENDIAN;
 
     /** The length of the head. The end block has the same length. */
@@ -34,12 +36,14 @@ final class SnapshotFormat
 
     static final long MIN_FILE_LENGTH = HEAD_LENGTH + PIECE_HEADER_LENGTH + END_LENGTH;
 
+    private static final int PLAIN_FORMAT = 1;
     private static final long HEAD_MAGIC = magic("SYNODSNP");
     private static final long END_MAGIC = magic("SYNODEND");
     private static final int CHECKSUM_OFFSET = 60;
     private static final int PIECE_CHECKSUM_OFFSET = 8;
 
-    record End(long length, long pieces, long tableOffset, long digest, long writtenMs, int headChecksum)
+    record End(long length, long pieces, long tableOffset, long digest, long writtenMs, int headChecksum,
+        long filesLength)
     {
     }
 
@@ -59,14 +63,15 @@ final class SnapshotFormat
 
     static ByteBuffer encode(final SnapshotHead head)
     {
-        return seal(buffer(HEAD_LENGTH).putLong(HEAD_MAGIC).putInt(FORMAT).putInt(head.epoch()).putLong(head.slot())
-            .putLong(head.ballot()).putLong(head.nextSequence()).putLong(head.timeNs()));
+        return seal(buffer(HEAD_LENGTH).putLong(HEAD_MAGIC).putInt(PLAIN_FORMAT).putInt(head.epoch())
+            .putLong(head.slot()).putLong(head.ballot()).putLong(head.nextSequence()).putLong(head.timeNs()));
     }
 
     static ByteBuffer encode(final End end)
     {
         return seal(buffer(END_LENGTH).putLong(END_MAGIC).putLong(end.length).putLong(end.pieces)
-            .putLong(end.tableOffset).putLong(end.digest).putLong(end.writtenMs).putInt(56, end.headChecksum));
+            .putLong(end.tableOffset).putLong(end.digest).putLong(end.writtenMs).putLong(end.filesLength)
+            .putInt(56, end.headChecksum));
     }
 
     private static ByteBuffer seal(final ByteBuffer block)
@@ -87,6 +92,16 @@ final class SnapshotFormat
         return head.getInt(CHECKSUM_OFFSET);
     }
 
+    /**
+     * Whether a head has the format for attached files. The writer learns of them after it has written the head, and
+     * then changes only the format number. So the head's checksum is that of format 1, and the end block, which must
+     * agree, protects the number.
+     */
+    static boolean hasFiles(final ByteBuffer head)
+    {
+        return head.getInt(FORMAT_OFFSET) == FORMAT;
+    }
+
     static SnapshotHead decodeHead(final String file, final ByteBuffer head) throws SnapshotDamage
     {
         if (head.getLong(0) != HEAD_MAGIC)
@@ -100,7 +115,9 @@ final class SnapshotFormat
             throw new SnapshotDamage(file, 8, "has format " + format + ", but this release reads only up to " + FORMAT +
                 ": it was written by a newer release. Use that release.");
         }
-        if (checksum(head) != headChecksum(head))
+        final ByteBuffer sealed = buffer(HEAD_LENGTH).put(head.slice(0, HEAD_LENGTH))
+            .putInt(FORMAT_OFFSET, hasFiles(head) ? PLAIN_FORMAT : format);
+        if (checksum(sealed) != headChecksum(head))
         {
             throw new SnapshotDamage(file, 0, "the header has a checksum mismatch. " + ADVICE);
         }
@@ -108,11 +125,12 @@ final class SnapshotFormat
             head.getLong(16), head.getLong(24), head.getLong(32), head.getLong(40), head.getInt(12));
     }
 
-    static End decodeEnd(final String file, final long fileLength, final int headChecksum, final ByteBuffer end)
+    static End decodeEnd(
+        final String file, final long fileLength, final int headChecksum, final boolean hasFiles, final ByteBuffer end)
         throws SnapshotDamage
     {
         final End decoded = new End(end.getLong(8), end.getLong(16), end.getLong(24), end.getLong(32), end.getLong(40),
-            end.getInt(56));
+            end.getInt(56), end.getLong(48));
         final long offset = fileLength - END_LENGTH;
         if (end.getLong(0) != END_MAGIC || checksum(end) != end.getInt(CHECKSUM_OFFSET))
         {
@@ -121,7 +139,8 @@ final class SnapshotFormat
         }
         final long tableLength = offset - decoded.tableOffset;
         if (decoded.length != fileLength || decoded.headChecksum != headChecksum || decoded.tableOffset < HEAD_LENGTH ||
-            tableLength < PIECE_HEADER_LENGTH || tableLength > MAX_PIECE_LENGTH)
+            tableLength < PIECE_HEADER_LENGTH || tableLength > MAX_PIECE_LENGTH ||
+            hasFiles != (decoded.filesLength > 0) || decoded.filesLength < 0 || fileLength + decoded.filesLength < 0)
         {
             throw new SnapshotDamage(file, offset, "the trailer belongs to another file, of " +
                 decoded.length + " bytes, and this one has " + fileLength + ". " + ADVICE);

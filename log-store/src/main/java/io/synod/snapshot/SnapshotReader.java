@@ -4,7 +4,9 @@ package io.synod.snapshot;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Set;
 
 import org.agrona.MutableDirectBuffer;
 
@@ -24,6 +26,9 @@ public final class SnapshotReader implements AutoCloseable
     private final SnapshotInfo info;
     private final int headChecksum;
     private final SectionTable sections;
+    /** The length of the snapshot file, without the attached files. */
+    private final long fileLength;
+    private final StoredFiles files;
     private final ByteBuffer raw = SnapshotFormat.buffer(MAX_PIECE_LENGTH);
     private boolean isClosed;
 
@@ -42,6 +47,7 @@ public final class SnapshotReader implements AutoCloseable
                 "snapshot.");
         }
         headChecksum = ends.end().headChecksum();
+        fileLength = ends.end().length();
         final int bodyLength = readPiece(ends.end().tableOffset(), TABLE_SECTION, raw);
         sections = SectionTable.decode(
             raw.slice(PIECE_HEADER_LENGTH, bodyLength).order(SnapshotFormat.BYTE_ORDER));
@@ -50,6 +56,48 @@ public final class SnapshotReader implements AutoCloseable
             throw new SnapshotDamage(
                 name, ends.end().tableOffset(), "the section table points outside the file's data. " + ADVICE);
         }
+        files = new StoredFiles(store, store.pool, readFileTable(ends.end().filesLength()), name);
+    }
+
+    private FileTable readFileTable(final long filesLength) throws IOException
+    {
+        if (filesLength == 0)
+        {
+            return FileTable.EMPTY;
+        }
+
+        final FileTable table = FileTable.decode(
+            section(FileTable.SECTION).readNBytes(FileTable.MAX_FILES * FileTable.ENTRY_LENGTH + 1), filesLength);
+        if (table == null)
+        {
+            throw rejectSection(FileTable.SECTION, "the table of attached files is malformed");
+        }
+
+        return table;
+    }
+
+    FileTable fileTable()
+    {
+        return files.table();
+    }
+
+    /**
+     * Verifies the checksums of the attached files.
+     *
+     * @throws SnapshotDamage if one is missing or damaged. No snapshot that has this file is listed any longer.
+     */
+    public void verifyFiles() throws IOException
+    {
+        files.verifyExcept(Set.of());
+    }
+
+    /**
+     * Creates a file with the verified contents of an attached file. After {@link #verifyFiles}, it is a hard link if
+     * possible. A read-only store always copies, so that the caller cannot damage the store by changing the file.
+     */
+    public void extract(final int number, final Path target, final Runnable onProgress) throws IOException
+    {
+        files.extract(number, target, !store.isReadOnly(), onProgress);
     }
 
     public SnapshotHead head()
@@ -82,8 +130,8 @@ public final class SnapshotReader implements AutoCloseable
     }
 
     /**
-     * Reads raw bytes of the file for a peer, which verifies them. Returns the number of bytes read: at most 64 KiB,
-     * and 0 if the offset is outside the file.
+     * Reads raw bytes of the file, and after it of the attached files, for a peer, which verifies them. Returns the
+     * number of bytes read: at most 64 KiB, and 0 if the offset is outside the snapshot.
      */
     public int readPiece(final long offset, final MutableDirectBuffer into, final int index, final int maxLength)
         throws IOException
@@ -92,10 +140,20 @@ public final class SnapshotReader implements AutoCloseable
         {
             return 0;
         }
-        final int length = (int)Math.min(Math.min(maxLength, MAX_PIECE_LENGTH), info.length() - offset);
-        read(offset, raw.clear().limit(length));
+        final int length = readRaw(offset, raw.clear().limit(Math.min(maxLength, MAX_PIECE_LENGTH)));
         into.putBytes(index, raw, 0, length);
         return length;
+    }
+
+    private int readRaw(final long offset, final ByteBuffer into) throws IOException
+    {
+        if (offset >= fileLength)
+        {
+            return files.read(offset - fileLength, into);
+        }
+        read(offset, into.limit((int)Math.min(into.limit(), fileLength - offset)));
+
+        return into.limit();
     }
 
     /**
@@ -109,12 +167,12 @@ public final class SnapshotReader implements AutoCloseable
             info, new SnapshotDamage(name, section == null ? 0 : section.offset(), reason + ". " + ADVICE));
     }
 
-    void verify() throws IOException
+    void verifyExcept(final Set<PooledFile> skipped) throws IOException
     {
         final PartCheck check = new PartCheck(name, info);
         while (!check.isComplete())
         {
-            final int length = (int)Math.min(MAX_PIECE_LENGTH, info.length() - check.offset());
+            final int length = (int)Math.min(MAX_PIECE_LENGTH, fileLength - check.offset());
             read(check.offset(), raw.clear().limit(length));
             try
             {
@@ -126,6 +184,7 @@ public final class SnapshotReader implements AutoCloseable
                 throw store.onDamage(info, damage);
             }
         }
+        files.verifyExcept(skipped);
     }
 
     private void read(final long offset, final ByteBuffer into) throws IOException
@@ -143,9 +202,9 @@ public final class SnapshotReader implements AutoCloseable
     /** Reads and checks a piece, and returns the length of its body. */
     private int readPiece(final long offset, final int section, final ByteBuffer into) throws IOException
     {
-        read(offset, into.clear().limit((int)Math.min(MAX_PIECE_LENGTH, info.length() - offset)));
+        read(offset, into.clear().limit((int)Math.min(MAX_PIECE_LENGTH, fileLength - offset)));
         final int bodyLength = SnapshotFormat.bodyLength(into);
-        if (bodyLength < 0 || bodyLength > info.length() - SnapshotFormat.END_LENGTH - offset - PIECE_HEADER_LENGTH ||
+        if (bodyLength < 0 || bodyLength > fileLength - SnapshotFormat.END_LENGTH - offset - PIECE_HEADER_LENGTH ||
             bodyLength > SnapshotFormat.MAX_BODY_LENGTH ||
             !SnapshotFormat.isIntact(into, headChecksum, offset) || SnapshotFormat.section(into) != section)
         {
@@ -162,6 +221,7 @@ public final class SnapshotReader implements AutoCloseable
         {
             isClosed = true;
             FileEnds.close(file);
+            files.close();
             store.onReaderClosed(name);
         }
     }

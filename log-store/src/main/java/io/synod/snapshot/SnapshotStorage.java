@@ -3,6 +3,7 @@ package io.synod.snapshot;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
@@ -34,6 +35,30 @@ public interface SnapshotStorage
 
     /** Deletes a file, unless it is gone already. Durable after {@link #forceDirectory}. */
     void delete(String name) throws IOException;
+
+    /** Whether the storage is a real directory. A simulated one can attach files only by copying them. */
+    default boolean isOnDisk()
+    {
+        return false;
+    }
+
+    /** Creates a hard link to a file outside the directory, replacing {@code name}. Returns false if it cannot. */
+    default boolean linkFrom(final Path source, final String name) throws IOException
+    {
+        return false;
+    }
+
+    /** Creates a hard link outside the directory. Returns false if it cannot. */
+    default boolean linkTo(final String name, final Path target)
+    {
+        return false;
+    }
+
+    /** Whether a file exists, and is the same file as one outside the directory. */
+    default boolean isLink(final String name, final Path other)
+    {
+        return false;
+    }
 
     /** Makes the names of all files durable. */
     void forceDirectory() throws IOException;

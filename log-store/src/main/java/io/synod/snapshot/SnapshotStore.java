@@ -6,8 +6,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongConsumer;
 
 import io.synod.journal.ScanInput;
@@ -23,6 +25,8 @@ import io.synod.snapshot.SnapshotStorage.SnapshotFile;
  */
 public final class SnapshotStore implements AutoCloseable
 {
+    final FilePool pool;
+
     private final SnapshotStorage storage;
     private final boolean isForced;
     private final boolean isReadOnly;
@@ -38,6 +42,8 @@ public final class SnapshotStore implements AutoCloseable
     private String receiving;
     private boolean isClosed;
     private StorageFault fault;
+    private volatile long addedLength;
+    private volatile boolean hasFiles;
     private volatile LongConsumer spaceFreer = length ->
     {
         // By default, only this store's reserve can be released.
@@ -49,6 +55,7 @@ public final class SnapshotStore implements AutoCloseable
         this.isForced = isForced;
         this.isReadOnly = isReadOnly;
         reserve = new SnapshotReserve(storage, isForced);
+        pool = new FilePool(storage, isForced);
     }
 
     /**
@@ -70,6 +77,7 @@ public final class SnapshotStore implements AutoCloseable
             store.catalog.readAll(storage, isForced);
             store.removeUnfinished();
             store.reserve.find();
+            store.deleteUnheld();
             return store;
         }
         catch (final IOException e)
@@ -87,6 +95,7 @@ public final class SnapshotStore implements AutoCloseable
     {
         final SnapshotStore store = new SnapshotStore(storage, false, true);
         store.catalog.readAll(storage, false);
+        store.readFileTables();
         return store;
     }
 
@@ -94,6 +103,8 @@ public final class SnapshotStore implements AutoCloseable
     private void removeUnfinished() throws IOException
     {
         final List<String> names = storage.list();
+        pool.find(names);
+        readFileTables();
         final List<SnapshotInfo> complete = catalog.valid();
         final String newestPart = names.stream().filter(SnapshotNames::isReceived)
             .filter(name -> complete.isEmpty() || SnapshotNames.slotOf(name) > complete.get(0).head().slot())
@@ -105,6 +116,69 @@ public final class SnapshotStore implements AutoCloseable
                 storage.delete(name);
             }
         }
+        if (newestPart != null)
+        {
+            pool.holdAll(FilePool.TRANSFER);
+        }
+    }
+
+    /** Makes each snapshot hold its attached files. One that cannot be read holds all, as it may need any of them. */
+    private void readFileTables() throws IOException
+    {
+        for (final SnapshotInfo info : catalog.foundWithFiles())
+        {
+            try (SnapshotReader reader = open(info))
+            {
+                pool.hold(info.fileName(), reader.fileTable().distinct());
+            }
+            catch (final SnapshotDamage damage)
+            {
+                onDamage(info, damage);
+            }
+        }
+        catalog.damaged().forEach(damage -> pool.holdAll(damage.file()));
+        measure();
+    }
+
+    /** Updates what the replica thread may read without a lock. */
+    private void measure()
+    {
+        final List<SnapshotInfo> complete = catalog.valid();
+        final Set<PooledFile> shared = filesAt(0);
+        hasFiles = !shared.isEmpty();
+        shared.retainAll(filesAt(1));
+        addedLength = complete.isEmpty() ? 0 : complete.get(0).length() - PooledFile.lengthOf(shared);
+    }
+
+    /** The attached files of the snapshot at an index of the list; none if there is no such snapshot. */
+    private Set<PooledFile> filesAt(final int index)
+    {
+        final List<SnapshotInfo> complete = catalog.valid();
+
+        return index < 0 || index >= complete.size() ? new HashSet<>() : pool.heldBy(complete.get(index).fileName());
+    }
+
+    /** The newest snapshot's length, without the files that it shares with the previous one. Does not block. */
+    public long addedLength()
+    {
+        return addedLength;
+    }
+
+    /** Whether the newest snapshot has attached files. Does not block. */
+    public boolean hasFiles()
+    {
+        return hasFiles;
+    }
+
+    /** The number of distinct files that are attached to a listed snapshot. */
+    public int fileCount(final SnapshotInfo info)
+    {
+        return pool.heldBy(info.fileName()).size();
+    }
+
+    boolean isReadOnly()
+    {
+        return isReadOnly;
     }
 
     /** Returns the complete snapshots with a valid header and trailer, newest first. Does not touch the disk. */
@@ -147,11 +221,10 @@ public final class SnapshotStore implements AutoCloseable
         return writer;
     }
 
-    /** Estimates the next snapshot's length as 1.25 times the last one's, or 0 if there is none. Does no I/O. */
+    /** Estimates the next snapshot's length as 1.25 times the {@link #addedLength}. Does no I/O. */
     public long expectedLength()
     {
-        final List<SnapshotInfo> complete = catalog.valid();
-        return complete.isEmpty() ? 0 : complete.get(0).length() / 4 * 5;
+        return addedLength / 4 * 5;
     }
 
     /**
@@ -197,8 +270,28 @@ public final class SnapshotStore implements AutoCloseable
     {
         try (SnapshotReader reader = open(info))
         {
-            reader.verify();
+            reader.verifyExcept(Set.of());
         }
+    }
+
+    /**
+     * Like {@link #verify}, before the previous snapshot is given up. It skips the attached files that both share,
+     * because the previous snapshot would be no help if one of those were damaged.
+     */
+    public void verifyAdded(final SnapshotInfo info) throws IOException
+    {
+        try (SnapshotReader reader = open(info))
+        {
+            reader.verifyExcept(sharedFiles(info, 1));
+        }
+    }
+
+    /** The attached files of the snapshot that is this many places after another in the list. */
+    private synchronized Set<PooledFile> sharedFiles(final SnapshotInfo info, final int distance)
+    {
+        final int index = catalog.valid().indexOf(info);
+
+        return index < 0 ? Set.of() : filesAt(index + distance);
     }
 
     /**
@@ -210,9 +303,11 @@ public final class SnapshotStore implements AutoCloseable
     public void scan(final SnapshotInfo info, final ScanInput input) throws IOException
     {
         final String name = SnapshotNames.complete(info.head().slot());
+        final Set<PooledFile> files = pool.heldBy(name);
+        final long fileLength = info.length() - PooledFile.lengthOf(files);
         try
         {
-            input.open(name, info.length());
+            input.open(name, fileLength);
         }
         catch (final NoSuchFileException missing)
         {
@@ -224,9 +319,9 @@ public final class SnapshotStore implements AutoCloseable
         try
         {
             // A deleted file keeps its disk space while it is open.
-            while (offset < info.length() && catalog.valid().contains(info))
+            while (offset < fileLength && catalog.valid().contains(info))
             {
-                final int length = (int)Math.min(SnapshotFormat.MAX_PIECE_LENGTH, info.length() - offset);
+                final int length = (int)Math.min(SnapshotFormat.MAX_PIECE_LENGTH, fileLength - offset);
                 check.accept(input.read(offset, length), 0, length);
                 offset += length;
             }
@@ -235,6 +330,34 @@ public final class SnapshotStore implements AutoCloseable
         {
             onDamage(info, failure instanceof SnapshotDamage damage ? damage :
                 new SnapshotDamage(name, offset, "cannot be read: " + failure, failure));
+        }
+
+        // A file that several snapshots share is scanned with the newest of them.
+        files.removeAll(sharedFiles(info, -1));
+        for (final PooledFile file : files)
+        {
+            if (catalog.valid().contains(info))
+            {
+                scan(info, file, input);
+            }
+        }
+    }
+
+    private void scan(final SnapshotInfo info, final PooledFile file, final ScanInput input) throws IOException
+    {
+        String found;
+        try
+        {
+            input.open(file.name(), file.length());
+            found = file.scan(input);
+        }
+        catch (final NoSuchFileException missing)
+        {
+            found = "is missing";
+        }
+        if (found != null && catalog.valid().contains(info))
+        {
+            onDamage(file, found, null);
         }
     }
 
@@ -253,7 +376,25 @@ public final class SnapshotStore implements AutoCloseable
             {
                 storage.delete(name);
                 catalog.remove(name);
+                pool.release(name);
             }
+        }
+        deleteUnheld();
+    }
+
+    private void deleteUnheld()
+    {
+        try
+        {
+            if (!isClosed && fault == null)
+            {
+                pool.deleteUnheld(() -> forceNames("snapshots"));
+            }
+        }
+        catch (final IOException e)
+        {
+            fault = new StorageFault("snapshots", StorageFault.NO_POSITION, "cannot be deleted: " + e, e);
+            throw fault;
         }
     }
 
@@ -311,8 +452,10 @@ public final class SnapshotStore implements AutoCloseable
                 {
                     catalog.remove(name);
                     storage.delete(name);
+                    pool.release(SnapshotNames.isReceived(name) && receiving == null ? FilePool.TRANSFER : name);
                 }
             }
+            deleteUnheld();
         }
         catch (final IOException e)
         {
@@ -412,10 +555,16 @@ public final class SnapshotStore implements AutoCloseable
     }
 
     /** Gives a complete and durable file its final name, and adds it to the list. */
-    synchronized void publish(final GrowingFile file, final SnapshotInfo info) throws IOException
+    synchronized void publish(final GrowingFile file, final SnapshotInfo info, final FileTable files)
+        throws IOException
     {
         checkWritable();
         final String name = SnapshotNames.complete(info.head().slot());
+        if (files.length() > 0)
+        {
+            // The names of the attached files must be durable before the snapshot's name can be.
+            forceNames(file.name);
+        }
         try
         {
             storage.rename(file.name, name);
@@ -425,7 +574,9 @@ public final class SnapshotStore implements AutoCloseable
             throw file.abandon(e);
         }
         forceNames(name);
+        pool.hold(name, files.distinct());
         catalog.add(info);
+        measure();
     }
 
     private void forceNames(final String name)
@@ -465,7 +616,22 @@ public final class SnapshotStore implements AutoCloseable
     synchronized SnapshotDamage onDamage(final SnapshotInfo info, final SnapshotDamage damage)
     {
         catalog.onDamage(info, damage);
+        measure();
+
         return damage;
+    }
+
+    /** Removes every snapshot that has a damaged file from the list. The cause may be null. */
+    synchronized void onDamage(final PooledFile file, final String found, final IOException cause)
+    {
+        pool.onDamage(file);
+        for (final SnapshotInfo info : catalog.valid())
+        {
+            if (pool.heldBy(info.fileName()).contains(file))
+            {
+                onDamage(info, file.damageOf(info.fileName(), found, cause));
+            }
+        }
     }
 
     synchronized void onReaderClosed(final String name)
@@ -476,11 +642,31 @@ public final class SnapshotStore implements AutoCloseable
     synchronized void onWriterClosed()
     {
         isWriting = false;
+        deleteUnheld();
     }
 
     synchronized void onIncomingClosed()
     {
+        final String name = receiving;
         receiving = null;
+        if (!isClosed && !pool.heldBy(FilePool.TRANSFER).isEmpty() && !exists(name))
+        {
+            // The transfer is finished or abandoned, so nothing is left to resume.
+            pool.release(FilePool.TRANSFER);
+            deleteUnheld();
+        }
+    }
+
+    private boolean exists(final String name)
+    {
+        try
+        {
+            return storage.list().contains(name);
+        }
+        catch (final IOException unknown)
+        {
+            return true;
+        }
     }
 
     /** Rejects further changes. Open writers and readers must be closed by their owners. */

@@ -4,6 +4,7 @@ package io.synod.snapshot;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Objects;
 
 import org.agrona.CloseHelper;
@@ -29,7 +30,9 @@ public final class SnapshotWriter implements AutoCloseable
     private final SnapshotHead head;
     private final ByteBuffer piece;
     private final SectionTable sections = new SectionTable();
+    private final NewFiles files;
     private final int headChecksum;
+    private long bytesPerSecond = Long.MAX_VALUE;
     private long digest;
     private long pieces;
     private SectionOutput current;
@@ -42,6 +45,7 @@ public final class SnapshotWriter implements AutoCloseable
         this.store = store;
         this.file = file;
         this.head = head;
+        files = new NewFiles(store, store.pool);
         this.piece = piece.clear().position(PIECE_HEADER_LENGTH);
         final ByteBuffer encoded = SnapshotFormat.encode(head);
         headChecksum = SnapshotFormat.headChecksum(encoded);
@@ -61,6 +65,43 @@ public final class SnapshotWriter implements AutoCloseable
                 " bytes per second: at least " + MIN_BYTES_PER_SECOND);
         }
         file.limitRate(limit);
+        bytesPerSecond = limit;
+    }
+
+    /**
+     * Attaches a file that is not empty and never changes, and returns its number for {@link SnapshotReader#extract}.
+     * The file may be deleted afterward. Only a file on another file system is read now, because it has to be copied.
+     * After a failure, the snapshot cannot be finished.
+     */
+    public int attach(final Path source, final Runnable onProgress) throws IOException
+    {
+        file.checkUsable();
+        try
+        {
+            return files.attach(source, bytesPerSecond, onProgress);
+        }
+        catch (final IOException failure)
+        {
+            throw file.abandon(failure);
+        }
+    }
+
+    /** As {@link SnapshotReader#extract}, for a trial restore of this snapshot before it is finished. */
+    public void extract(final int number, final Path target, final Runnable onProgress) throws IOException
+    {
+        file.checkUsable();
+        files.extract(number, target, onProgress);
+    }
+
+    /** See {@link SnapshotStorage#isOnDisk}. */
+    public boolean isOnDisk()
+    {
+        return store.pool.storage.isOnDisk();
+    }
+
+    public boolean hasFiles()
+    {
+        return !files.isEmpty();
     }
 
     /**
@@ -83,15 +124,26 @@ public final class SnapshotWriter implements AutoCloseable
     /** Completes the file, makes it durable, and adds it to the store. */
     public SnapshotInfo finish() throws IOException
     {
+        file.checkUsable();
+        final FileTable table = files.finish();
+        if (hasFiles())
+        {
+            section(FileTable.SECTION).write(table.encode());
+        }
         CloseHelper.close(current);
         final long tableOffset = file.length();
         sections.encode(piece);
         writePiece(TABLE_SECTION);
-        final SnapshotInfo info = new SnapshotInfo(head, file.length() + END_LENGTH, file.timeMs(), digest);
-        file.write(SnapshotFormat.encode(
-            new SnapshotFormat.End(info.length(), pieces, tableOffset, digest, info.writtenMs(), headChecksum)));
+        final long length = file.length() + END_LENGTH;
+        final SnapshotInfo info = new SnapshotInfo(head, length + table.length(), file.timeMs(), digest);
+        file.write(SnapshotFormat.encode(new SnapshotFormat.End(
+            length, pieces, tableOffset, digest, info.writtenMs(), headChecksum, table.length())));
         file.finish();
-        store.publish(file, info);
+        if (hasFiles())
+        {
+            file.overwrite(SnapshotFormat.FORMAT_OFFSET, SnapshotFormat.buffer(4).putInt(0, SnapshotFormat.FORMAT));
+        }
+        store.publish(file, info, table);
         isFinished = true;
         close();
         return info;
@@ -122,6 +174,7 @@ public final class SnapshotWriter implements AutoCloseable
             }
             finally
             {
+                files.close();
                 store.onWriterClosed();
             }
         }

@@ -9,8 +9,10 @@
  *        +------------&gt; SnapshotReader ---------------------------------------+----&gt; SnapshotStorage: a directory
  *
  *   SnapshotFormat and SectionTable define the file layout. PartCheck verifies a file that is read or received.
+ *   FilePool has the files that are attached to snapshots. NewFiles, IncomingFiles and StoredFiles write, receive and
+ *   read them, and a FileTable lists those of one snapshot.
  * </pre>
- * May import: journal.
+ * May import: journal, support.
  */
 @Internal
 package io.synod.snapshot;

@@ -95,7 +95,7 @@ final class SnapshotDamageTest
         Snapshots.write(store, 5);
         Snapshots.write(store, 6);
         Snapshots.write(store, 7);
-        disk.flip(NAME, 8, 3);
+        disk.flip(NAME, 8, 2);
         disk.flip(Snapshots.nameOf(6), 0, 1);
         disk.rename(Snapshots.nameOf(7), Snapshots.nameOf(8));
         disk.create("notes.txt").close();
@@ -105,7 +105,7 @@ final class SnapshotDamageTest
         assertEquals(List.of(), again.list());
         final List<SnapshotDamage> damaged = again.damaged();
         assertEquals(3, damaged.size());
-        assertTrue(damaged.get(0).reason().contains("format 2"), damaged.get(0)::reason);
+        assertTrue(damaged.get(0).reason().contains("format 3"), damaged.get(0)::reason);
         assertTrue(damaged.get(1).reason().contains("is not a snapshot"), damaged.get(1)::reason);
         assertTrue(damaged.get(2).reason().contains("are for slot 7"), damaged.get(2)::reason);
         assertTrue(disk.list().contains("notes.txt"));

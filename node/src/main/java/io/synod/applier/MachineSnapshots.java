@@ -2,7 +2,6 @@
 package io.synod.applier;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
@@ -66,10 +65,7 @@ record MachineSnapshots(
                 return false;
             }
             final LongPredicate isStartTimer = SnapshotSections.readStartTimers(reader);
-            try (InputStream in = reader.section(SnapshotSections.MACHINE))
-            {
-                applier.restore(in);
-            }
+            SnapshotSections.restore(reader, applier);
             reportLost("onStart", LongStream.of(applier.startTimers()).filter(isStartTimer.negate()).toArray());
             reportLost("restore", applier.takeTimersLostInRestore());
             return true;

@@ -38,6 +38,12 @@ public final class MachineCalls
         state.setRelease(state.getPlain() + (1 << METHOD_BITS));
     }
 
+    /** Returns a way to record progress from within a long call to an applier's state machine. */
+    public static Runnable progressOf(final Applier applier)
+    {
+        return applier.calls()::onProgress;
+    }
+
     /** A number that changes with each call and with its progress; negative between calls. */
     public long progress()
     {

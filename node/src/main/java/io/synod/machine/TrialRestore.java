@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
+import io.synod.support.AttachedFiles;
 
 /**
  * Proves that a state machine can restore its snapshots, before the log is truncated up to one. It restores the first
@@ -35,6 +36,8 @@ public final class TrialRestore
     private volatile String failure;
     /** A snapshot of the spare instance at startup; null if it could not take one. */
     private byte[] empty;
+    /** Whether the spare instance has ever had a large state, which can only be the files of another instance. */
+    private boolean isSpareLarge;
 
     /** {@code machine} is an unused instance of the state machine, or null to make no trial. */
     TrialRestore(final ReplicatedStateMachine machine, final LongSupplier freeHeap, final Consumer<Throwable> reports)
@@ -107,7 +110,7 @@ public final class TrialRestore
         {
             giveUp(NO_HEAP, expected);
         }
-        else if (failure == null && !Arrays.equals(empty, snapshotOfSpare()))
+        else if (failure == null && (!Arrays.equals(empty, snapshotOfSpare()) || isSpareLarge))
         {
             // A restore would overwrite the state of the real instance.
             giveUp("the spare instance has changed, so it seems to share state with the real one", expected);
@@ -163,12 +166,15 @@ public final class TrialRestore
     {
         final Copy copy = copying(OutputStream.nullOutputStream());
         spare.stopAfter(0);
-        try (MachineState state = spare.takeSnapshot())
+        // The files of the spare instance must not end up in the snapshot of the real one.
+        final AttachedFiles none = AttachedFiles.use(null, null);
+        try (none; MachineState state = spare.takeSnapshot())
         {
             if (state != null)
             {
                 state.writeTo(copy);
             }
+            isSpareLarge |= copy.bytes == null;
             return state == null || copy.bytes == null ? null : copy.bytes.toByteArray();
         }
         catch (final IOException ex)

@@ -163,7 +163,7 @@ final class DiskReport
 
     private void checkFreeSpace(final long freeBytes, final long logLength)
     {
-        final long snapshotLength = store.list().isEmpty() ? 0 : store.list().get(0).length();
+        final long snapshotLength = store.addedLength();
         final boolean isLow = freeBytes != LogStatus.UNKNOWN &&
             lowWater.measure(freeBytes, logLength, growth.greatestLength(retention()), snapshotLength);
         metrics.set(Metric.LOW_WATER, lowWater.mark());

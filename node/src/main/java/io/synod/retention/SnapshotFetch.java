@@ -164,7 +164,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         if (isLate)
         {
             isFlowing = false;
-            turnTo(ahead(needed), progress.nextOffset() > 0);
+            turnTo(ahead(needed), progress.nextOffset() > 0 || store.hasFiles());
             if (peer == MemberSet.NOBODY)
             {
                 movedNs = nowNs;
@@ -210,7 +210,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 
     /**
      * Chooses the next peer after neither the log nor the snapshot has advanced. With a partial snapshot, the same peer
-     * gets one more try, because other peers may have different snapshots, which would waste the received part.
+     * gets one more try, because other peers may have different snapshots, which would waste the received part. The
+     * same goes for attached files, most of which the same peer's next snapshot shares.
      */
     private void turnTo(final long ahead, final boolean isPartHere)
     {

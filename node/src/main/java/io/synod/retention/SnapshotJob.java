@@ -2,6 +2,7 @@
 package io.synod.retention;
 
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import org.agrona.BufferUtil;
@@ -25,6 +26,8 @@ final class SnapshotJob implements SnapshotWork
     private final int epoch;
     private final Consumer<Throwable> reports;
     private final Runnable onWritten;
+    private final AtomicLong fileProgress = new AtomicLong();
+    private boolean isMachineReleased;
     /** A storage fault, after which durability is unknown and the member must stop. Null if there is none. */
     private StorageFault fault;
     private volatile SnapshotOutcome outcome = SnapshotOutcome.UNDER_WAY;
@@ -35,7 +38,7 @@ final class SnapshotJob implements SnapshotWork
      * @param log        the log's state at a slot.
      * @param machine    the state machine's state at the same slot; null without one. This job closes it.
      * @param reports    receives errors that do not stop the member.
-     * @param onWritten  called at the end, on success or failure.
+     * @param onWritten  called once the state machine is no longer needed, on success or failure.
      */
     SnapshotJob(
         final SnapshotStore store,
@@ -65,7 +68,13 @@ final class SnapshotJob implements SnapshotWork
             {
                 writer.bytesPerSecond(SnapshotWriter.BACKGROUND_BYTES_PER_SECOND);
             }
-            SnapshotSections.write(writer, log, closedAtEnd);
+            SnapshotSections.write(writer, log, closedAtEnd, fileProgress::incrementAndGet);
+            if (writer.hasFiles())
+            {
+                // The files are linked, so commands need not wait while they are checksummed and synced.
+                machine.close();
+                releaseMachine();
+            }
             writer.finish();
             store.keepNewest(SnapshotTaker.SNAPSHOTS_KEPT);
             result = SnapshotOutcome.WRITTEN;
@@ -89,6 +98,15 @@ final class SnapshotJob implements SnapshotWork
             // Frees up to 8 MiB, which would otherwise wait for a garbage collection.
             BufferUtil.free(log.sessions());
             outcome = result;
+            releaseMachine();
+        }
+    }
+
+    private void releaseMachine()
+    {
+        if (!isMachineReleased)
+        {
+            isMachineReleased = true;
             onWritten.run();
         }
     }
@@ -102,7 +120,9 @@ final class SnapshotJob implements SnapshotWork
     @Override
     public long progress()
     {
-        return machine == null ? -1 : machine.progress();
+        final long progress = machine == null ? -1 : machine.progress();
+
+        return progress < 0 ? progress : progress + fileProgress.get();
     }
 
     @Override

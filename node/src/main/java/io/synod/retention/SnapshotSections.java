@@ -15,6 +15,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.machine.Applier;
+import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineState;
 import io.synod.session.LogState;
 import io.synod.session.LogStateCheck;
@@ -23,6 +25,7 @@ import io.synod.snapshot.SnapshotInfo;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
 import io.synod.snapshot.SnapshotWriter;
+import io.synod.support.AttachedFiles;
 
 /** The sections of a snapshot file: the log's state, and the state machine's if there is one. */
 @Internal
@@ -57,14 +60,20 @@ public final class SnapshotSections
         return new SnapshotHead(state.slot(), state.ballot(), state.nextSequence(), state.timeNs(), epoch);
     }
 
-    static void write(final SnapshotWriter writer, final LogState state, final MachineState machine) throws IOException
+    /** {@code onProgress} runs repeatedly while files are attached to the snapshot. */
+    static void write(
+        final SnapshotWriter writer, final LogState state, final MachineState machine, final Runnable onProgress)
+        throws IOException
     {
         write(writer, SESSIONS, state.sessions());
         write(writer, POSITIONS, state.positions());
         write(writer, MEMBERSHIP, state.membership());
         if (machine != null)
         {
-            try (OutputStream out = writer.section(MACHINE))
+            final AttachedFiles files = AttachedFiles.use(
+                writer.isOnDisk() ? file -> writer.attach(file, onProgress) : null,
+                (number, target) -> writer.extract(number, target, onProgress));
+            try (files; OutputStream out = writer.section(MACHINE))
             {
                 machine.writeTo(out);
             }
@@ -72,6 +81,22 @@ public final class SnapshotSections
             final ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES * (1 + ids.length));
             bytes.asLongBuffer().put(ids.length).put(ids);
             write(writer, START_TIMERS, new UnsafeBuffer(bytes.array()));
+        }
+    }
+
+    /**
+     * Restores a snapshot's state machine, as {@link Applier#restore} does. The attached files are verified first, so
+     * damage to them leaves the state machine untouched.
+     */
+    public static void restore(final SnapshotReader reader, final Applier applier) throws IOException
+    {
+        reader.verifyFiles();
+        final Runnable onProgress = MachineCalls.progressOf(applier);
+        final AttachedFiles files =
+            AttachedFiles.use(null, (number, target) -> reader.extract(number, target, onProgress));
+        try (files; InputStream in = reader.section(MACHINE))
+        {
+            applier.restore(in);
         }
     }
 

@@ -84,12 +84,14 @@ final class SnapshotTaker extends RetentionPart
 
     /**
      * Requests a follower's snapshot if this member leads and taking one would block its state machine. Otherwise, or
-     * if the previous copy has not arrived yet, returns false: this member must take its own snapshot.
+     * if the previous copy has not arrived yet, returns false: this member must take its own snapshot. It
+     * also does so for state on disk, where a snapshot blocks only briefly, and a follower's files would differ.
      */
     private boolean copy()
     {
         final boolean isBetter = machine != null && machine.isBlockedByWriting() &&
-            replica.role() == Role.LEADER && !fetch.isCopying();
+            replica.role() == Role.LEADER &&
+            !fetch.isCopying() && !store.hasFiles();
         if (isBetter)
         {
             final List<SnapshotInfo> known = store.list();

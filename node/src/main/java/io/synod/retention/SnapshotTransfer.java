@@ -53,6 +53,8 @@ public final class SnapshotTransfer implements AutoCloseable
     private final UnsafeBuffer piece = new UnsafeBuffer(0, 0);
     private final List<Sending> sendings = new ArrayList<>();
     private IncomingSnapshot incoming;
+    /** The digest of the last snapshot with attached files that was received. */
+    private long completedDigest;
     private long nowNs;
 
     /**
@@ -195,6 +197,11 @@ public final class SnapshotTransfer implements AutoCloseable
     private boolean onPiece(
         final int peer, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
     {
+        if (incoming == null && part.digest() == completedDigest && part.offset() > 0)
+        {
+            // The rest of the last window, with files that this member already had.
+            return true;
+        }
         try
         {
             if (incoming == null || incoming.info().digest() != part.digest())
@@ -232,6 +239,7 @@ public final class SnapshotTransfer implements AutoCloseable
     private void complete() throws IOException
     {
         final SnapshotInfo info = incoming.finish();
+        completedDigest = store.fileCount(info) > 0 ? info.digest() : 0;
         incoming = null;
         mailbox.progress = SnapshotMailbox.Progress.NONE;
         try (SnapshotReader reader = store.open(info))

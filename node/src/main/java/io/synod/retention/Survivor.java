@@ -2,7 +2,6 @@
 package io.synod.retention;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -246,10 +245,7 @@ public final class Survivor implements AutoCloseable
         {
             if (snapshot != null)
             {
-                try (InputStream state = snapshot.section(SnapshotSections.MACHINE))
-                {
-                    applier.restore(state);
-                }
+                SnapshotSections.restore(snapshot, applier);
             }
         }
         while (applier.appliedThrough() < lastSlot)

@@ -99,7 +99,7 @@ final class TruncationSnapshot extends RetentionPart
     {
         try
         {
-            store.verify(snapshot);
+            store.verifyAdded(snapshot);
             verified = snapshot;
         }
         catch (final IOException damaged)

@@ -4,6 +4,7 @@ package io.synod.retention;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 
 import org.agrona.DirectBuffer;
@@ -16,6 +17,8 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.snapshot.SnapshotStore;
+import io.synod.snapshot.memory.SnapshotDisk;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
@@ -178,7 +181,8 @@ final class SnapshotFetchTest
             new PeerIdentity(new MemberIdentity(1, 0, memberId), 1, MemberSet.ofFirst(3), digests);
         final SnapshotEncoder wire = new SnapshotEncoder(identity, this::onFrame);
         final TruncatableLog log = new WholeLog();
-        fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, null, null, mailbox, wire, null, null),
+        final SnapshotStore store = SnapshotStore.open(new SnapshotDisk(new Random(1), () -> {}), false);
+        fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, null, store, mailbox, wire, null, null),
             new ReleasedCommands(memberId, new Group(Membership.ofVoters(3)), log, wire), slot -> {}, PATIENCE_NS);
         fetch.copy(1);
         work(0);

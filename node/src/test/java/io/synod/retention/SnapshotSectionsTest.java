@@ -36,7 +36,7 @@ final class SnapshotSectionsTest
         {
             try (SnapshotWriter writer = store.create(SnapshotSections.head(state, 1)))
             {
-                SnapshotSections.write(writer, state, null);
+                SnapshotSections.write(writer, state, null, () -> {});
                 writer.finish();
             }
             final SavedPositions read = new SavedPositions();

@@ -164,6 +164,14 @@ public final class SnapshotDisk implements SnapshotStorage
         isForceFailing = false;
     }
 
+    /** Like {@link #losePower}, on a file system that may keep any subset of the directory's unsynced changes. */
+    public void losePowerOutOfOrder()
+    {
+        nameChanges.removeIf(change -> random.nextBoolean());
+        keepNameChanges(nameChanges.size());
+        losePower();
+    }
+
     /** Makes the next fsync fail. Its blocks are then considered clean, although some of them are not on the disk. */
     public void failNextForce()
     {

@@ -17,7 +17,8 @@ import io.synod.tools.cli.JsonLines;
     name = "list",
     description = {
         "Lists a member's snapshots, newest first. The member can be running or stopped.",
-        "Reads only each file's header and trailer. Use 'synod snapshot verify' to check the contents."
+        "Reads only each file's header and trailer. Use 'synod snapshot verify' to check the contents.",
+        "The length includes a state machine's attached files, which snapshots may share."
     },
     footer = {"", "Exit codes: 0 all can be read; 1 one is damaged; 2 usage error."})
 final class SnapshotListCommand extends SnapshotFilesTool
@@ -41,6 +42,7 @@ final class SnapshotListCommand extends SnapshotFilesTool
                     json.writeNumberField("lastSequence", info.head().nextSequence() - 1);
                     json.writeNumberField("slot", info.head().slot());
                     json.writeNumberField("length", info.length());
+                    json.writeNumberField("attachedFiles", store.fileCount(info));
                     json.writeNumberField("writtenMs", info.writtenMs());
                 });
             }

@@ -52,7 +52,8 @@ final class SnapshotVerifyCommand extends SnapshotFilesTool
         {
             store.verify(info);
             out().println("sound: snapshot " + info.fileName() + ", up to sequence " +
-                StatusFormat.number(info.head().nextSequence() - 1) + ", " + StatusFormat.bytes(info.length()));
+                StatusFormat.number(info.head().nextSequence() - 1) + ", " + StatusFormat.bytes(info.length()) +
+                (store.fileCount(info) == 0 ? "" : ", attached files: " + store.fileCount(info)));
             return Exit.OK;
         }
         catch (final SnapshotDamage damage)

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.snapshot;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.zip.CRC32C;
+
+import io.synod.snapshot.SnapshotStorage.SnapshotFile;
+
+/** Reads the attached files of one snapshot for its {@link SnapshotReader}, and holds them until it is closed. */
+final class StoredFiles
+{
+    private final SnapshotStore store;
+    private final FilePool pool;
+    private final FileTable table;
+    private final String snapshot;
+    private final CRC32C checksum = new CRC32C();
+    private final Set<PooledFile> verified = new HashSet<>();
+    /** The file that was read last, and its open handle; both null if there is none. */
+    private PooledFile current;
+    private SnapshotFile handle;
+    /** How many bytes of the current file {@link #checksum} covers. */
+    private long checkedLength;
+
+    StoredFiles(final SnapshotStore store, final FilePool pool, final FileTable table, final String snapshot)
+    {
+        this.store = store;
+        this.pool = pool;
+        this.table = table;
+        this.snapshot = snapshot;
+        pool.hold(this, table.distinct());
+    }
+
+    FileTable table()
+    {
+        return table;
+    }
+
+    /**
+     * Reads from an offset that counts from the start of the first file, and returns the number of bytes. A read ends
+     * with its file, so a receiver that skips files finds a piece that starts with the next one it needs.
+     */
+    int read(final long offset, final ByteBuffer into) throws IOException
+    {
+        final int index = table.indexAt(offset);
+
+        return read(table.distinct().get(index), offset - table.startOf(index), into);
+    }
+
+    /** Verifies the file when its last byte is read, provided that all the others have been read before. */
+    private int read(final PooledFile file, final long offset, final ByteBuffer into) throws IOException
+    {
+        final int count = (int)Math.min(into.limit(), file.length() - offset);
+        try
+        {
+            open(file);
+            handle.read(offset, into.limit(count));
+        }
+        catch (final ClosedChannelException interrupted)
+        {
+            throw interrupted;
+        }
+        catch (final IOException failure)
+        {
+            throw damage(file, "cannot be read: " + failure, failure);
+        }
+        if (into.hasRemaining())
+        {
+            throw damage(file, "is truncated", null);
+        }
+
+        if (offset <= checkedLength && offset + count > checkedLength)
+        {
+            checksum.update(into.position((int)(checkedLength - offset)));
+            checkedLength = offset + count;
+        }
+        if (checkedLength == file.length() && (int)checksum.getValue() != file.checksum())
+        {
+            throw damage(file, "has a checksum mismatch", null);
+        }
+
+        return count;
+    }
+
+    private void open(final PooledFile file) throws IOException
+    {
+        if (!file.equals(current))
+        {
+            closeHandle();
+            handle = pool.storage.open(file.name());
+            current = file;
+            checksum.reset();
+            checkedLength = 0;
+            if (handle.length() != file.length())
+            {
+                throw new IOException("it has " + handle.length() + " bytes instead of " + file.length());
+            }
+        }
+    }
+
+    private SnapshotDamage damage(final PooledFile file, final String found, final IOException cause)
+    {
+        closeHandle();
+        store.onDamage(file, found, cause);
+
+        return file.damageOf(snapshot, found, cause);
+    }
+
+    /** Verifies all files but those given. It continues after damage, so that one transfer replaces every bad file. */
+    void verifyExcept(final Set<PooledFile> skipped) throws IOException
+    {
+        final ByteBuffer chunk = ByteBuffer.allocate(table.length() == 0 ? 0 : FilePool.CHUNK_LENGTH);
+        SnapshotDamage first = null;
+        for (final PooledFile file : table.distinct())
+        {
+            try
+            {
+                if (!skipped.contains(file))
+                {
+                    copy(file, chunk, OutputStream.nullOutputStream(), () -> {});
+                }
+            }
+            catch (final SnapshotDamage damage)
+            {
+                first = first == null ? damage : first;
+            }
+        }
+        if (first != null)
+        {
+            throw first;
+        }
+    }
+
+    private void copy(final PooledFile file, final ByteBuffer chunk, final OutputStream out, final Runnable onProgress)
+        throws IOException
+    {
+        closeHandle();
+        long offset = 0;
+        while (offset < file.length())
+        {
+            final int count = read(file, offset, chunk.clear());
+            out.write(chunk.array(), 0, count);
+            offset += count;
+            onProgress.run();
+        }
+        verified.add(file);
+    }
+
+    /** Creates a file with verified contents: a hard link if that is allowed and possible, and otherwise a copy. */
+    void extract(final int number, final Path target, final boolean mayLink, final Runnable onProgress)
+        throws IOException
+    {
+        if (number < 0 || number >= table.numbered().size())
+        {
+            throw new IOException("snapshot " + snapshot + " has no attached file with the number " + number);
+        }
+
+        final PooledFile file = table.numbered().get(number);
+        if (!mayLink || !verified.contains(file) || !pool.storage.linkTo(file.name(), target))
+        {
+            try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW))
+            {
+                copy(file, ByteBuffer.allocate(FilePool.CHUNK_LENGTH), out, onProgress);
+            }
+        }
+        pool.remember(target, Files.readAttributes(target, BasicFileAttributes.class), file);
+        onProgress.run();
+    }
+
+    private void closeHandle()
+    {
+        if (handle != null)
+        {
+            FileEnds.close(handle);
+        }
+        handle = null;
+        current = null;
+    }
+
+    void close()
+    {
+        closeHandle();
+        pool.release(this);
+    }
+}
