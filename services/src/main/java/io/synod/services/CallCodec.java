@@ -1,0 +1,332 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParseException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.SerializedString;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.services.json.JsonOutput;
+import io.synod.services.json.Mappers;
+
+/** A client's encoding of calls to one interface, and its decoding of their responses and of events. */
+final class CallCodec<T>
+{
+    private static final ClassValue<CallCodec<?>> KNOWN = new ClassValue<>()
+    {
+        @Override
+        protected CallCodec<?> computeValue(final Class<?> type)
+        {
+            return new CallCodec<>(type);
+        }
+    };
+
+    private static final ThreadLocal<JsonOutput> OUTPUT = ThreadLocal.withInitial(JsonOutput::new);
+
+    /** An encoded call. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    record Encoded(ServiceMethod method, ObjectReader results, byte[] request)
+    {
+    }
+
+    /** {@code placeholder} is what a call returns while it is only recorded. */
+    private record Remote(
+        ServiceMethod method,
+        SerializedString name,
+        List<ObjectWriter> arguments,
+        ObjectReader results,
+        Object placeholder)
+    {
+    }
+
+    /** Handles the calls of a proxy that go to the members. */
+    @FunctionalInterface
+    interface Sender
+    {
+        Object send(Encoded call) throws Exception;
+    }
+
+    final ServiceInterface service;
+
+    private final Class<T> type;
+    private final ObjectMapper mapper;
+    private final Map<String, Remote> methods = new HashMap<>();
+
+    private CallCodec(final Class<T> type)
+    {
+        this.type = type;
+        service = ServiceInterface.of(type);
+        mapper = Mappers.forClients(service.schema);
+        for (final ServiceMethod method : service.methods.values())
+        {
+            final Class<?> returned = method.method.getReturnType();
+            methods.put(method.method.getName(), new Remote(method, new SerializedString(method.name),
+                method.parameters.stream().map(parameter -> mapper.writerFor(parameter.type())).toList(),
+                method.isVoid() ? null : mapper.readerFor(method.result.type()),
+                returned.isPrimitive() && !method.isVoid() ? Array.get(Array.newInstance(returned, 1), 0) : null));
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    static <T> CallCodec<T> of(final Class<T> type)
+    {
+        return (CallCodec<T>)KNOWN.get(Objects.requireNonNull(type, "service must not be null"));
+    }
+
+    /** Returns an implementation of the interface. Default methods without an annotation run locally. */
+    @SuppressWarnings("ReferenceEquality")
+    T proxy(final Sender sender)
+    {
+        final InvocationHandler handler = (proxy, method, arguments) ->
+        {
+            final Remote remote = methods.get(method.getName());
+            if (remote != null && remote.method.method.equals(method))
+            {
+                return sender.send(encode(remote, arguments));
+            }
+            return method.isDefault() ? callDefault(proxy, method, arguments) : switch (method.getName())
+            {
+                case "equals" -> proxy == arguments[0];
+                case "hashCode" -> System.identityHashCode(proxy);
+                default -> "client of " + type.getName();
+            };
+        };
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private static Object callDefault(final Object proxy, final Method method, final Object[] arguments)
+        throws Throwable
+    {
+        // InvocationHandler.invokeDefault would need a public interface.
+        final Class<?> declaring = method.getDeclaringClass();
+        return MethodHandles.privateLookupIn(declaring, MethodHandles.lookup()).unreflectSpecial(method, declaring)
+            .asFixedArity().bindTo(proxy).invokeWithArguments(arguments == null ? new Object[0] : arguments);
+    }
+
+    /** Returns the one call that a function makes. */
+    Encoded record(final ServiceClient.Call<T, ?> function)
+    {
+        final List<Encoded> calls = new ArrayList<>(1);
+        final Object returned;
+        try
+        {
+            returned = function.call(proxy(call ->
+            {
+                calls.add(call);
+                return placeholderOf(call);
+            }));
+        }
+        catch (final RuntimeException ex)
+        {
+            throw calls.isEmpty() ? ex : misused(ex);
+        }
+        catch (final Exception ex)
+        {
+            throw misused(ex);
+        }
+        if (calls.size() != 1 || returned != null && !returned.equals(placeholderOf(calls.get(0))))
+        {
+            throw misused(null);
+        }
+        return calls.get(0);
+    }
+
+    Encoded recordAction(final ServiceClient.Action<T> action)
+    {
+        return record(stub ->
+        {
+            action.run(stub);
+            return null;
+        });
+    }
+
+    private Object placeholderOf(final Encoded call)
+    {
+        return methods.get(call.method.method.getName()).placeholder;
+    }
+
+    private IllegalArgumentException misused(final Exception cause)
+    {
+        return new IllegalArgumentException("the function must call exactly one method of " + type.getSimpleName() +
+            ", and must not use its result: transform the future instead", cause);
+    }
+
+    private Encoded encode(final Remote remote, final Object[] arguments)
+    {
+        final JsonOutput output = OUTPUT.get();
+        try
+        {
+            final JsonGenerator out = output.begin();
+            out.writeStartObject();
+            out.writeFieldName(remote.name);
+            out.writeStartArray();
+            for (int i = 0; i < remote.arguments.size(); i++)
+            {
+                if (arguments[i] instanceof String text)
+                {
+                    out.writeString(text);
+                }
+                else if (arguments[i] instanceof Long number)
+                {
+                    out.writeNumber(number.longValue());
+                }
+                else if (arguments[i] != null)
+                {
+                    remote.arguments.get(i).writeValue(out, remote.method.parameters.get(i).unwrap(arguments[i]));
+                }
+                else
+                {
+                    throw new NullPointerException("argument " + (i + 1) + " of " + remote.method.name +
+                        " must not be null: declare it as an Optional if it can be absent");
+                }
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+            return new Encoded(remote.method, remote.results, output.endAndCopy());
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalArgumentException(
+                "the arguments of " + remote.method.name + " cannot be encoded: " + ex.getMessage(), ex);
+        }
+    }
+
+    /** Sends a call. The consistency applies to a query. */
+    <R> CompletableFuture<Result<R>> send(final OrderedLog log, final Encoded call, final Consistency consistency)
+    {
+        final BiFunction<byte[], Throwable, CompletableFuture<Result<R>>> next =
+            (response, failure) -> complete(call, response, failure);
+        try
+        {
+            return call.method.isCommand ? log.submit(call.request, next) : log.query(call.request, consistency, next);
+        }
+        catch (final InterruptedException ex)
+        {
+            throw Waits.notSent(ex);
+        }
+    }
+
+    /** Returns the outcome of a call. Either the response or the failure is null. */
+    <R> CompletableFuture<Result<R>> complete(final Encoded call, final byte[] response, final Throwable failure)
+    {
+        try
+        {
+            return failure == null ?
+                CompletableFuture.completedFuture(decode(call, response)) : CompletableFuture.failedFuture(failure);
+        }
+        catch (final Exception ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    /** Returns the result in a response, or throws the exception that the response stands for. */
+    private <R> Result<R> decode(final Encoded call, final byte[] response) throws Exception
+    {
+        final Exception failure;
+        try (JsonParser in = mapper.getFactory().createParser(response))
+        {
+            final long sequence = readSequence(in);
+            final String field = in.nextFieldName();
+            if (!RequestRunner.ERROR.equals(field))
+            {
+                return new Result<>(field == null || call.results == null ? null : readResult(call, in), sequence);
+            }
+            final String error = in.nextTextValue();
+            in.nextFieldName();
+            failure = call.method.exceptionOf(String.valueOf(error), in.nextTextValue());
+        }
+        catch (final IOException ex)
+        {
+            throw SynodException.unsafeToRetry(Reason.UNDECODABLE, "the response to " + call.method.name + " cannot " +
+                "be decoded: check that the members run this service, and that this client has its newest types", ex);
+        }
+        throw failure;
+    }
+
+    private static long readSequence(final JsonParser in) throws IOException
+    {
+        if (in.nextToken() != JsonToken.START_OBJECT || !in.nextFieldName(RequestRunner.SEQUENCE))
+        {
+            throw new JsonParseException(in, "not a response of a service");
+        }
+        return in.nextLongValue(0);
+    }
+
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+    private static <R> R readResult(final Encoded call, final JsonParser in) throws IOException
+    {
+        final boolean isLong =
+            in.nextToken() == JsonToken.VALUE_NUMBER_INT && call.method.result.type().hasRawClass(long.class);
+        return (R)call.method.result.wrap(isLong ? (Object)in.getLongValue() : call.results.readValue(in));
+    }
+
+    /** Returns the exception for a response to a query for events that is not a page. */
+    SynodException failureOf(final byte[] response)
+    {
+        try
+        {
+            final JsonNode fields = mapper.readTree(response);
+            if (fields.has(RequestRunner.ERROR))
+            {
+                return Refusal.toException(
+                    fields.get(RequestRunner.ERROR).asText(), fields.path(RequestRunner.MESSAGE).asText(), false);
+            }
+        }
+        catch (final IOException ex)
+        {
+            return new SynodException(Reason.UNDECODABLE, "the members do not run a service on this log", ex);
+        }
+        return new SynodException(Reason.UNDECODABLE, "the members do not run a service on this log");
+    }
+
+    /**
+     * Decodes an event. Returns null if it is not of the wanted type.
+     *
+     * @throws SynodException if it may be of that type, but cannot be decoded.
+     */
+    <E> E decodeEvent(final ByteBuffer json, final Class<E> wanted)
+    {
+        try (JsonParser in = mapper.getFactory().createParser(json.array(), json.arrayOffset(), json.capacity()))
+        {
+            in.nextToken();
+            final String name = in.nextFieldName();
+            final Class<?> found = service.events.get(name);
+            if (found == null && !service.events.containsValue(wanted))
+            {
+                throw new JsonParseException(in, "this client does not know the event " + name);
+            }
+            in.nextToken();
+            return found != null && wanted.isAssignableFrom(found) ? wanted.cast(mapper.readValue(in, found)) : null;
+        }
+        catch (final IOException ex)
+        {
+            throw new SynodException(Reason.UNDECODABLE, "an event cannot be decoded: upgrade this client to the " +
+                "service's newest types, and resume at the stream's position", ex);
+        }
+    }
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
+
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
+import io.synod.failure.Reason;
+import io.synod.services.events.EventPage;
+import io.synod.services.events.EventQuery;
+import io.synod.support.Causes;
+
+/**
+ * Long-polls the events of all streams of one client. Streams share a query as long as their keys fit into it, so many
+ * listeners cost the members little more than one. The queries are linearizable, so that a member that is cut off
+ * cannot leave a listener waiting. All state belongs to the poller's thread, which also runs the handlers.
+ */
+final class EventPoller
+{
+    /** Leaves space for the header, and for the name of a state machine. */
+    private static final int MAX_KEY_BYTES = ReplicatedStateMachine.Query.MAX_LENGTH - 64;
+    private static final long RETRY_MS = 100;
+
+    private final ScheduledExecutorService thread = Waits.newExecutor("synod-events");
+    private final List<Group> groups = new ArrayList<>();
+    private final OrderedLog log;
+    private final CallCodec<?> codec;
+
+    EventPoller(final OrderedLog log, final CallCodec<?> codec)
+    {
+        this.log = log;
+        this.codec = codec;
+    }
+
+    /** Asks for the position of the newest event. */
+    CompletableFuture<Long> head()
+    {
+        try
+        {
+            return log.query(EventQuery.encode(EventQuery.NONE, List.of()), Consistency.LINEARIZABLE)
+                .thenApply(response -> decode(response).head());
+        }
+        catch (final InterruptedException ex)
+        {
+            throw Waits.notSent(ex);
+        }
+    }
+
+    private EventPage decode(final byte[] response)
+    {
+        if (!EventPage.isOne(response))
+        {
+            throw codec.failureOf(response);
+        }
+        return EventPage.decode(response);
+    }
+
+    EventStream add(final String key, final long position, final ObjLongConsumer<ByteBuffer> handler)
+    {
+        final KeyedStream stream = new KeyedStream(key, position, handler);
+        thread.execute(() -> new Group(stream).poll());
+        return stream;
+    }
+
+    /**
+     * Streams that share a query. Each stream starts in its own group, so that its errors and its backlog affect no
+     * other. Once it has caught up, it joins another group.
+     */
+    private final class Group
+    {
+        private final Map<String, List<KeyedStream>> byKey = new HashMap<>();
+        private final List<KeyedStream> streams = new ArrayList<>();
+
+        /** The query for the current keys; null if they have changed. */
+        private byte[] query;
+        private int keyBytes;
+
+        /** Counts the queries. Only the response to the latest one is used. */
+        private long polls;
+        private boolean isShared;
+
+        Group(final KeyedStream first)
+        {
+            add(first);
+        }
+
+        private void add(final KeyedStream stream)
+        {
+            keyBytes += byKey.containsKey(stream.key) ? 0 : sizeOf(stream.key);
+            byKey.computeIfAbsent(stream.key, key -> new ArrayList<>()).add(stream);
+            streams.add(stream);
+            query = null;
+        }
+
+        void poll()
+        {
+            long after = Long.MAX_VALUE;
+            boolean hasStopped = false;
+            for (final KeyedStream stream : streams)
+            {
+                after = Math.min(after, stream.position());
+                hasStopped |= stream.isStopped();
+            }
+            final long number = ++polls;
+            if (hasStopped)
+            {
+                removeStopped();
+            }
+            if (streams.isEmpty())
+            {
+                groups.remove(this);
+                return;
+            }
+            if (query == null)
+            {
+                query = EventQuery.encode(0,
+                    byKey.keySet().stream().filter(key -> !key.isEmpty()).map(EventQuery::keyBytes).toList());
+            }
+            try
+            {
+                final CompletableFuture<?> unused =
+                    log.query(EventQuery.withPosition(query, after), Consistency.LINEARIZABLE, (response, failure) ->
+                    {
+                        thread.execute(() -> onResponse(number, response, failure));
+                        return CompletableFuture.completedFuture(null);
+                    });
+            }
+            catch (final InterruptedException | RuntimeException ex)
+            {
+                onFailure(ex);
+            }
+        }
+
+        private void removeStopped()
+        {
+            final List<KeyedStream> running = streams.stream().filter(stream -> !stream.isStopped()).toList();
+            streams.clear();
+            byKey.clear();
+            keyBytes = 0;
+            running.forEach(this::add);
+        }
+
+        private void onResponse(final long number, final byte[] response, final Throwable failure)
+        {
+            try
+            {
+                if (number == polls && failure == null)
+                {
+                    onPage(decode(response));
+                }
+                else if (number == polls)
+                {
+                    onFailure(Causes.unwrapAll(failure));
+                }
+            }
+            catch (final RuntimeException | Error ex)
+            {
+                onFailure(ex);
+            }
+        }
+
+        private void onPage(final EventPage page)
+        {
+            streams.forEach(stream -> stream.check(page));
+            for (final EventPage.Item item : page.items())
+            {
+                (item.key().isEmpty() ? streams : byKey.getOrDefault(item.key(), List.of()))
+                    .forEach(stream -> stream.deliver(item));
+            }
+            streams.forEach(stream -> stream.advance(page.through()));
+            if (!isShared && page.through() == page.head() && !streams.get(0).isStopped())
+            {
+                share();
+            }
+            else
+            {
+                poll();
+            }
+        }
+
+        private void share()
+        {
+            final Group other =
+                groups.stream().filter(group -> group.keyBytes + keyBytes <= MAX_KEY_BYTES).findFirst().orElse(null);
+            if (other == null)
+            {
+                isShared = true;
+                groups.add(this);
+                poll();
+            }
+            else
+            {
+                other.add(streams.get(0));
+                other.poll();
+            }
+        }
+
+        private void onFailure(final Throwable failure)
+        {
+            final Reason reason = Causes.reasonOf(failure);
+            if (reason.isTransient())
+            {
+                final long number = polls;
+                final Future<?> unused = thread.schedule(() ->
+                {
+                    if (number == polls)
+                    {
+                        poll();
+                    }
+                }, RETRY_MS, TimeUnit.MILLISECONDS);
+            }
+            else
+            {
+                streams.forEach(stream -> stream.stop(reason == Reason.CLOSED ? null : failure));
+                groups.remove(this);
+            }
+        }
+    }
+
+    private static int sizeOf(final String key)
+    {
+        return Short.BYTES + key.getBytes(StandardCharsets.UTF_8).length;
+    }
+}

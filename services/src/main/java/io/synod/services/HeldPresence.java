@@ -1,0 +1,181 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.Dependent;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.services.events.EventQuery;
+import io.synod.support.Causes;
+
+/** A client's presence. One thread renews all presences of the process, and never blocks. */
+final class HeldPresence implements Presence, Dependent
+{
+    private static final System.Logger LOG = System.getLogger(Presence.class.getName());
+    private static final ScheduledExecutorService RENEWALS = Waits.newExecutor("synod-presence");
+    private static final CallCodec<PresenceCommands> CODEC = CallCodec.of(PresenceCommands.class);
+    private static final SecureRandom TOKENS = new SecureRandom();
+    private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(5);
+    private static final long RETRY_MS = 100;
+
+    private final OrderedLog log;
+    private final String name;
+    private final long token = TOKENS.nextLong();
+    private final long intervalMs;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final AtomicBoolean isClosing = new AtomicBoolean();
+
+    private HeldPresence(final OrderedLog log, final String name, final long intervalMs)
+    {
+        this.log = log;
+        this.name = name;
+        this.intervalMs = intervalMs;
+    }
+
+    static Presence hold(final OrderedLog log, final String name, final Duration expiresAfter, final Duration timeout)
+    {
+        EventQuery.keyBytes(name);
+        final long timeoutMs = TimeUnit.MILLISECONDS.convert(expiresAfter);
+        if (timeoutMs < Presences.MIN_TIMEOUT_MS || timeoutMs > Presences.MAX_TIMEOUT_MS)
+        {
+            throw new IllegalArgumentException("expiresAfter=" + expiresAfter + " must be from 1 second to 1 hour");
+        }
+        final HeldPresence presence = new HeldPresence(log, name, timeoutMs / 3);
+        final CallCodec.Encoded hold = CODEC.recordAction(commands -> commands.hold(name, presence.token, timeoutMs));
+        Waits.unchecked(CODEC.send(log, hold, null), timeout, "holdPresence", true);
+        final Runnable unregister = log.closeFirst(presence);
+        final CompletableFuture<?> unused = presence.ended.whenComplete((done, failure) -> unregister.run());
+        presence.later(presence::renew, presence.intervalMs);
+        return presence;
+    }
+
+    private void later(final Runnable task, final long delayMs)
+    {
+        final Future<?> unused = RENEWALS.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+    }
+
+    private void renew()
+    {
+        if (isClosing.get())
+        {
+            return;
+        }
+        final CompletableFuture<?> unused =
+            submit(commands -> commands.renew(name, token)).whenComplete((held, failure) ->
+        {
+            if (failure == null && Boolean.TRUE.equals(held))
+            {
+                later(this::renew, intervalMs);
+            }
+            else if (failure != null && isTransient(failure))
+            {
+                later(this::renew, RETRY_MS);
+            }
+            else if (isClosing.compareAndSet(false, true))
+            {
+                onLost(failure);
+            }
+        });
+    }
+
+    private void onLost(final Throwable failure)
+    {
+        if (Causes.hasReason(failure, Reason.CLOSED))
+        {
+            ended.complete(null);
+            return;
+        }
+        final SynodException lost = new SynodException(Reason.LOCK_LOST, "a presence has ended, because " +
+            (failure == null ? "it was not renewed in time" : "a renewal has failed") + ": hold a new one",
+            Causes.unwrapAll(failure));
+        LOG.log(System.Logger.Level.WARNING, lost.getMessage(), lost.getCause());
+        ended.completeExceptionally(lost);
+    }
+
+    private static boolean isTransient(final Throwable failure)
+    {
+        return Causes.unwrapAll(failure) instanceof RejectedExecutionException ||
+            Causes.reasonOf(failure).isTransient();
+    }
+
+    private CompletableFuture<Object> submit(final ServiceClient.Action<PresenceCommands> action)
+    {
+        final CallCodec.Encoded call = CODEC.recordAction(action);
+        try
+        {
+            return log.submitAsync(call.request()).thenCompose(response -> CODEC.complete(call, response, null))
+                .thenApply(Result::value);
+        }
+        catch (final RuntimeException ex)
+        {
+            return CompletableFuture.failedFuture(ex);
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> completion()
+    {
+        return ended.copy();
+    }
+
+    @Override
+    public void close()
+    {
+        beginClose();
+        finishClose(System.nanoTime() + CLOSE_NS);
+    }
+
+    @Override
+    public void beginClose()
+    {
+        if (isClosing.compareAndSet(false, true))
+        {
+            release();
+        }
+    }
+
+    private void release()
+    {
+        final CompletableFuture<?> unused =
+            submit(commands -> commands.release(name, token)).whenComplete((done, failure) ->
+        {
+            if (failure != null && isTransient(failure) && !ended.isDone())
+            {
+                later(this::release, RETRY_MS);
+            }
+            else
+            {
+                ended.complete(null);
+            }
+        });
+    }
+
+    @Override
+    public void finishClose(final long deadlineNs)
+    {
+        try
+        {
+            ended.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+        }
+        catch (final ExecutionException | TimeoutException ex)
+        {
+            LOG.log(System.Logger.Level.DEBUG, "a presence was not released, and expires instead", ex);
+        }
+        ended.complete(null);
+    }
+}

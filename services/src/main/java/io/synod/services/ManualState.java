@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.IOException;
+import java.io.InputStream;
+
+import io.synod.ReplicatedStateMachine;
+
+/**
+ * Lets a service's class write its own snapshots, for a state that is large or on disk. Synod then does not look at the
+ * class's fields. It still stores the timers, presences and events. The methods follow the rules of {@link
+ * ReplicatedStateMachine}.
+ */
+public interface ManualState
+{
+    /** Captures the state, as {@link ReplicatedStateMachine#snapshot} does. It must not return null. */
+    ReplicatedStateMachine.Snapshot snapshot();
+
+    /**
+     * Replaces the state, as {@link ReplicatedStateMachine#restore} does. {@link ServiceContext#version} is that of the
+     * snapshot.
+     */
+    void restore(InputStream in) throws IOException;
+
+    /** Returns an incremental checksum of the state. Without one, members compare only results, events and timers. */
+    default long digest()
+    {
+        return 0;
+    }
+}

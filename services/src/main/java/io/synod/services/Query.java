@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a method of a service's interface that only reads. One member executes it, perhaps more than once, so it must
+ * not change the state.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.METHOD)
+public @interface Query
+{
+}

@@ -1,0 +1,196 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.Consumer;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.services.events.EventBuffer;
+import io.synod.services.events.EventQuery;
+import io.synod.services.json.JsonOutput;
+
+/** The {@link ServiceContext}, and the replicated state that Synod keeps for a service besides its fields. */
+final class ReplicatedContext implements ServiceContext
+{
+    private static final long DEFAULT_EVENT_BYTES = 16 << 20;
+    private static final byte[] TO_ALL = {};
+    private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    /** What the service is doing. */
+    enum Phase
+    {
+        IDLE, READING, CHANGING
+    }
+
+    final DigestChain digest = new DigestChain();
+    final EventBuffer events = new EventBuffer(DEFAULT_EVENT_BYTES);
+    final NamedTimers timers = new NamedTimers(0);
+    final Presences presences;
+
+    /** The active version, and its encoding. While the version is 0, the encoding is that of this code. */
+    int version;
+    Encoding encoding;
+    long lastSequence;
+
+    private final JsonOutput output = new JsonOutput();
+    private Phase phase = Phase.IDLE;
+    private long timeNs;
+
+    /** The number of generators that the service has used. */
+    private long generators;
+    private Random random;
+
+    ReplicatedContext(final Consumer<String> onPresenceEnded)
+    {
+        presences = new Presences(onPresenceEnded);
+    }
+
+    void enter(final Phase newPhase, final long newTimeNs)
+    {
+        phase = newPhase;
+        timeNs = newTimeNs;
+        random = null;
+    }
+
+    void exit()
+    {
+        phase = Phase.IDLE;
+    }
+
+    private void require(final Phase least, final String method)
+    {
+        if (phase.compareTo(least) < 0)
+        {
+            throw new SynodException(Reason.MISUSE, "context." + method + " cannot be called " +
+                (phase == Phase.IDLE ? "in a constructor or on another thread" : "in a query") +
+                ", because the other members would not do the same: call it in a command, or in onUpgrade");
+        }
+    }
+
+    @Override
+    public Instant now()
+    {
+        require(Phase.READING, "now");
+        return Instant.ofEpochSecond(0, timeNs);
+    }
+
+    @Override
+    public long sequence()
+    {
+        return lastSequence;
+    }
+
+    @Override
+    public int version()
+    {
+        return version;
+    }
+
+    @Override
+    public Random random()
+    {
+        require(Phase.CHANGING, "random");
+        if (random == null)
+        {
+            // The algorithms of Random are specified, unlike those of newer generators.
+            random = new Random(DigestChain.mix(DigestChain.mix(timeNs) + generators++));
+        }
+        return random;
+    }
+
+    @Override
+    public void emit(final String key, final Object event)
+    {
+        add(EventQuery.keyBytes(key), event);
+    }
+
+    @Override
+    public void broadcast(final Object event)
+    {
+        add(TO_ALL, event);
+    }
+
+    private void add(final byte[] key, final Object event)
+    {
+        require(Phase.CHANGING, "emit");
+        final byte[] json;
+        try
+        {
+            encoding.writeEvent(event, output.begin());
+            json = output.endAndCopy();
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalArgumentException("the event cannot be encoded", ex);
+        }
+        if (json.length > EventBuffer.MAX_EVENT_LENGTH)
+        {
+            throw new IllegalArgumentException("an event has " + json.length + " bytes, but may have only " +
+                EventBuffer.MAX_EVENT_LENGTH + ": emit an id instead, and let the listener query the rest");
+        }
+        events.add(key, json);
+        digest.add(key, key.length);
+        digest.add(json, json.length);
+    }
+
+    @Override
+    public void schedule(final String name, final Instant deadline, final Object payload)
+    {
+        require(Phase.CHANGING, "schedule");
+        Objects.requireNonNull(name, "name must not be null");
+        final long seconds = Math.max(0, Math.min(deadline.getEpochSecond(), Long.MAX_VALUE / NANOS_PER_SECOND - 1));
+        final long deadlineNs = seconds * NANOS_PER_SECOND + deadline.getNano();
+        try
+        {
+            final byte[] json = encoding.writeTimer(payload);
+            timers.schedule(name, deadlineNs, json);
+            digest.add(deadlineNs + name.hashCode());
+            digest.add(json, json.length);
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalArgumentException("the timer's payload cannot be encoded", ex);
+        }
+    }
+
+    @Override
+    public void cancel(final String name)
+    {
+        require(Phase.CHANGING, "cancel");
+        if (timers.cancel(name))
+        {
+            digest.add(name.hashCode());
+        }
+    }
+
+    @Override
+    public boolean isPresent(final String name)
+    {
+        return presences.has(name);
+    }
+
+    /** Writes all but the encoding and the events. */
+    void writeTo(final DataOutputStream out) throws IOException
+    {
+        out.writeLong(lastSequence);
+        out.writeLong(generators);
+        digest.writeTo(out);
+        timers.writeTo(out);
+        presences.writeTo(out);
+    }
+
+    void restore(final DataInputStream in) throws IOException
+    {
+        lastSequence = in.readLong();
+        generators = in.readLong();
+        digest.restore(in);
+        timers.restore(in);
+        presences.restore(in);
+    }
+}

@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.InputCoercionException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
+
+import io.synod.services.json.Mappers;
+import io.synod.services.json.Schema;
+import io.synod.services.json.UnknownParts;
+import io.synod.support.Causes;
+
+/**
+ * Decodes the requests that one version of a service accepts. A request is a JSON object with the method as its only
+ * name, and an array of arguments: <code>{"transfer":["ann","bob",30]}</code>.
+ */
+final class RequestReader
+{
+    /** Reads only the requests of {@link PresenceCommands}. */
+    static final RequestReader PRESENCE;
+
+    private static final ObjectMapper MAPPER = Mappers.forRequests();
+
+    static
+    {
+        final ServiceInterface presence = ServiceInterface.of(PresenceCommands.class);
+        PRESENCE = new RequestReader(presence, presence.schema);
+    }
+
+    /** A decoded request. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    record Call(ServiceMethod method, Object[] arguments)
+    {
+    }
+
+    /** {@code hasParts} is false if the arguments can have no fields, enum constants or subtypes. */
+    private record Active(ServiceMethod method, List<ObjectReader> readers, boolean hasParts)
+    {
+    }
+
+    private final Map<String, Active> methods = new HashMap<>();
+    private final UnknownParts unknown;
+
+    RequestReader(final ServiceInterface service, final Schema schema)
+    {
+        unknown = new UnknownParts(schema);
+        service.methods.values().stream().filter(method -> schema.has(method.element)).forEach(this::add);
+        ServiceInterface.of(PresenceCommands.class).methods.values().forEach(this::add);
+    }
+
+    private void add(final ServiceMethod method)
+    {
+        methods.put(method.name, new Active(method,
+            method.parameters.stream().map(parameter -> MAPPER.readerFor(parameter.type())).toList(),
+            method.parameters.stream().map(ServiceMethod.Value::type)
+                .anyMatch(type -> !type.isPrimitive() && !type.hasRawClass(String.class))));
+    }
+
+    Call read(final byte[] request, final int length) throws Refusal
+    {
+        try (JsonParser in = MAPPER.getFactory().createParser(request, 0, length))
+        {
+            final Active active = readHead(in);
+            if (active.hasParts)
+            {
+                rejectUnknownParts(request, length);
+            }
+            final Object[] arguments = new Object[active.readers.size()];
+            for (int i = 0; i < arguments.length; i++)
+            {
+                arguments[i] = readArgument(in, active, i);
+            }
+            if (in.nextToken() != JsonToken.END_ARRAY)
+            {
+                throw wrongCount(active.method);
+            }
+            if (in.nextToken() != JsonToken.END_OBJECT || in.nextToken() != null)
+            {
+                throw wrongShape();
+            }
+            return new Call(active.method, arguments);
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            rethrowErrors(ex);
+            throw new Refusal(Refusal.MALFORMED,
+                "the request is not valid JSON, is nested more than " + Mappers.MAX_DEPTH +
+                    " deep, or has a huge number");
+        }
+    }
+
+    private Active readHead(final JsonParser in) throws IOException, Refusal
+    {
+        final String name = in.nextToken() == JsonToken.START_OBJECT ? in.nextFieldName() : null;
+        if (name == null || in.nextToken() != JsonToken.START_ARRAY)
+        {
+            throw wrongShape();
+        }
+        final Active active = methods.get(name);
+        if (active == null)
+        {
+            throw inactive("the method " + UnknownParts.abridged(name));
+        }
+        return active;
+    }
+
+    private void rejectUnknownParts(final byte[] request, final int length) throws IOException, Refusal
+    {
+        try (JsonParser in = MAPPER.getFactory().createParser(request, 0, length))
+        {
+            for (final ServiceMethod.Value parameter : readHead(in).method.parameters)
+            {
+                if (in.nextToken() == JsonToken.END_ARRAY)
+                {
+                    return;
+                }
+                final String part = unknown.find(in, parameter.description());
+                if (part != null)
+                {
+                    throw inactive(part);
+                }
+            }
+        }
+    }
+
+    private static Object readArgument(final JsonParser in, final Active active, final int index)
+        throws IOException, Refusal
+    {
+        final ServiceMethod.Value parameter = active.method.parameters.get(index);
+        final JsonToken token = in.nextToken();
+        if (token == JsonToken.END_ARRAY)
+        {
+            throw wrongCount(active.method);
+        }
+        if (token == JsonToken.VALUE_STRING && parameter.type().hasRawClass(String.class))
+        {
+            return parameter.wrap(in.getText());
+        }
+        String why = "";
+        try
+        {
+            final Object value = token == JsonToken.VALUE_NUMBER_INT && parameter.type().hasRawClass(long.class) ?
+                (Object)in.getLongValue() : token == JsonToken.VALUE_NULL ? null :
+                    active.readers.get(index).readValue(in);
+            if (value != null || parameter.isOptional())
+            {
+                return parameter.wrap(value);
+            }
+            why = ": it is null";
+        }
+        catch (final JsonMappingException ex)
+        {
+            rethrowErrors(ex);
+            why =
+                pathOf(ex) + (ex instanceof ValueInstantiationException ? ": " + Failures.describe(ex.getCause()) : "");
+        }
+        catch (final InputCoercionException | RuntimeException ex)
+        {
+            rethrowErrors(ex);
+        }
+        throw new Refusal(Refusal.MALFORMED,
+            "argument " + (index + 1) + " of " + active.method.name + " is not a valid " + parameter.description() +
+                why);
+    }
+
+    private static String pathOf(final JsonMappingException ex)
+    {
+        final String path = ex.getPath().stream()
+            .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+            .collect(Collectors.joining());
+        return path.isEmpty() ? "" : " at " + UnknownParts.abridged(path);
+    }
+
+    /** An error such as a full heap does not happen on all members, so it must not become a response. */
+    static void rethrowErrors(final Exception thrown)
+    {
+        Causes.chainOf(thrown).filter(Error.class::isInstance).findFirst().ifPresent(error ->
+        {
+            throw (Error)error;
+        });
+    }
+
+    private static Refusal inactive(final String what)
+    {
+        return new Refusal(Refusal.INACTIVE, "the service's active version does not have " + what +
+            ": correct the name, or wait until all members are upgraded and the new version is active");
+    }
+
+    private static Refusal wrongCount(final ServiceMethod method)
+    {
+        return new Refusal(Refusal.MALFORMED, method.name + " takes the arguments " + method.parameters);
+    }
+
+    private static Refusal wrongShape()
+    {
+        return new Refusal(Refusal.MALFORMED, "a request must have the form {\"method\":[arguments]}");
+    }
+}

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.IOException;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.io.SerializedString;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.services.events.EventQuery;
+import io.synod.services.json.JsonOutput;
+
+/**
+ * Executes a service's requests, and writes their responses. A response is
+ * <code>{"sequence":7,"result":70}</code>, without a result for a void method, or
+ * <code>{"sequence":7,"error":"Overdrawn","message":"ann has 20"}</code>.
+ */
+final class RequestRunner
+{
+    static final SerializedString SEQUENCE = new SerializedString("sequence");
+    static final SerializedString RESULT = new SerializedString("result");
+    static final String ERROR = "error";
+    static final String MESSAGE = "message";
+
+    private final ReplicatedContext context;
+    private final Failures failures;
+    private final JsonOutput output = new JsonOutput();
+    private final UnsafeBuffer response = new UnsafeBuffer(0, 0);
+    private byte[] request = new byte[256];
+
+    /** The error of the current response; null if it has none. */
+    private String error;
+
+    RequestRunner(final ReplicatedContext context, final Failures failures)
+    {
+        this.context = context;
+        this.failures = failures;
+    }
+
+    void onCommand(
+        final Object state, final ReplicatedStateMachine.Command command, final ReplicatedStateMachine.Reply reply)
+        throws IOException
+    {
+        copy(command.buffer(), command.offset(), command.length());
+        context.lastSequence = command.sequence();
+        context.enter(ReplicatedContext.Phase.CHANGING, command.timeNs());
+        final int length = run(state, command.length(), true, command.sequence(), command.timeNs());
+        context.exit();
+        if (error == null)
+        {
+            context.digest.add(output.array(), length);
+        }
+        else
+        {
+            // Messages may contain what differs between members, such as a number in the default locale.
+            context.digest.add(error.hashCode());
+        }
+        send(length, reply);
+    }
+
+    void onQuery(final Object state, final ReplicatedStateMachine.Query query, final ReplicatedStateMachine.Reply reply)
+        throws IOException
+    {
+        copy(query.buffer(), query.offset(), query.length());
+        if (!EventQuery.isOne(request, query.length()) || !context.events.answer(request, query.length(), query, reply))
+        {
+            context.enter(ReplicatedContext.Phase.READING, query.timeNs());
+            try
+            {
+                send(run(state, query.length(), false, query.sequence(), query.timeNs()), reply);
+            }
+            finally
+            {
+                context.exit();
+            }
+        }
+    }
+
+    private void copy(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (request.length < length)
+        {
+            request = new byte[Math.max(length, 2 * request.length)];
+        }
+        buffer.getBytes(offset, request, 0, length);
+    }
+
+    private void send(final int length, final ReplicatedStateMachine.Reply reply)
+    {
+        response.wrap(output.array());
+        reply.reply(response, 0, length);
+    }
+
+    /** Writes the response, and returns its length. */
+    private int run(
+        final Object state, final int length, final boolean isCommand, final long sequence, final long timeNs)
+        throws IOException
+    {
+        try
+        {
+            final RequestReader.Call call = decode(length, isCommand);
+            final boolean isPresence = call.method().method.getDeclaringClass() == PresenceCommands.class;
+            return writeResult(
+                call.method(), isPresence ? context.presences.execute(call, timeNs) : invoke(state, call),
+                sequence);
+        }
+        catch (final Refusal refusal)
+        {
+            error = refusal.code;
+            final JsonGenerator out = begin(sequence);
+            out.writeStringField(ERROR, refusal.code);
+            out.writeStringField(MESSAGE, refusal.getMessage());
+            out.writeEndObject();
+            return output.end();
+        }
+    }
+
+    private RequestReader.Call decode(final int length, final boolean isCommand) throws Refusal
+    {
+        if (ServiceRights.isDenied(request, length))
+        {
+            throw new Refusal(
+                Refusal.DENIED, "credentials with a prefix can only listen to keys, and hold presences, " +
+                "that start with the prefix: use credentials without one to call methods");
+        }
+        if (isCommand && context.version == 0)
+        {
+            throw new Refusal(Refusal.INACTIVE, "the service is not active yet: start it on all members with the " +
+                "same version, and check its version with synod status");
+        }
+        final RequestReader.Call call = context.encoding.requests.read(request, length);
+        if (call.method().isCommand != isCommand)
+        {
+            throw isCommand ? new Refusal(Refusal.MALFORMED, call.method().name + " is a query: send it as one") :
+                new Refusal(Refusal.IS_COMMAND, call.method().name + " is a command: submit it");
+        }
+        return call;
+    }
+
+    private Object invoke(final Object state, final RequestReader.Call call) throws Refusal
+    {
+        try
+        {
+            return call.method().invoke(state, call.arguments());
+        }
+        catch (final Exception ex)
+        {
+            RequestReader.rethrowErrors(ex);
+            final String declared = call.method().declaredNameOf(ex);
+            if (declared != null)
+            {
+                throw new Refusal(declared, Failures.messageOf(ex));
+            }
+            failures.add(call.method().name, ex);
+            throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Failures.describe(ex));
+        }
+    }
+
+    private int writeResult(final ServiceMethod method, final Object result, final long sequence) throws Refusal
+    {
+        final int length;
+        try
+        {
+            final JsonGenerator out = begin(sequence);
+            if (!method.isVoid())
+            {
+                out.writeFieldName(RESULT);
+                context.encoding.writeResult(method, result, out);
+            }
+            out.writeEndObject();
+            length = output.end();
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            failures.add("the result of " + method.name, ex);
+            throw new Refusal(
+                Refusal.FAILED, method.name + " has run, but its result cannot be encoded: see a member's log");
+        }
+        if (length > ReplicatedStateMachine.Reply.MAX_LENGTH)
+        {
+            throw new Refusal(Refusal.FAILED, method.name + " has run, but its response has " + length +
+                " bytes, and may have only " + ReplicatedStateMachine.Reply.MAX_LENGTH + ": return it in pages");
+        }
+        error = null;
+        return length;
+    }
+
+    private JsonGenerator begin(final long sequence) throws IOException
+    {
+        final JsonGenerator out = output.begin();
+        out.writeStartObject();
+        out.writeFieldName(SEQUENCE);
+        out.writeNumber(sequence);
+        return out;
+    }
+}

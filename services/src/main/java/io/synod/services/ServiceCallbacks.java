@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import io.synod.ReplicatedStateMachine;
+
+/**
+ * What happens to a service besides its commands. The service's class may implement this interface. Every member makes
+ * each call between the same two commands, and a callback may do all that a command may.
+ *
+ * @param <T> the type of the timers' payloads: for example an id, a record, or a sealed interface of records. Use
+ *            {@link Void} if the service has no timers.
+ */
+public interface ServiceCallbacks<T>
+{
+    /** Called when a timer from {@link ServiceContext#schedule} is due. An exception is logged, and ends the timer. */
+    default void onTimer(final T payload)
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " has a timer, and must implement onTimer");
+    }
+
+    /** Called when the last {@link Presence} with this name has ended. An exception is logged. */
+    default void onPresenceEnded(final String name)
+    {
+        // Most services have no presences.
+    }
+
+    /**
+     * Called once for each version that becomes active, starting with version 1 in a new log. Fields that the version
+     * adds have their initial values. An exception stops the member.
+     */
+    default void onUpgrade(final int version)
+    {
+        // Most versions need no migration.
+    }
+
+    /** Called after a restore from a backup, like {@link ReplicatedStateMachine#onRestored}. It must not throw. */
+    default void onRestored()
+    {
+        // Most services issue no numbers that must never repeat.
+    }
+}

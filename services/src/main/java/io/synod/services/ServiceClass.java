@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.services.json.Schema;
+import io.synod.services.json.StateClass;
+import io.synod.services.json.TypeScan;
+
+/** What all instances of one implementation share. It is built once, because reflection is slow. */
+final class ServiceClass
+{
+    static final String TIMER = "@timer";
+
+    private static final ClassValue<Map<Class<?>, ServiceClass>> KNOWN = new ClassValue<>()
+    {
+        @Override
+        protected Map<Class<?>, ServiceClass> computeValue(final Class<?> type)
+        {
+            return new ConcurrentHashMap<>();
+        }
+    };
+
+    final ServiceInterface service;
+    final Schema schema;
+
+    /** Null if the service has no timers. */
+    final JavaType timerType;
+
+    /** Null if the class implements {@link ManualState}. */
+    final StateClass state;
+
+    private final Map<Schema, Encoding> encodings = new ConcurrentHashMap<>();
+
+    private ServiceClass(final Class<?> type, final Class<?> implementation, final Supplier<?> instances)
+    {
+        final TypeScan scan = new TypeScan();
+        service = new ServiceInterface(type, scan);
+        final TypeFactory types = TypeFactory.defaultInstance();
+        final JavaType[] payloads =
+            types.findTypeParameters(types.constructType(implementation), ServiceCallbacks.class);
+        timerType = payloads.length == 0 || payloads[0].hasRawClass(Void.class) ? null : payloads[0];
+        if (timerType != null)
+        {
+            scan.add(TIMER, scan.scan(timerType, "ServiceCallbacks of " + implementation.getSimpleName()));
+        }
+        final boolean isManual = ManualState.class.isAssignableFrom(implementation);
+        scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
+        state = isManual ? null : scan.scanState(instances.get(), ServiceContext.class);
+        schema = scan.schema();
+    }
+
+    /** {@code instances} creates an instance to inspect, if one is needed. */
+    static ServiceClass of(final Class<?> type, final Class<?> implementation, final Supplier<?> instances)
+    {
+        return KNOWN.get(implementation)
+            .computeIfAbsent(type, key -> new ServiceClass(type, implementation, instances));
+    }
+
+    /**
+     * Returns the encoding of a version that the log has activated.
+     *
+     * @throws SynodException if this code, which has {@code ownVersion}, cannot behave like that version.
+     */
+    Encoding encodingOf(final int version, final Schema active, final int ownVersion)
+    {
+        final String name = "the service " + service.type.getSimpleName();
+        final List<String> changes = schema.changesSince(active);
+        if (!changes.isEmpty())
+        {
+            throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
+                " in the log: " + String.join("; ", changes) + ". Undo that, and add a new method or field instead");
+        }
+        final List<String> additions = schema.additionsSince(active);
+        if (version >= ownVersion && !additions.isEmpty())
+        {
+            throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +
+                " to version " + version + " in the log: declare a new version, with Service.of(...).withVersion(" +
+                (version + 1) + ")");
+        }
+        return encodingOf(active);
+    }
+
+    Encoding encodingOf(final Schema active)
+    {
+        return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType, state));
+    }
+}

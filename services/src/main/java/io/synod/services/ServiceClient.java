@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.SynodException;
+
+/**
+ * Calls a {@link Service}, listens to its events and holds presences.
+ * <pre>{@code
+ * ServiceClient<Bank> client = ServiceClient.of(Bank.class, log);
+ * long balance = client.blocking().deposit("ann", 30);
+ * CompletableFuture<Result<Long>> later = client.call(bank -> bank.deposit("ann", 30));
+ * }</pre>
+ * A command is executed exactly once, also across failovers. A call fails with an exception that its method declares,
+ * or with a {@link SynodException}. This class is thread-safe. It needs no closing: closing its log ends everything.
+ *
+ * @param <T> the service's interface.
+ */
+public final class ServiceClient<T>
+{
+    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+    /**
+     * Names a method and its arguments, as {@code bank -> bank.balance("ann")} does. It runs at once, on a stand-in
+     * that only records the call, and must return that call's result unchanged.
+     *
+     * @param <T> the service's interface.
+     * @param <R> the method's return type.
+     */
+    @FunctionalInterface
+    public interface Call<T, R>
+    {
+        /** Calls exactly one method of the service. */
+        R call(T service) throws Exception;
+    }
+
+    /**
+     * Like {@link Call}, without a result.
+     *
+     * @param <T> the service's interface.
+     */
+    @FunctionalInterface
+    public interface Action<T>
+    {
+        /** Calls exactly one method of the service. */
+        void run(T service) throws Exception;
+    }
+
+    private final CallCodec<T> codec;
+    private final OrderedLog log;
+    private final EventPoller events;
+    private final Consistency consistency;
+    private final Duration timeout;
+
+    private ServiceClient(
+        final CallCodec<T> codec,
+        final OrderedLog log,
+        final EventPoller events,
+        final Consistency consistency,
+        final Duration timeout)
+    {
+        this.codec = codec;
+        this.log = log;
+        this.events = events;
+        this.consistency = consistency;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Creates a client. It does not block.
+     *
+     * @param log a node, a client or a named log. For a service in a {@code StateMachines}, use a {@code MachineLog}.
+     * @throws IllegalArgumentException if the interface is not that of a service.
+     */
+    public static <T> ServiceClient<T> of(final Class<T> service, final OrderedLog log)
+    {
+        final CallCodec<T> codec = CallCodec.of(service);
+        Objects.requireNonNull(log, "log must not be null");
+        return new ServiceClient<>(codec, log, new EventPoller(log, codec), Consistency.LINEARIZABLE, DEFAULT_TIMEOUT);
+    }
+
+    /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
+    public ServiceClient<T> withConsistency(final Consistency newConsistency)
+    {
+        return new ServiceClient<>(
+            codec, log, events, Objects.requireNonNull(newConsistency, "consistency must not be null"), timeout);
+    }
+
+    /** Returns a client that waits for another time than 30 seconds wherever it blocks. */
+    public ServiceClient<T> withTimeout(final Duration newTimeout)
+    {
+        if (newTimeout.isNegative() || newTimeout.isZero())
+        {
+            throw new IllegalArgumentException("timeout=" + newTimeout + " must be positive");
+        }
+        return new ServiceClient<>(codec, log, events, consistency, newTimeout);
+    }
+
+    /**
+     * Returns the service as its interface, whose methods wait for their results. After the timeout or an interrupt,
+     * they throw a {@link SynodException} for {@code TIMED_OUT} or {@code INTERRUPTED}, and a command may still be
+     * executed.
+     */
+    public T blocking()
+    {
+        return codec.proxy(call -> Waits.<Result<Object>>forResult(
+            send(call), timeout, call.method().name, call.method().isCommand).value());
+    }
+
+    /**
+     * Sends a call without waiting for its result. Ordering, back pressure and callbacks are as for {@link
+     * OrderedLog#append}, and the future has no timeout.
+     *
+     * @throws IllegalArgumentException if the function does not make exactly one call.
+     * @throws SynodException           if this thread is interrupted while it waits for capacity.
+     */
+    public <R> CompletableFuture<Result<R>> call(final Call<T, R> call)
+    {
+        return send(codec.record(call));
+    }
+
+    /** Like {@link #call}, for a void method. */
+    public CompletableFuture<Result<Void>> run(final Action<T> action)
+    {
+        final CallCodec.Encoded call = codec.recordAction(action);
+        return send(new CallCodec.Encoded(call.method(), null, call.request()));
+    }
+
+    private <R> CompletableFuture<Result<R>> send(final CallCodec.Encoded call)
+    {
+        return codec.send(log, call, consistency);
+    }
+
+    /**
+     * Delivers the events for a key, and those that are {@linkplain ServiceContext#broadcast broadcast}, from now on.
+     * It blocks until it knows the current position, so it gets all events of the commands that are sent afterward.
+     * <p>
+     * All handlers of one client share a thread and their queries, so a slow handler delays the others.
+     *
+     * @param key  as for {@link ServiceContext#emit}; null for the broadcast events only.
+     * @param type the events to deliver: a record, a sealed interface, or {@code Object.class} for all.
+     */
+    public <E> EventStream listen(final String key, final Class<E> type, final Consumer<Event<E>> handler)
+    {
+        return listen(key, Waits.unchecked(events.head(), timeout, "listen", false), type, handler);
+    }
+
+    /**
+     * Like {@link #listen(String, Class, Consumer)}, but resumes after a position. It does not block.
+     *
+     * @param position from {@link Event#position} or {@link EventStream#position}; 0 for the oldest event that is kept.
+     */
+    public <E> EventStream listen(
+        final String key, final long position, final Class<E> type, final Consumer<Event<E>> handler)
+    {
+        Objects.requireNonNull(handler, "handler must not be null");
+        if (position < 0)
+        {
+            throw new IllegalArgumentException("position=" + position + " must be at least 0");
+        }
+        if (codec.service.events.values().stream().noneMatch(type::isAssignableFrom))
+        {
+            throw new IllegalArgumentException(
+                codec.service.type.getSimpleName() + " emits no " + type.getSimpleName() + ": list it in @Emits");
+        }
+        return events.add(key, position, (json, at) ->
+        {
+            final E event = codec.decodeEvent(json, type);
+            if (event != null)
+            {
+                handler.accept(new Event<>(event, at));
+            }
+        });
+    }
+
+    /**
+     * Tells the service that a name is present, and blocks until the service knows. Several clients can hold the same
+     * name. When the last of them ends, the service gets {@link ServiceCallbacks#onPresenceEnded}.
+     *
+     * @param name         1 to 1,000 bytes in UTF-8, such as the name of a user.
+     * @param expiresAfter how long the presence outlives a crashed client: from 1 second to 1 hour. Each third of that
+     *                     time, a renewal is appended to the log.
+     */
+    public Presence holdPresence(final String name, final Duration expiresAfter)
+    {
+        return HeldPresence.hold(log, name, expiresAfter, timeout);
+    }
+}

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.StateLimit;
+import io.synod.services.events.EventQuery;
+
+/**
+ * Confines clients whose credentials have a prefix to the events and presences that start with it. They cannot call
+ * methods, because a method does not know its caller.
+ */
+final class ServiceRights implements StateLimit
+{
+    private static final byte[] DENIED = "{\"@denied\":[]}".getBytes(StandardCharsets.US_ASCII);
+
+    /** Presence commands are shorter. Longer requests are not parsed, because that would delay the replica thread. */
+    private static final int MAX_PARSED_LENGTH = 8 << 10;
+
+    private volatile long heapBytes;
+
+    /** Whether a request is the substitute for one that was denied. */
+    static boolean isDenied(final byte[] request, final int length)
+    {
+        return Arrays.equals(request, 0, length, DENIED, 0, DENIED.length);
+    }
+
+    @Override
+    public DirectBuffer confined(
+        final String prefix,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        final byte[] bytes = new byte[Math.min(length, ReplicatedStateMachine.Query.MAX_LENGTH)];
+        request.getBytes(offset, bytes);
+        if (bytes.length == length && isWithin(prefix, bytes))
+        {
+            return request;
+        }
+        refusals.accept("its credentials have a prefix, which does not cover this request to a service");
+        return new UnsafeBuffer(DENIED);
+    }
+
+    private static boolean isWithin(final String prefix, final byte[] request)
+    {
+        if (EventQuery.isOne(request, request.length))
+        {
+            return EventQuery.isWithin(prefix.getBytes(StandardCharsets.UTF_8), request, request.length);
+        }
+        try
+        {
+            return request.length <= MAX_PARSED_LENGTH &&
+                ((String)RequestReader.PRESENCE.read(request, request.length).arguments()[0]).startsWith(prefix);
+        }
+        catch (final Refusal notAPresence)
+        {
+            return false;
+        }
+    }
+
+    /** Publishes an estimate, so that a store on the same member leaves that much heap to the service. */
+    void heapBytes(final long bytes)
+    {
+        if (heapBytes >> 16 != bytes >> 16)
+        {
+            heapBytes = bytes;
+        }
+    }
+
+    @Override
+    public long heapBytes()
+    {
+        return heapBytes;
+    }
+
+    @Override
+    public void onStart(final int memberId, final long availableBytes)
+    {
+        // A service limits its own state.
+    }
+
+    @Override
+    public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
+    {
+        return null;
+    }
+
+    @Override
+    public byte[] ownCommand()
+    {
+        return null;
+    }
+
+    @Override
+    public String alarm()
+    {
+        return null;
+    }
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.function.BiFunction;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.services.events.Blocks;
+import io.synod.services.json.Schema;
+
+/**
+ * The snapshot of a service: the format, the active version and its schema, the context, the events, and the state.
+ *
+ * @param head all that comes before the events.
+ */
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, ReplicatedStateMachine.Snapshot state)
+    implements ReplicatedStateMachine.Snapshot
+{
+    /** "SYNODSV" and the version of the format. */
+    private static final long FORMAT = 0x53594e4f44535601L;
+
+    static ServiceSnapshot take(final ReplicatedContext context, final Object state) throws IOException
+    {
+        final ByteArrayOutputStream head = new ByteArrayOutputStream();
+        final DataOutputStream out = new DataOutputStream(head);
+        out.writeLong(FORMAT);
+        out.writeInt(context.version);
+        Blocks.write(out, context.version == 0 ? new byte[0] : context.encoding.schema.toBytes());
+        context.writeTo(out);
+        return new ServiceSnapshot(head.toByteArray(), context.events.snapshot(), stateOf(context, state));
+    }
+
+    private static ReplicatedStateMachine.Snapshot stateOf(final ReplicatedContext context, final Object state)
+        throws IOException
+    {
+        if (state instanceof ManualState manual)
+        {
+            return Objects.requireNonNull(manual.snapshot(), "ManualState.snapshot must not return null");
+        }
+        final ByteArrayOutputStream json = new ByteArrayOutputStream();
+        if (context.version > 0)
+        {
+            context.encoding.writeState(state, json);
+        }
+        return json::writeTo;
+    }
+
+    /** Reads all that comes before the state. {@code encodings} returns the encoding of a version and its schema. */
+    static void restoreContext(
+        final DataInputStream in, final ReplicatedContext context, final BiFunction<Integer, Schema,
+            Encoding> encodings)
+        throws IOException
+    {
+        final long format = in.readLong();
+        if (format != FORMAT)
+        {
+            throw new IOException(format >> Byte.SIZE == FORMAT >> Byte.SIZE ?
+                "the snapshot has format " + (format & 0xff) + " of synod-services: upgrade this member" :
+                "the snapshot was not written by a service, but by another state machine: start a new log");
+        }
+        context.version = in.readInt();
+        context.encoding = encodings.apply(context.version, Schema.parse(Blocks.read(in)));
+        context.restore(in);
+        context.events.restore(in);
+    }
+
+    @Override
+    public void writeTo(final OutputStream out) throws IOException
+    {
+        out.write(head);
+        events.writeTo(out);
+        state.writeTo(out);
+    }
+
+    @Override
+    public boolean isFrozen()
+    {
+        return state.isFrozen();
+    }
+
+    @Override
+    public void close()
+    {
+        state.close();
+    }
+}

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.json;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The methods and types of one version of a service. The log stores it with the version's activation, so that newer
+ * code can behave like that version.
+ * <p>
+ * It maps elements to descriptions. An element is a method ({@code transfer()}), a type ({@code Order}), or a part of a
+ * type ({@code Order.price}). A value's type is written as a name, as {@code [Order]} for a list or an array, as
+ * {@code <Order>} for a set, or as <code>{String:Order}</code> for a map.
+ */
+public record Schema(SortedMap<String, String> elements)
+{
+    /** The name of the class that implements the service. That class can therefore be renamed. */
+    public static final String STATE = "@state";
+
+    static final String OBJECT = "object";
+    static final String ENUM = "enum";
+    static final String SEALED = "sealed interface";
+    static final String CUSTOM = "custom encoding";
+
+    /** Copies the elements. */
+    public Schema
+    {
+        elements = Collections.unmodifiableSortedMap(new TreeMap<>(elements));
+    }
+
+    /** Reads what {@link #toBytes} has written. */
+    public static Schema parse(final byte[] bytes)
+    {
+        final SortedMap<String, String> elements = new TreeMap<>();
+        new String(bytes, StandardCharsets.UTF_8).lines().map(line -> line.split("\t", 2))
+            .forEach(parts -> elements.put(parts[0], parts.length > 1 ? parts[1] : ""));
+        return new Schema(elements);
+    }
+
+    public byte[] toBytes()
+    {
+        return elements.entrySet().stream().map(element -> element.getKey() + "\t" + element.getValue() + "\n")
+            .collect(Collectors.joining()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    public boolean has(final String element)
+    {
+        return elements.containsKey(element);
+    }
+
+    /** Returns a sentence for each element of an older schema that this one lacks or describes differently. */
+    public List<String> changesSince(final Schema older)
+    {
+        final List<String> changes = new ArrayList<>();
+        older.elements.forEach((element, was) ->
+        {
+            final String is = elements.get(element);
+            if (!was.equals(is))
+            {
+                changes.add(element + (is == null ? " was removed" : " was changed from " + was + " to " + is));
+            }
+        });
+        return changes;
+    }
+
+    /** Returns the elements that an older schema lacks. */
+    public List<String> additionsSince(final Schema older)
+    {
+        return elements.keySet().stream().filter(element -> !older.has(element)).toList();
+    }
+}

@@ -1,0 +1,253 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.json;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Member;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.LinkedList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.databind.BeanDescription;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+
+/**
+ * Checks that the types of a service can be replicated, and collects their {@link Schema}. Its methods throw {@link
+ * IllegalArgumentException} for a type that cannot.
+ */
+public final class TypeScan
+{
+    private static final ObjectMapper INTROSPECTION = Mappers.forRequests();
+    private static final Set<Class<?>> COLLECTIONS = Set.of(Collection.class, List.class, ArrayList.class,
+        LinkedList.class, Queue.class, Deque.class, ArrayDeque.class, PriorityQueue.class, Set.class,
+        LinkedHashSet.class, SortedSet.class, NavigableSet.class, TreeSet.class, EnumSet.class, Map.class,
+        LinkedHashMap.class, SortedMap.class, NavigableMap.class, TreeMap.class, EnumMap.class);
+    private static final String UNORDERED = ", whose iteration order can differ between members: " +
+        "use a LinkedHashMap, TreeMap, LinkedHashSet or TreeSet";
+
+    private final SortedMap<String, String> elements = new TreeMap<>();
+    private final Map<String, Class<?>> named = new HashMap<>();
+    private final Set<Class<?>> scanned = new HashSet<>();
+
+    /** Null until the state is scanned, which must come last because it allows more. */
+    private StateClass state;
+
+    public Schema schema()
+    {
+        return new Schema(elements);
+    }
+
+    public void add(final String element, final String description)
+    {
+        elements.put(element, description);
+    }
+
+    /** Scans the fields of a new instance of the service's class. */
+    public StateClass scanState(final Object instance, final Class<?> contextType)
+    {
+        final Class<?> type = instance.getClass();
+        if (type.isRecord() || type.isHidden() || type.isAnonymousClass())
+        {
+            throw new IllegalArgumentException(type.getName() + " must be a plain class with a name");
+        }
+        state = new StateClass(type, contextType, new HashMap<>());
+        scanned.clear();
+        scanFields(Schema.STATE, type, instance);
+        return state;
+    }
+
+    /** Scans a type, and returns its description. {@code where} names its use, for messages. */
+    public String scan(final JavaType type, final String where)
+    {
+        final Class<?> raw = type.getRawClass();
+        if (Scalars.isScalar(raw))
+        {
+            return raw.getSimpleName().replace("[]", "s");
+        }
+        if (type.isArrayType())
+        {
+            return "[" + scan(type.getContentType(), where) + "]";
+        }
+        if (type.isContainerType())
+        {
+            return scanContainer(type, where);
+        }
+        final Class<?> other = named.putIfAbsent(raw.getSimpleName(), raw);
+        if (other != null && other != raw)
+        {
+            throw rejected(where, raw, ", and " + other.getName() + " has the same simple name: rename one of them");
+        }
+        if (scanned.add(raw))
+        {
+            scanNamed(type, where);
+        }
+        return raw.getSimpleName();
+    }
+
+    private String scanContainer(final JavaType type, final String where)
+    {
+        final Class<?> raw = type.getRawClass();
+        if (!COLLECTIONS.contains(raw))
+        {
+            throw rejected(where, raw, raw.getSimpleName().contains("Hash") ? UNORDERED :
+                ", which is not supported: declare it as a List, Deque, Set or Map");
+        }
+        final String content = scan(type.getContentType(), where);
+        if (!type.isMapLikeType())
+        {
+            return Set.class.isAssignableFrom(raw) ? "<" + content + ">" : "[" + content + "]";
+        }
+        if (state == null && !Scalars.isKey(type.getKeyType().getRawClass()))
+        {
+            throw rejected(where, type.getKeyType().getRawClass(),
+                " as the key of a map: use a String, an integer, a UUID or an enum, or send a list of records");
+        }
+        return "{" + scan(type.getKeyType(), where) + ":" + content + "}";
+    }
+
+    private void scanNamed(final JavaType type, final String where)
+    {
+        final Class<?> raw = type.getRawClass();
+        final String name = raw.getSimpleName();
+        check(raw, where);
+        if (raw.isAnnotationPresent(JsonSerialize.class) ||
+            INTROSPECTION.getSerializationConfig().introspect(type).findJsonValueAccessor() != null)
+        {
+            add(name, Schema.CUSTOM);
+        }
+        else if (raw.isEnum())
+        {
+            add(name, Schema.ENUM);
+            for (final Object constant : raw.getEnumConstants())
+            {
+                add(name + "." + INTROSPECTION.convertValue(constant, String.class), "constant");
+            }
+        }
+        else if (SealedTypes.isSealed(raw))
+        {
+            add(name, Schema.SEALED);
+            SealedTypes.classesOf(raw).forEach((key, permitted) ->
+                add(name + "." + key, scan(INTROSPECTION.constructType(permitted), where)));
+        }
+        else
+        {
+            add(name, Schema.OBJECT);
+            scanFields(name, raw, raw.isRecord() ? null : instantiate(raw, where));
+        }
+    }
+
+    private static void check(final Class<?> raw, final String where)
+    {
+        if (raw == Optional.class)
+        {
+            throw rejected(where, raw, ", which only a method's arguments and result can be: use null instead");
+        }
+        final ClassLoader loader = raw.getClassLoader();
+        if (!raw.isEnum() && (loader == null || loader.equals(ClassLoader.getPlatformClassLoader())))
+        {
+            throw rejected(where, raw, ", which cannot be replicated: use numbers, strings, times, enums, records " +
+                "and collections. A field that does not affect any result can be transient");
+        }
+        if (raw.getTypeParameters().length > 0)
+        {
+            throw rejected(where, raw, ", which has type parameters: declare a record without them");
+        }
+        if (INTROSPECTION.getSerializationConfig().introspectClassAnnotations(raw).getClassAnnotations()
+            .has(JsonTypeInfo.class))
+        {
+            throw rejected(where, raw, ", which has @JsonTypeInfo: use a sealed interface instead");
+        }
+    }
+
+    private static Object instantiate(final Class<?> raw, final String where)
+    {
+        if (Modifier.isAbstract(raw.getModifiers()))
+        {
+            throw rejected(where, raw, ", which is abstract: use a record, a concrete class or a sealed interface");
+        }
+        try
+        {
+            final Constructor<?> constructor = raw.getDeclaredConstructor();
+            constructor.setAccessible(true);
+            return constructor.newInstance();
+        }
+        catch (final ReflectiveOperationException ex)
+        {
+            throw rejected(where, raw, ", which must be a record, or a top-level or static class with a " +
+                "constructor without parameters (" + ex + ")");
+        }
+    }
+
+    /** {@code instance} is newly constructed, or null for a record. */
+    private void scanFields(final String name, final Class<?> raw, final Object instance)
+    {
+        final BeanDescription bean =
+            INTROSPECTION.getSerializationConfig().introspect(INTROSPECTION.constructType(raw));
+        for (final BeanPropertyDefinition property : bean.findProperties())
+        {
+            final AnnotatedMember member = property.getAccessor();
+            final String where = raw.getSimpleName() + "." + property.getName();
+            final boolean isContext = state != null && raw == state.type() && member != null &&
+                member.getRawType() == state.contextType();
+            if (member == null || isContext || raw.isRecord() && !property.hasConstructorParameter())
+            {
+                continue;
+            }
+            if (member.hasAnnotation(JsonTypeInfo.class))
+            {
+                throw new IllegalArgumentException(where + " has @JsonTypeInfo: use a sealed interface instead");
+            }
+            add(name + "." + property.getName(),
+                member.hasAnnotation(JsonSerialize.class) ? Schema.CUSTOM : scan(member.getType(), where));
+            if (state != null && instance != null)
+            {
+                member.fixAccess(true);
+                checkInitial(member.getMember(), member.getValue(instance), where);
+            }
+        }
+    }
+
+    private void checkInitial(final Member field, final Object value, final String where)
+    {
+        if (value instanceof Collection || value instanceof Map)
+        {
+            final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
+            if (!CollectionKind.hasDefinedOrder(value) &&
+                (size > 1 || CollectionKind.of(value) != CollectionKind.FIXED))
+            {
+                throw rejected(where, value.getClass(), UNORDERED);
+            }
+            state.initialValues().put(field, value);
+        }
+    }
+
+    private static IllegalArgumentException rejected(final String where, final Class<?> type, final String why)
+    {
+        return new IllegalArgumentException(where + " uses " + type.getName() + why);
+    }
+}

@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+/**
+ * Encodes the types of a service as JSON, with Jackson. Equal values give equal bytes on every member, and input never
+ * selects a class by its name.
+ *
+ * <pre>
+ *   TypeScan --&gt; Schema         checks the types at startup, and describes them
+ *   Mappers  --&gt; SchemaFilter   writes only the fields of the active version
+ *            --&gt; SealedTypes, StateCollections, MessageCollections, Scalars
+ *   UnknownParts                finds what a request has and the active version lacks
+ * </pre>
+ *
+ * May import: Jackson, and {@code io.synod}.
+ */
+@Internal
+package io.synod.services.json;
+
+import io.synod.annotation.Internal;

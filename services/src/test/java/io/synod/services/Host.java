@@ -1,0 +1,230 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.services.events.EventPage;
+import io.synod.services.events.EventQuery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+/** Runs a service as a member would, but without a cluster. */
+final class Host<S> implements ReplicatedStateMachine.Timers
+{
+    static final long START_NS = 1_800_000_000_000_000_000L;
+
+    final Service<S> service;
+    final Map<Long, Long> timers = new LinkedHashMap<>();
+    long timeNs = START_NS;
+    long sequence;
+
+    private int version;
+
+    /** Starts a service, without activating it. */
+    Host(final Service<S> service)
+    {
+        this.service = service;
+        service.onStart(this);
+    }
+
+    static <S> Host<S> active(final Service<S> service)
+    {
+        return new Host<>(service).activate(service);
+    }
+
+    /** Activates the version of some code, which may be older than this host's. */
+    Host<S> activate(final Service<?> code)
+    {
+        service.onActivation(code.version(), code.schema(), timeNs);
+        while (version < code.version())
+        {
+            service.onVersion(++version);
+            service.onUpgrade(version);
+        }
+        return this;
+    }
+
+    /** Submits JSON in which {@code '} stands for {@code "}, and returns the response without its sequence. */
+    String command(final String json)
+    {
+        return textOf(command(bytesOf(json)));
+    }
+
+    String query(final String json)
+    {
+        return textOf(query(bytesOf(json), false));
+    }
+
+    static byte[] bytesOf(final String json)
+    {
+        return json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String textOf(final byte[] response)
+    {
+        return new String(response, StandardCharsets.UTF_8).replace('"', '\'')
+            .replaceFirst("(?s)^\\{'sequence':\\d+,?(.*)}$", "$1");
+    }
+
+    byte[] command(final byte[] request)
+    {
+        final Request command = new Request(++sequence, timeNs, new UnsafeBuffer(request), false);
+        service.onCommand(command, command);
+        return command.response;
+    }
+
+    /** Returns null if the query waits. */
+    byte[] query(final byte[] request, final boolean mayWait)
+    {
+        final Request query = new Request(sequence, timeNs, new UnsafeBuffer(request), mayWait);
+        service.onQuery(query, query);
+        return query.response;
+    }
+
+    /** Calls a method through the encoding of a client. */
+    <T, R> R call(final Class<T> type, final ServiceClient.Call<T, R> function) throws Exception
+    {
+        final CallCodec<T> codec = CallCodec.of(type);
+        final CallCodec.Encoded call = codec.record(function);
+        final byte[] response = call.method().isCommand ? command(call.request()) : query(call.request(), false);
+        return codec.<R>complete(call, response, null).get().value();
+    }
+
+    /** Returns null if the query waits. */
+    EventPage events(final long after, final String... keys)
+    {
+        final byte[] page = query(EventQuery.encode(after, Stream.of(keys).map(EventQuery::keyBytes).toList()), true);
+        return page == null ? null : EventPage.decode(page);
+    }
+
+    /** Advances the time, and fires the timers that are due. */
+    void pass(final Duration time)
+    {
+        timeNs += time.toNanos();
+        for (final long id : List.copyOf(timers.keySet()))
+        {
+            if (timers.getOrDefault(id, Long.MAX_VALUE) <= timeNs)
+            {
+                timers.remove(id);
+                service.onTimer(id, timeNs);
+            }
+        }
+    }
+
+    byte[] snapshot() throws IOException
+    {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (ReplicatedStateMachine.Snapshot snapshot = service.snapshot())
+        {
+            snapshot.writeTo(out);
+        }
+        return out.toByteArray();
+    }
+
+    /** Starts other code from this host's snapshot. */
+    <N> Host<N> restoredAs(final Service<N> code) throws IOException
+    {
+        final Host<N> restored = new Host<>(code);
+        final InputStream in = new ByteArrayInputStream(snapshot());
+        code.onVersion(version);
+        code.restore(in);
+        assertEquals(-1, in.read());
+        restored.version = version;
+        restored.timers.putAll(timers);
+        restored.timeNs = timeNs;
+        restored.sequence = sequence;
+        return restored;
+    }
+
+    @Override
+    public void schedule(final long timerId, final long deadlineNs)
+    {
+        timers.put(timerId, deadlineNs);
+    }
+
+    @Override
+    public void cancel(final long timerId)
+    {
+        timers.remove(timerId);
+    }
+
+    private static final class Request
+        implements ReplicatedStateMachine.Command, ReplicatedStateMachine.Query, ReplicatedStateMachine.Reply
+    {
+        private final long sequence;
+        private final long timeNs;
+        private final DirectBuffer buffer;
+        private final boolean mayWait;
+        private byte[] response;
+
+        Request(final long sequence, final long timeNs, final DirectBuffer buffer, final boolean mayWait)
+        {
+            this.sequence = sequence;
+            this.timeNs = timeNs;
+            this.buffer = buffer;
+            this.mayWait = mayWait;
+        }
+
+        @Override
+        public long sequence()
+        {
+            return sequence;
+        }
+
+        @Override
+        public long timeNs()
+        {
+            return timeNs;
+        }
+
+        @Override
+        public long sessionId()
+        {
+            return 1;
+        }
+
+        @Override
+        public DirectBuffer buffer()
+        {
+            return buffer;
+        }
+
+        @Override
+        public int offset()
+        {
+            return 0;
+        }
+
+        @Override
+        public int length()
+        {
+            return buffer.capacity();
+        }
+
+        @Override
+        public boolean waitForChange()
+        {
+            return mayWait;
+        }
+
+        @Override
+        public void reply(final DirectBuffer result, final int offset, final int length)
+        {
+            response = new byte[length];
+            result.getBytes(offset, response);
+        }
+    }
+}
