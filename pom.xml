@@ -49,6 +49,7 @@
         <module>simulator</module>
         <module>state-machines</module>
         <module>partitions</module>
+        <module>services</module>
         <module>jmh-bench</module>
         <module>tools</module>
         <module>gateways/connections</module>
@@ -220,6 +221,11 @@
             <dependency>
                 <groupId>io.synod</groupId>
                 <artifactId>synod-partitions</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
+                <artifactId>synod-services</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

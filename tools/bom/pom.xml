@@ -67,6 +67,11 @@
             </dependency>
             <dependency>
                 <groupId>io.synod</groupId>
+                <artifactId>synod-services</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.synod</groupId>
                 <artifactId>synod-simulator</artifactId>
                 <version>${project.version}</version>
             </dependency>

@@ -280,9 +280,8 @@ final class CallCodec<T>
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
     private static <R> R readResult(final Encoded call, final JsonParser in) throws IOException
     {
-        final boolean isLong =
-            in.nextToken() == JsonToken.VALUE_NUMBER_INT && call.method.result.type().hasRawClass(long.class);
-        return (R)call.method.result.wrap(isLong ? (Object)in.getLongValue() : call.results.readValue(in));
+        in.nextToken();
+        return (R)call.method.result.wrap(call.method.result.read(in, call.results));
     }
 
     /** Returns the exception for a response to a query for events that is not a page. */

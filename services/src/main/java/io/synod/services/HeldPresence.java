@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 
 import io.synod.Dependent;
 import io.synod.OrderedLog;
@@ -67,26 +68,26 @@ final class HeldPresence implements Presence, Dependent
 
     private void renew()
     {
-        if (isClosing.get())
+        if (!isClosing.get())
         {
-            return;
+            submit(commands -> commands.renew(name, token), this::onRenewed);
         }
-        final CompletableFuture<?> unused =
-            submit(commands -> commands.renew(name, token)).whenComplete((held, failure) ->
+    }
+
+    private void onRenewed(final Object isHeld, final Throwable failure)
+    {
+        if (Boolean.TRUE.equals(isHeld))
         {
-            if (failure == null && Boolean.TRUE.equals(held))
-            {
-                later(this::renew, intervalMs);
-            }
-            else if (failure != null && isTransient(failure))
-            {
-                later(this::renew, RETRY_MS);
-            }
-            else if (isClosing.compareAndSet(false, true))
-            {
-                onLost(failure);
-            }
-        });
+            later(this::renew, intervalMs);
+        }
+        else if (isTransient(failure))
+        {
+            later(this::renew, RETRY_MS);
+        }
+        else if (isClosing.compareAndSet(false, true))
+        {
+            onLost(failure);
+        }
     }
 
     private void onLost(final Throwable failure)
@@ -109,17 +110,18 @@ final class HeldPresence implements Presence, Dependent
             Causes.reasonOf(failure).isTransient();
     }
 
-    private CompletableFuture<Object> submit(final ServiceClient.Action<PresenceCommands> action)
+    private void submit(final ServiceClient.Action<PresenceCommands> action, final BiConsumer<Object, Throwable> next)
     {
         final CallCodec.Encoded call = CODEC.recordAction(action);
         try
         {
-            return log.submitAsync(call.request()).thenCompose(response -> CODEC.complete(call, response, null))
-                .thenApply(Result::value);
+            final CompletableFuture<?> unused = log.submitAsync(call.request())
+                .thenCompose(response -> CODEC.complete(call, response, null)).thenApply(Result::value)
+                .whenComplete(next);
         }
         catch (final RuntimeException ex)
         {
-            return CompletableFuture.failedFuture(ex);
+            next.accept(null, ex);
         }
     }
 
@@ -147,10 +149,9 @@ final class HeldPresence implements Presence, Dependent
 
     private void release()
     {
-        final CompletableFuture<?> unused =
-            submit(commands -> commands.release(name, token)).whenComplete((done, failure) ->
+        submit(commands -> commands.release(name, token), (done, failure) ->
         {
-            if (failure != null && isTransient(failure) && !ended.isDone())
+            if (isTransient(failure) && !ended.isDone())
             {
                 later(this::release, RETRY_MS);
             }

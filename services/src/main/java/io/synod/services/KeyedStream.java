@@ -49,10 +49,9 @@ final class KeyedStream implements EventStream
         }
         else if (position < page.floor() && position != EventQuery.OLDEST)
         {
-            stop(
-                new SynodException(Reason.TRUNCATED, "the service no longer has the events after position " + position +
-                ": the listener fell behind its event buffer, or the log was restored or replaced. Listen from now, " +
-                "and query the current state"));
+            stop(new SynodException(Reason.TRUNCATED, "the service no longer has the events after position " +
+                position + ": the listener fell behind its event buffer, or the log was restored or replaced. Listen " +
+                "from now, and query the current state"));
         }
     }
 

@@ -112,9 +112,9 @@ final class NamedTimers
         lastId = in.readLong();
         for (int left = in.readInt(); left > 0; left--)
         {
-            put(new Timer(
-                in.readLong(), ByteBuffer.wrap(Blocks.read(in)).asCharBuffer().toString(), in.readLong(),
-                    Blocks.read(in)));
+            final long id = in.readLong();
+            final String name = ByteBuffer.wrap(Blocks.read(in)).asCharBuffer().toString();
+            put(new Timer(id, name, in.readLong(), Blocks.read(in)));
         }
     }
 }

@@ -93,9 +93,8 @@ final class RequestReader
         catch (final IOException | RuntimeException ex)
         {
             rethrowErrors(ex);
-            throw new Refusal(Refusal.MALFORMED,
-                "the request is not valid JSON, is nested more than " + Mappers.MAX_DEPTH +
-                    " deep, or has a huge number");
+            throw new Refusal(Refusal.MALFORMED, "the request is not valid JSON, is nested more than " +
+                Mappers.MAX_DEPTH + " deep, or has a huge number");
         }
     }
 
@@ -142,16 +141,10 @@ final class RequestReader
         {
             throw wrongCount(active.method);
         }
-        if (token == JsonToken.VALUE_STRING && parameter.type().hasRawClass(String.class))
-        {
-            return parameter.wrap(in.getText());
-        }
         String why = "";
         try
         {
-            final Object value = token == JsonToken.VALUE_NUMBER_INT && parameter.type().hasRawClass(long.class) ?
-                (Object)in.getLongValue() : token == JsonToken.VALUE_NULL ? null :
-                    active.readers.get(index).readValue(in);
+            final Object value = token == JsonToken.VALUE_NULL ? null : parameter.read(in, active.readers.get(index));
             if (value != null || parameter.isOptional())
             {
                 return parameter.wrap(value);
@@ -168,9 +161,8 @@ final class RequestReader
         {
             rethrowErrors(ex);
         }
-        throw new Refusal(Refusal.MALFORMED,
-            "argument " + (index + 1) + " of " + active.method.name + " is not a valid " + parameter.description() +
-                why);
+        throw new Refusal(Refusal.MALFORMED, "argument " + (index + 1) + " of " + active.method.name +
+            " is not a valid " + parameter.description() + why);
     }
 
     private static String pathOf(final JsonMappingException ex)

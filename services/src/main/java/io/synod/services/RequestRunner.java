@@ -102,9 +102,8 @@ final class RequestRunner
         {
             final RequestReader.Call call = decode(length, isCommand);
             final boolean isPresence = call.method().method.getDeclaringClass() == PresenceCommands.class;
-            return writeResult(
-                call.method(), isPresence ? context.presences.execute(call, timeNs) : invoke(state, call),
-                sequence);
+            final Object result = isPresence ? context.presences.execute(call, timeNs) : invoke(state, call);
+            return writeResult(call.method(), result, sequence);
         }
         catch (final Refusal refusal)
         {
@@ -121,9 +120,8 @@ final class RequestRunner
     {
         if (ServiceRights.isDenied(request, length))
         {
-            throw new Refusal(
-                Refusal.DENIED, "credentials with a prefix can only listen to keys, and hold presences, " +
-                "that start with the prefix: use credentials without one to call methods");
+            throw new Refusal(Refusal.DENIED, "credentials with a prefix can only listen to keys, and hold " +
+                "presences, that start with the prefix: use credentials without one to call methods");
         }
         if (isCommand && context.version == 0)
         {

@@ -53,9 +53,9 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
 
     /** Reads all that comes before the state. {@code encodings} returns the encoding of a version and its schema. */
     static void restoreContext(
-        final DataInputStream in, final ReplicatedContext context, final BiFunction<Integer, Schema,
-            Encoding> encodings)
-        throws IOException
+        final DataInputStream in,
+        final ReplicatedContext context,
+        final BiFunction<Integer, Schema, Encoding> encodings) throws IOException
     {
         final long format = in.readLong();
         if (format != FORMAT)

@@ -103,7 +103,7 @@ public final class Mappers
     private static ObjectMapper create(final Use use, final Schema schema, final StateClass state)
     {
         final ObjectMapper mapper = JsonMapper.builder(factory(use))
-            .annotationIntrospector(new FieldRules(use, state == null ? null : state.contextType()))
+            .annotationIntrospector(new EncodedFields(use, state == null ? null : state.contextType()))
             .enable(MapperFeature.USE_STATIC_TYPING, MapperFeature.PROPAGATE_TRANSIENT_MARKER)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS, MapperFeature.USE_GETTERS_AS_SETTERS)
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS, SerializationFeature.FLUSH_AFTER_WRITE_VALUE)

@@ -3,9 +3,12 @@ package io.synod.services.json;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonValue;
+import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.introspect.Annotated;
 import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.AnnotatedField;
@@ -14,7 +17,7 @@ import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.introspect.VisibilityChecker;
 
 /** Tells Jackson to encode fields and record components, and nothing else. */
-final class FieldRules extends JacksonAnnotationIntrospector
+final class EncodedFields extends JacksonAnnotationIntrospector
 {
     private static final long serialVersionUID = 1;
 
@@ -22,7 +25,7 @@ final class FieldRules extends JacksonAnnotationIntrospector
     private final Class<?> ignored;
 
     /** Fields of the type {@code ignored} are not encoded. It may be null. */
-    FieldRules(final Mappers.Use use, final Class<?> ignored)
+    EncodedFields(final Mappers.Use use, final Class<?> ignored)
     {
         this.use = use;
         this.ignored = ignored;
@@ -32,7 +35,10 @@ final class FieldRules extends JacksonAnnotationIntrospector
     public VisibilityChecker<?> findAutoDetectVisibility(
         final AnnotatedClass type, final VisibilityChecker<?> checker)
     {
-        return type.getRawType().isRecord() || type.getRawType().isEnum() ? checker :
+        final boolean isCustom = type.hasAnnotation(JsonSerialize.class) ||
+            StreamSupport.stream(type.memberMethods().spliterator(), false)
+                .anyMatch(method -> method.hasAnnotation(JsonValue.class));
+        return isCustom || type.getRawType().isRecord() || type.getRawType().isEnum() ? checker :
             checker.withFieldVisibility(JsonAutoDetect.Visibility.ANY)
                 .withGetterVisibility(JsonAutoDetect.Visibility.NONE)
                 .withIsGetterVisibility(JsonAutoDetect.Visibility.NONE)
