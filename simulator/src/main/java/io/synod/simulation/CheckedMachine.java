@@ -8,11 +8,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
+import io.synod.Versioned;
 
 /**
  * Wraps a member's state machine, from the member's start until it crashes. Compares the machine's behaviour with the
@@ -22,7 +26,11 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
 {
     private final int memberId;
     private final M machine;
+    /** Whether this is the code that an upgrade replaces. */
+    private final boolean isOld;
     private final Judge<M> judge;
+    /** The active versions as the member has announced them, for a restore. */
+    private final Map<Long, Integer> activeVersions = new TreeMap<>();
     private MachineInstance<M> instance;
     /** How many commands and timers have been applied. */
     private int index;
@@ -30,10 +38,11 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
     /** Whether a snapshot is being written. A copy-on-write machine may assume that only one is written at a time. */
     private boolean isWriting;
 
-    CheckedMachine(final int memberId, final M machine, final Judge<M> judge)
+    CheckedMachine(final int memberId, final M machine, final boolean isOld, final Judge<M> judge)
     {
         this.memberId = memberId;
         this.machine = machine;
+        this.isOld = isOld;
         this.judge = judge;
     }
 
@@ -61,11 +70,58 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
         apply(Event.ofRestored(timeNs), null);
     }
 
+    @Override
+    public void versionParts(final ObjLongConsumer<Versioned> parts)
+    {
+        final Map<Long, Versioned> byKey = new TreeMap<>();
+        // A part that the new code has removed stays listed, so that all members count the same events.
+        judge.reference(true).machine().versionParts((code, key) -> byKey.put(key, code));
+        machine.versionParts((code, key) -> byKey.put(key, code));
+        byKey.forEach((key, code) -> parts.accept(code == null ? null : new Part(key, code), key));
+    }
+
+    /** Turns a whole activation into one event. */
+    private final class Part implements Versioned
+    {
+        private final long key;
+        private final Versioned code;
+
+        private Part(final long key, final Versioned code)
+        {
+            this.key = key;
+            this.code = code;
+        }
+
+        @Override
+        public int version()
+        {
+            return code.version();
+        }
+
+        @Override
+        public byte[] schema()
+        {
+            return code.schema();
+        }
+
+        @Override
+        public void onActivation(final int version, final byte[] schema, final long timeNs)
+        {
+            apply(Event.ofActivation(key, version, schema, timeNs), null);
+        }
+
+        @Override
+        public void onVersion(final int version)
+        {
+            activeVersions.put(key, version);
+        }
+    }
+
     private void apply(final Event event, final Reply reply)
     {
         try
         {
-            final Outcome expected = judge.expected(index, event);
+            final Outcome expected = judge.expected(index, event, isOld);
             final Outcome outcome = instance.apply(event, reply, expected.snapshot() != null && !isWriting);
             judge.tell(() -> "member " + memberId + " applies " + judge.describe(event, index) +
                 (event.isCommand() ? ", answers " + Texts.ofAnswer(outcome.answer()) : ""));
@@ -73,9 +129,9 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
             if (difference != null)
             {
                 throw restoredAt == 0 ? new Failure(Reference.NOT_DETERMINISTIC, difference, null) :
-                    judge.reference().restoredDiffers(difference, restoredAt);
+                    judge.reference(isOld).restoredDiffers(difference, restoredAt);
             }
-            judge.checkInvariants(machine);
+            judge.checkInvariants(machine, isOld);
             index++;
         }
         catch (final Throwable thrown)
@@ -94,9 +150,10 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
             reaction = instance.ask(query);
             if (!isWriting)
             {
-                judge.reference().checkUnchanged(index, instance);
+                judge.reference(isOld).checkUnchanged(index, instance);
             }
-            judge.reference().check(index, query, bytes, reaction);
+            judge.reference(isOld).check(index, query, bytes, reaction);
+            judge.checkOtherCode(index, query, reaction, isOld);
             judge.clients.onQueryAnswered(bytes, query.sequence(), reaction.answer());
         }
         catch (final Throwable thrown)
@@ -159,12 +216,12 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
             try
             {
                 snapshot.writeTo(bytes);
-                final ByteBuffer known = judge.reference().state(at).snapshot();
+                final ByteBuffer known = judge.reference(isOld).state(at).snapshot();
                 if (known != null && !known.equals(ByteBuffer.wrap(bytes.toByteArray())))
                 {
                     throw new Failure("a snapshot reflects later commands, or is not written deterministically",
-                        "; it was taken " + judge.reference().describePosition(at) + " and written " +
-                            judge.reference().describePosition(index), null);
+                        "; it was taken " + judge.reference(isOld).describePosition(at) + " and written " +
+                            judge.reference(isOld).describePosition(index), null);
                 }
             }
             catch (final Throwable thrown)
@@ -197,10 +254,10 @@ final class CheckedMachine<M extends ReplicatedStateMachine> implements Replicat
         final int at = new DataInputStream(in).readInt();
         final ByteBuffer bytes = ByteBuffer.wrap(in.readAllBytes());
         judge.tell(() -> "member " + memberId + " resumes from a snapshot taken " +
-            judge.reference().describePosition(at));
+            judge.reference(isOld).describePosition(at));
         try
         {
-            instance.restore(bytes);
+            instance.restore(bytes, activeVersions);
         }
         catch (final Throwable thrown)
         {

@@ -12,6 +12,7 @@ import io.synod.LogInfo;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
+import io.synod.machine.MachineVersions;
 import io.synod.simulator.LogClient;
 import io.synod.simulator.LogSubscription;
 import io.synod.simulator.MachineSource;
@@ -49,7 +50,13 @@ final class ConsensusLog extends SimulatedLog implements MachineSource
             }
         };
         processes.put(memberId, context.process);
-        return kind == null ? (command, reply) -> {} : kind.create(context);
+        final ReplicatedStateMachine machine = kind == null ? (command, reply) -> {} : kind.create(context);
+        final int activation = new MachineVersions(machine).longestActivation();
+        if (activation > world.settings.longest())
+        {
+            world.fail(new LongCommand(activation));
+        }
+        return machine;
     }
 
     @Override

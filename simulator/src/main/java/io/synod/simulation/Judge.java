@@ -11,9 +11,12 @@ import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.synod.Consistency;
 import io.synod.ReplicatedStateMachine;
+import io.synod.machine.VersionedPart;
+import io.synod.protocol.MemberSet;
 import io.synod.simulator.Application;
 import io.synod.simulator.Fault;
 import io.synod.simulator.SimProcess;
@@ -22,8 +25,13 @@ import io.synod.simulator.check.Violation;
 /** Checks one run of a {@link Simulation}: the members' state machines, and the results that clients receive. */
 final class Judge<M extends ReplicatedStateMachine> implements Application
 {
-    private final Supplier<M> machines;
-    private final List<Invariant<M>> invariants;
+    private final Code<M> code;
+    /** This field and the next are null in a run without an upgrade. */
+    private final Upgrade<M> upgrade;
+    private Compatibility<M> compatibility;
+    /** The members that start with the new code of an upgrade. */
+    private long upgraded = MemberSet.EMPTY;
+    private boolean isDeployed;
     private final Workload workload;
     private final Consumer<String> lines;
     private final IntConsumer faults;
@@ -46,8 +54,8 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
      * @param names receives the {@link Name} (client and request number) of each command and query that is sent.
      */
     Judge(
-        final Supplier<M> machines,
-        final List<Invariant<M>> invariants,
+        final Code<M> code,
+        final Upgrade<M> upgrade,
         final Workload workload,
         final int longest,
         final Consumer<String> lines,
@@ -56,13 +64,22 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
     {
         this.faults = faults;
         this.names = names;
-        this.machines = machines;
-        this.invariants = invariants;
+        this.code = code;
+        this.upgrade = upgrade;
         this.workload = workload;
         this.lines = lines;
-        reference = new Reference<>(machines);
+        reference = new Reference<>(code.machines());
+        compatibility = newCompatibility();
         clients = new Clients(workload);
         this.longest = longest;
+        final int activation =
+            Math.max(reference.versions().longestActivation(), reference(true).versions().longestActivation());
+        tooLong = activation > longest ? activation : 0;
+    }
+
+    private Compatibility<M> newCompatibility()
+    {
+        return upgrade == null ? null : new Compatibility<>(upgrade.old().machines(), code.machines());
     }
 
     void clock(final LongSupplier newClock)
@@ -70,25 +87,58 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         clock = newClock;
     }
 
-    Reference<M> reference()
+    /** The expected behavior of the old or the new code. Without an upgrade, they are the same. */
+    Reference<M> reference(final boolean isOld)
     {
-        return reference;
+        return isOld && upgrade != null ? compatibility.old : reference;
     }
 
     @Override
     public ReplicatedStateMachine newMachine(final int memberId)
     {
-        tell(() -> "member " + memberId + " starts");
-        return new CheckedMachine<>(memberId, machines.get(), this);
+        final boolean isOld = upgrade != null && !MemberSet.contains(upgraded, memberId);
+        tell(() -> "member " + memberId + " starts" +
+            (upgrade == null ? "" : isOld ? " with the old code" : " with the new code"));
+        return new CheckedMachine<>(memberId, (isOld ? upgrade.old() : code).machines().get(), isOld, this);
+    }
+
+    @Override
+    public void deploy(final long membersWithNewCode, final boolean isLastStep)
+    {
+        upgraded = membersWithNewCode;
+        isDeployed = isLastStep;
+    }
+
+    @Override
+    public boolean hasCommands()
+    {
+        return reference.sequenceAt(reference.size()) > 0;
+    }
+
+    @Override
+    public boolean isUpgraded()
+    {
+        return upgrade == null ||
+            isDeployed && reference.versions().versioned().stream().noneMatch(VersionedPart::isPending);
+    }
+
+    @Override
+    public boolean maySend(final int client, final int number, final int count)
+    {
+        // Each client saves a quarter of its requests, so that the new version always gets some.
+        return isUpgraded() || !upgrade.lateClients().contains(client) && number <= count - count / 4;
     }
 
     /** The expected outcome of the next event at a member that has already applied {@code index} events. */
-    Outcome expected(final int index, final Event event)
+    Outcome expected(final int index, final Event event, final boolean isOld)
     {
         if (event.isRestored() && (index == reference.size() || !event.isSame(reference.event(index))))
         {
             reference = reference.through(index);
             clients.restore(reference.sequenceAt(index));
+            compatibility = newCompatibility();
+            IntStream.range(0, upgrade == null ? 0 : index)
+                .forEach(kept -> compatibility.add(reference.event(kept), () -> reference.outcome(kept)));
         }
         if (index < reference.size())
         {
@@ -96,18 +146,54 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
             {
                 throw new Failure("bug in Synod: members apply different commands", "", null);
             }
-            return reference.outcome(index);
+            return reference(isOld).outcome(index);
         }
         final Name name = event.isCommand() ? clients.place(event) : null;
-        reference.add(event);
+        if (upgrade == null)
+        {
+            add(event);
+        }
+        else
+        {
+            compatibility.add(event, () -> add(event));
+        }
         if (name != null)
         {
             clients.onApplied(reference.outcome(index).answer());
         }
-        return reference.outcome(index);
+        return reference(isOld).outcome(index);
     }
 
-    void checkInvariants(final M machine)
+    private Outcome add(final Event event)
+    {
+        reference.add(event);
+        return reference.outcome(reference.size() - 1);
+    }
+
+    /** Compares a member's reaction to a query with that of the other code, if that is in the same state. */
+    void checkOtherCode(
+        final int index, final ReplicatedStateMachine.Query query, final QueryOutcome reaction, final boolean isOld)
+    {
+        if (upgrade != null && index == reference(!isOld).size())
+        {
+            final QueryOutcome other = reference(!isOld).ask(query);
+            Compatibility.compare(isOld ? reaction : other, isOld ? other : reaction);
+        }
+    }
+
+    void checkInvariants(final M machine, final boolean isOld)
+    {
+        if (upgrade != null && reference(true).machine().getClass().isInstance(machine))
+        {
+            check(upgrade.old().invariants(), machine);
+        }
+        if (!isOld)
+        {
+            check(code.invariants(), machine);
+        }
+    }
+
+    private void check(final List<Invariant<M>> invariants, final M machine)
     {
         for (final Invariant<M> invariant : invariants)
         {
@@ -123,6 +209,11 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
         if (event.isRestored())
         {
             return "the restore, " + reference.describePosition(index);
+        }
+        if (event.activation() != null)
+        {
+            return "the activation of version " + event.activation().version() + ", " +
+                reference.describePosition(index);
         }
         if (!event.isCommand())
         {

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import org.agrona.DirectBuffer;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.StateMachineFault;
+import io.synod.machine.MachineVersions;
 
 /** Calls one instance of the user's state machine, and captures its answers, timers, digests and snapshots. */
 final class MachineInstance<M extends ReplicatedStateMachine> implements ReplicatedStateMachine.Timers
@@ -18,6 +20,7 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
     static final long CANCELLED = Long.MIN_VALUE;
 
     final M machine;
+    final MachineVersions versions;
     /** The real timers of a member; null for an instance that belongs to the {@link Reference}. */
     private final ReplicatedStateMachine.Timers timers;
     private Map<Long, Long> changedTimers = new TreeMap<>();
@@ -27,6 +30,7 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
     {
         this.machine = machine;
         this.timers = timers;
+        versions = new MachineVersions(machine);
         machine.onStart(this);
     }
 
@@ -52,6 +56,10 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
             });
             event.callBuffer().end();
         }
+        else if (event.activation() != null)
+        {
+            activate(event.activation(), event.timeNs());
+        }
         else if (event.isRestored())
         {
             machine.onRestored(event.timeNs());
@@ -61,6 +69,20 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
             machine.onTimer(event.timerId(), event.timeNs());
         }
         return new Outcome(answer, changedTimers, machine.digest(), withSnapshot ? snapshot() : null);
+    }
+
+    private void activate(final Event.Activation activation, final long timeNs)
+    {
+        try
+        {
+            versions.activate(activation.key(), activation.version(), activation.schema().array().clone(), timeNs, 0);
+        }
+        catch (final StateMachineFault fault)
+        {
+            throw new Failure("the state machine cannot activate version " + activation.version(),
+                ": " + (fault.getCause() == null ? "its code has a lower version" : fault.getCause()),
+                fault.getCause());
+        }
     }
 
     /**
@@ -127,8 +149,9 @@ final class MachineInstance<M extends ReplicatedStateMachine> implements Replica
         return ByteBuffer.wrap(out.toByteArray());
     }
 
-    void restore(final ByteBuffer snapshot)
+    void restore(final ByteBuffer snapshot, final Map<Long, Integer> activeVersions)
     {
+        versions.restore(activeVersions);
         final byte[] bytes = new byte[snapshot.limit()];
         snapshot.get(0, bytes);
         final ByteArrayInputStream in = new ByteArrayInputStream(bytes);

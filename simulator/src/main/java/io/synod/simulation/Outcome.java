@@ -53,4 +53,10 @@ record Outcome(ByteBuffer answer, Map<Long, Long> timers, long digest, ByteBuffe
         return "; their " + what + " differ:" + String.format(form, mine, text) +
             String.format(form, others, otherText);
     }
+
+    /** Returns a copy for comparing different code, which need not write the same bytes for the same state. */
+    Outcome withoutSnapshot()
+    {
+        return new Outcome(answer, timers, digest, null);
+    }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.machine.MachineVersions;
 
 /**
  * The expected behaviour in a run: the log's events (commands and timers) in order, and the outcome of each. Each
@@ -19,7 +20,7 @@ import io.synod.ReplicatedStateMachine;
 final class Reference<M extends ReplicatedStateMachine>
 {
     /** The minimum number of commands and timers between two restores of the third instance. */
-    private static final int SNAPSHOT_INTERVAL = 8;
+    static final int SNAPSHOT_INTERVAL = 8;
     /**
      * How many bytes of snapshots may be taken per command, timer or query, on average. Large snapshots are therefore
      * compared less often.
@@ -54,6 +55,24 @@ final class Reference<M extends ReplicatedStateMachine>
         first = new MachineInstance<>(machines.get(), null);
         second = new MachineInstance<>(machines.get(), null);
         start = first.state(true);
+    }
+
+    /** The versions after the last event. */
+    MachineVersions versions()
+    {
+        return first.versions;
+    }
+
+    /** One of the instances, which the caller must not change. */
+    M machine()
+    {
+        return first.machine;
+    }
+
+    /** Runs a query after the last event. */
+    QueryOutcome ask(final ReplicatedStateMachine.Query query)
+    {
+        return second.ask(query);
     }
 
     int size()
@@ -170,7 +189,7 @@ final class Reference<M extends ReplicatedStateMachine>
         {
             restored = new MachineInstance<>(machines.get(), null);
         }
-        restored.restore(outcome.snapshot());
+        restored.restore(outcome.snapshot(), versions().active());
         failIfDifferent(RESTORED_DIFFERS, outcome.stateDifferenceFrom(restored.state(true), "written", "restored"));
     }
 

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
-import java.util.function.Supplier;
 
 import org.agrona.BitUtil;
 
@@ -28,8 +27,9 @@ final class SeedTrial<M extends ReplicatedStateMachine>
 
     private final long seed;
     private final MachineSettings settings;
-    private final Supplier<M> machines;
-    private final List<Invariant<M>> invariants;
+    private final Code<M> code;
+    /** Null for a run without an upgrade. */
+    private final Upgrade<M> upgrade;
     private final Workload workload;
     private final List<Integer> faults;
     /**
@@ -44,14 +44,14 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     SeedTrial(
         final long seed,
         final MachineSettings settings,
-        final Supplier<M> machines,
-        final List<Invariant<M>> invariants,
+        final Code<M> code,
+        final Upgrade<M> upgrade,
         final Workload workload)
     {
         this.seed = seed;
         this.settings = settings;
-        this.machines = machines;
-        this.invariants = invariants;
+        this.code = code;
+        this.upgrade = upgrade;
         this.workload = workload;
         longest = workload.programs().isEmpty() ? workload.longest() : Math.max(FIRST_LONGEST, workload.longest());
         faults = plan(workload).faults().stream().map(Fault::number).distinct().toList();
@@ -87,7 +87,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             trace.clear();
         }
         final Workload kept = workload.keep(number -> isKept.test(faults.size() + number));
-        final Judge<M> judge = new Judge<>(machines, invariants, kept, longest, trace == null ? null : trace::add,
+        final Judge<M> judge = new Judge<>(code, upgrade, kept, longest, trace == null ? null : trace::add,
             fault -> happened.add(faults.indexOf(fault)), name -> onAsked(kept, name));
         try
         {

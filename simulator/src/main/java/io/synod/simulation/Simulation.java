@@ -9,12 +9,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.synod.MachineKind;
@@ -70,7 +73,8 @@ import io.synod.simulator.MachineSettings;
  * minimal set of commands and faults that reproduces it. The last line of its message shows how to replay the seed with
  * a trace: {@code .trace().run(Seeds.of(17))}.
  * <p>
- * Use {@link #questions} to test queries, and a {@link Program} to test your own client code. The state machine must
+ * Use {@link #questions} to test queries, {@link #upgradeTo} to test a rolling upgrade, and a {@link Program} to test
+ * your own client code. The state machine must
  * not depend on mutable static variables.
  *
  * @param <M> the type of the state machine.
@@ -80,7 +84,12 @@ public final class Simulation<M extends ReplicatedStateMachine>
     private static final int MAX_MEMBERS = 9;
     private static final int MAX_PROGRAMS = 100;
 
-    private final Supplier<M> machines;
+    /** The newest code. With an upgrade, {@code M} is its type, and the old code is only treated as if it had it. */
+    private Supplier<M> machines;
+    /** The code before an upgrade, and the numbers of its clients; null without an upgrade. */
+    private Code<M> old;
+    private int oldSubmitters;
+    private int oldAskers;
     private final List<ClientGroup> submitters = new ArrayList<>();
     private final List<ClientGroup> askers = new ArrayList<>();
     private final List<Supplier<? extends Program>> programs = new ArrayList<>();
@@ -204,6 +213,37 @@ public final class Simulation<M extends ReplicatedStateMachine>
     }
 
     /**
+     * Adds a rolling upgrade to each run. The members restart one by one with new code, some are rolled back on the
+     * way, and then the new code's {@linkplain io.synod.Versioned version} is activated. A run fails if, before that,
+     * the new code has other results, timers or digests than the old code, or if either cannot continue from the
+     * other's snapshots.
+     * <p>
+     * The order of calls matters. {@link #clients} and {@link #questions} that are added after this call start once the
+     * new version is active, so they can send its new requests. Invariants that are added after this call apply to the
+     * new code. Earlier ones apply to the old code, and to new code of the same class. Programs run throughout.
+     *
+     * @param newMachines returns a new instance of the new code in its initial state on every call.
+     * @param <N>         the type of the new state machine.
+     * @return this.
+     * @throws IllegalStateException if the simulation has an upgrade already.
+     */
+    @SuppressWarnings("unchecked") // See the field machines.
+    public <N extends ReplicatedStateMachine> Simulation<N> upgradeTo(final Supplier<N> newMachines)
+    {
+        Objects.requireNonNull(newMachines, "newMachines must not be null");
+        if (old != null)
+        {
+            throw new IllegalStateException("a simulation can have only one upgrade: test each in a separate one");
+        }
+        old = new Code<>(machines, List.copyOf(invariants));
+        oldSubmitters = ClientGroup.size(submitters);
+        oldAskers = ClientGroup.size(askers);
+        invariants.clear();
+        machines = (Supplier<M>)newMachines;
+        return (Simulation<N>)this;
+    }
+
+    /**
      * Sets the number of members.
      *
      * @param count 1 to 9; the default is 3.
@@ -322,6 +362,10 @@ public final class Simulation<M extends ReplicatedStateMachine>
             throw new IllegalStateException(
                 "the simulation has no clients: call clients(5, random -> ...) or programs(3, ...) before run");
         }
+        if (old != null && oldSubmitters == 0 && programs.isEmpty())
+        {
+            throw new IllegalStateException("the old code gets no commands: call clients(...) before upgradeTo too");
+        }
         if (hasRestores && commandsOfEach() > 0)
         {
             throw new IllegalStateException("restores() works only with programs: clients(...) and questions(...) " +
@@ -395,9 +439,19 @@ public final class Simulation<M extends ReplicatedStateMachine>
     private SeedTrial<M> newTrial(final long seed, final int each)
     {
         return new SeedTrial<>(seed,
-            new MachineSettings(members, hasFaults, hasSteadyClocks, hasAnyConsistency, hasRestores),
-            machines, invariants, new Workload(
+            new MachineSettings(members, hasFaults, hasSteadyClocks, hasAnyConsistency, hasRestores, old != null),
+            new Code<>(machines, invariants), old == null ? null : new Upgrade<>(old, lateClients()), new Workload(
                 ClientGroup.draw(submitters, seed, each), ClientGroup.draw(askers, -seed, each), programs, text));
+    }
+
+    /** The numbers of the clients that were added after {@link #upgradeTo}. */
+    private Set<Integer> lateClients()
+    {
+        final int firstAsker = ClientGroup.size(submitters) + 1;
+        return IntStream.concat(
+            IntStream.range(oldSubmitters + 1, firstAsker),
+            IntStream.range(firstAsker + oldAskers, firstAsker + ClientGroup.size(askers)))
+            .boxed().collect(Collectors.toSet());
     }
 
     static int inRange(final String name, final int value, final int greatest)

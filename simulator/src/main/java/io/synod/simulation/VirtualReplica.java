@@ -11,10 +11,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.machine.MachineVersions;
+import io.synod.machine.VersionedPart;
+import io.synod.protocol.VersionDescriptor;
 
 /**
  * A replica of a {@link VirtualLog}, from its start until it crashes. It applies entries, fires timers, serves queries,
@@ -34,6 +38,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
     private final Map<Long, Long> timers = new TreeMap<>();
     private final List<Asked> queries = new ArrayList<>();
     private final ReplicatedStateMachine machine;
+    private final MachineVersions versions;
     private int applied;
     private boolean isLeader;
     private long awaitedTimerNs = Long.MAX_VALUE;
@@ -45,6 +50,7 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         world = catalog.world;
         this.log = log;
         machine = log.kind.create(this);
+        versions = new MachineVersions(machine);
         machine.onStart(this);
         if (world.random.nextInt(4) > 0)
         {
@@ -59,6 +65,8 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
         if (log.image != null && log.image.index() >= applied)
         {
             writeSnapshot();
+            versions.restore(
+                versions.versioned().stream().collect(Collectors.toMap(VersionedPart::key, VersionedPart::supported)));
             try
             {
                 machine.restore(new ByteArrayInputStream(log.image.state()));
@@ -98,6 +106,12 @@ final class VirtualReplica extends ReplicaContext implements ReplicatedStateMach
             final long timerId = timer.getKey();
             timers.remove(timerId);
             machine.onTimer(timerId, entry.timeNs);
+        }
+        if (applied == 1)
+        {
+            // A log's first entry activates the newest versions.
+            versions.versioned().forEach(part -> versions.activate(
+                part.key(), part.supported(), VersionDescriptor.schema(part.activation(), 0), entry.timeNs, 0));
         }
         if (entry.command != null)
         {

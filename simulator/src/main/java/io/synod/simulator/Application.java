@@ -41,4 +41,16 @@ public interface Application extends ClientListener, MachineSource
 
     /** Reports a program that should have finished, but has not. */
     void onProgramEndless(int client, String state);
+
+    /** Sets the members that start with the new code from now on. After the last step, these are all members. */
+    void deploy(long membersWithNewCode, boolean isLastStep);
+
+    /** Whether any member has applied a command. */
+    boolean hasCommands();
+
+    /** Whether all members have the new code, and its versions are active. True in a run without an upgrade. */
+    boolean isUpgraded();
+
+    /** Whether a client may now send its request with this number, from 1 to {@code count}. */
+    boolean maySend(int client, int number, int count);
 }

@@ -99,7 +99,8 @@ public record MachinePlan(
     private int length()
     {
         final boolean hasOnlyPrograms = programs > 0 && commands.isEmpty() && queries.isEmpty();
-        return hasOnlyPrograms ? new SimRandom(seed, "length").pick(1, 2, 8) : 1;
+        // An upgrade takes seconds, and faults should continue after it.
+        return (hasOnlyPrograms ? new SimRandom(seed, "length").pick(1, 2, 8) : 1) * (settings.hasUpgrade() ? 2 : 1);
     }
 
     /**

@@ -39,6 +39,10 @@ public final class MachineRun
                 application.onFault(fault);
                 injector.inject(fault);
             }));
+        if (plan.settings().hasUpgrade())
+        {
+            new SimRollout(cluster, application).scheduleStep();
+        }
         plan.commands().forEach(
             commands -> users.add(new SimSubmitter(users.size() + 1, cluster.clients, application, commands)));
         plan.queries().forEach(queries -> users.add(new SimQuerier(users.size() + 1, cluster.clients, application,
@@ -85,7 +89,8 @@ public final class MachineRun
 
     private boolean areUsersAtEnd()
     {
-        return users.stream().allMatch(SimUser::isAtEnd) && programs.stream().allMatch(SimProgram::isAtEnd);
+        return users.stream().allMatch(SimUser::isAtEnd) && programs.stream().allMatch(SimProgram::isAtEnd) &&
+            application.isUpgraded();
     }
 
     /** Reports unfinished programs if they are overdue, or if all are idle and so can never finish. */

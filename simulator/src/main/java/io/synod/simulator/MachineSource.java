@@ -37,4 +37,10 @@ public interface MachineSource
     {
         return violation;
     }
+
+    /** Whether a starting member has the option {@code machineVersions=automatic}. */
+    default boolean isActivationAutomatic(final int memberId)
+    {
+        return true;
+    }
 }

@@ -66,6 +66,7 @@ final class SimApplier implements MemberServices
         // Ignore reported problems: the application under test observes the state machine's exceptions itself.
         mailbox = new ApplierMailbox(problem -> {}, new Sleeper(),
             new ApplierMailbox.Lengths(RING_LENGTH, RING_LENGTH, QUERIES_LENGTH, maxReply));
+        mailbox.activateAutomatically(source.isActivationAutomatic(member.memberId));
         mailbox.limit().use(machine.limit());
         mailbox.limit().onClusterVersion(FrameHeaderDecoder.SCHEMA_VERSION);
         applier = new ApplierAgent(log, machine, mailbox, () -> publishedThrough, sequence -> {}, this::diverged,

@@ -239,6 +239,12 @@ final class SimClientService implements ResponseLinks, Feeds
         return applier.health();
     }
 
+    /** Passes on an operator's request to activate new versions. The member must have a state machine. */
+    void activateVersions()
+    {
+        applier.activateVersions();
+    }
+
     boolean hasAppliedAll()
     {
         return applier == null || applier.isAtEnd();

@@ -40,7 +40,8 @@ final class SimQuerier extends SimUser
     void poll(final long nowNs)
     {
         session.poll(nowNs);
-        while (!session.isAsking() && asked < queries.size() && tryBegin())
+        while (!session.isAsking() && asked < queries.size() &&
+            application.maySend(client, asked + 1, queries.size()) && tryBegin())
         {
             final byte[] query = queries.get(asked++);
             if (query != null)

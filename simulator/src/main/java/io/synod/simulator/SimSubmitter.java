@@ -38,6 +38,7 @@ final class SimSubmitter extends SimUser
         final boolean isBurst = hasFaults() && random.chance(BURST_CHANCE);
         final int before = offered;
         while (offered < commands.size() && session.core.isConnected() && session.waiting() < window &&
+            application.maySend(client, offered + 1, commands.size()) &&
             (isBurst && offered > before || tryBegin()) && offer())
         {
             offered++;

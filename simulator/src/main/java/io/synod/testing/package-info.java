@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * A cluster inside the JVM of a unit test: {@link io.synod.testing.LocalCluster}.
+ * A cluster inside the JVM of a unit test: {@link io.synod.testing.LocalCluster}. A test of new code against a real
+ * log: {@link io.synod.testing.Replay}.
  * <p>
- * May import: the API of node, and testkit.
+ * May import: node, log-store and testkit.
  */
 package io.synod.testing;

@@ -26,9 +26,10 @@ public final class MachineSeeds
             ClientGroup.draw(List.of(new ClientGroup(2, Bank::randomQuery)), -seed, EACH),
             List.of(),
             Bank::text);
-        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), SlowBank::new,
-            List.of(new Invariant<SlowBank>("money is neither made nor lost", bank -> bank.total() == Bank.TOTAL)),
-            workload).run(number -> true, null);
+        final Failure failure = new SeedTrial<>(seed, new MachineSettings(3, true, false, true, false), new Code<>(
+            SlowBank::new,
+            List.of(new Invariant<SlowBank>("money is neither made nor lost", bank -> bank.total() == Bank.TOTAL))),
+            null, workload).run(number -> true, null);
         return failure == null ? new Result(null, null) : new Result(failure.getMessage(), "answers");
     }
 }

@@ -51,7 +51,7 @@ final class MachineVersionsTest
     @TempDir
     private Path directory;
 
-    private record HashKind(int version) implements MachineKind
+    record HashKind(int version) implements MachineKind
     {
         @Override
         public String name()
@@ -82,7 +82,7 @@ final class MachineVersionsTest
     }
 
     /** Runs a command in this JVM. Returns its exit code, followed by its output. */
-    private static String synod(final String... args)
+    static String synod(final String... args)
     {
         final StringWriter text = new StringWriter();
         final PrintWriter out = new PrintWriter(text, true);
@@ -137,7 +137,7 @@ final class MachineVersionsTest
             await("metrics", () -> cluster.node(2).metrics().contains("synod_machine_active_version{machine=\"\"} 3"));
 
             final String inJournal = faultOf(cluster.restart(2, () -> new VersionedHash(2)));
-            assertTrue(inJournal.matches("the log after command \\d+ needs version 3 .* supports up to 2.*"), inJournal);
+            assertTrue(inJournal.matches("the log after command \\d+ needs version 3 .* up to 2.*"), inJournal);
             final SynodNode repaired = cluster.restart(2, () -> new VersionedHash(3));
             assertEquals(3, submit(client));
             await("it catches up", () -> repaired.appliedSequence() >= cluster.node(0).decidedSequence());
@@ -229,6 +229,26 @@ final class MachineVersionsTest
     private static SynodNode start(final NodeBuilder builder)
     {
         return builder.option("machineVersions", "manual").stateMachine(new VersionedHash(3)).start();
+    }
+
+    @Test
+    void anIdleNamedLogIsUpgradedWithoutBeingWoken() throws Exception
+    {
+        try (LocalCluster cluster = LocalCluster.builder(2).machineKind(new HashKind(1)).start())
+        {
+            try (SynodClient client = cluster.newClient())
+            {
+                client.logs().create("named", LogOptions.defaults().withReplicas(2).withMachine("hash")).get();
+                assertEquals(1, submit(client.logs().log("named")));
+            }
+            final SynodNode first = cluster.restart(0, new HashKind(2));
+            await("version 2 waits", () -> first.metrics().contains("synod_machine_pending_versions 1"));
+
+            cluster.restart(1, new HashKind(2));
+
+            await("version 2 is active", () -> first.metrics().contains("synod_machine_pending_versions 0"));
+            assertEquals(2, submit(first.logs().log("named")));
+        }
     }
 
     @Test
