@@ -154,7 +154,7 @@ public interface ReplicatedStateMachine
 
     /**
      * Passes each state machine that this one runs, with its key as in {@link #digestParts}. A state machine that is
-     * not {@link Versioned} is passed as null. Called once, before {@link #onStart}.
+     * not {@link Versioned} is passed as null. It has no side effects, and may precede {@link #onStart}.
      */
     @Internal
     default void versionParts(final ObjLongConsumer<Versioned> parts)
@@ -195,7 +195,7 @@ public interface ReplicatedStateMachine
      * Afterward, the state machine must behave exactly like the one that wrote the snapshot, with the same
      * {@link #digest}. Timers need not be in the snapshot; Synod restores them after this method returns.
      * <p>
-     * Later versions of your state machine must read the snapshots of earlier ones, so start with a version number.
+     * Later versions of your state machine must read the snapshots of earlier ones; see {@link Versioned}.
      *
      * @param in a buffered stream that ends with the snapshot. It must be read to the end, and need not be closed.
      * @throws IOException if the snapshot cannot be read. After any exception, the member tries another snapshot or

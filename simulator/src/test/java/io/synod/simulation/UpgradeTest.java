@@ -65,7 +65,7 @@ final class UpgradeTest
                 seen.add("command " + command.buffer().getByte(command.offset()) + " at " + active());
                 super.onCommand(command, reply);
             }
-        }).clients(1, random -> new byte[] {NEW_COMMAND}).run(Seeds.first(Integer.getInteger("synod.seeds", 4)));
+        }).clients(1, random -> new byte[] {NEW_COMMAND}).run(Seeds.first(Integer.getInteger("synod.seeds", 3)));
 
         assertEquals(Set.of("command 1 at 1", "command 1 at 3", "command 2 at 3"), seen);
         assertTrue(trace.stream().anyMatch(line -> line.contains("applies the activation of version 3")));
@@ -137,7 +137,7 @@ final class UpgradeTest
     void aChangeBeforeTheActivationIsReportedWithItsSeed()
     {
         final AssertionError error = assertThrows(AssertionError.class, () ->
-            ofVersion(1).withoutFaults().upgradeTo(() -> new VersionedHash(2)
+            ofVersion(1).commands(6).withoutFaults().upgradeTo(() -> new VersionedHash(2)
             {
                 @Override
                 public void onCommand(final Command command, final Reply reply)

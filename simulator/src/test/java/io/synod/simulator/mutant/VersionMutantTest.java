@@ -14,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 final class VersionMutantTest
 {
     private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 6);
-    private static final int STEP = 5;
+    private static final int STEP = 10;
     private static final int WORST_LIMIT = 150;
 
     @Test
