@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import java.util.function.LongConsumer;
+
 import io.synod.annotation.Internal;
 
 /**
@@ -64,5 +66,17 @@ public interface Versioned
     default void onActivation(final int version, final byte[] schema, final long timeNs)
     {
         // Only services have a schema.
+    }
+
+    /**
+     * Returns the versions of a state machine for the one that wraps it; null if {@code inner} is null.
+     *
+     * @param before runs before each activation, and gets its replicated time.
+     * @param after  runs after each activation.
+     */
+    @Internal
+    static Versioned wrap(final Versioned inner, final LongConsumer before, final Runnable after)
+    {
+        return inner == null ? null : new WrappedVersions(inner, before, after);
     }
 }

@@ -421,7 +421,8 @@ public final class Applier
         Verify.that(isStateWhole, "no snapshot could be restored, so none can be taken");
         stopSlot = Long.MAX_VALUE;
         final ApplierState own = new ApplierState(nextSlot - 1, digests.lastSequence(), timeNs, machineDigest,
-            skippedDigest, timers.copy(), answers.copy(), versions.active());
+            skippedDigest, timers.copy(), versions.active(),
+            answers.copy());
         final StateSample expected = trial.isDue() ? newSample() : null;
         calls.enter(MachineMethod.SNAPSHOT);
         final MachineState state = MachineState.take(machine, own, startTimers());

@@ -38,8 +38,8 @@ record ApplierState(
     long machineDigest,
     long skippedDigest,
     LongArrayList timers,
-    DirectBuffer answers,
-    Map<Long, Integer> versions)
+    Map<Long, Integer> versions,
+    DirectBuffer answers)
 {
     private static final int FORMAT = 0x53594e53;
     private static final int VERSION = 4;
@@ -117,9 +117,9 @@ record ApplierState(
         {
             timers.addLong(in.readLong());
         }
+        final DirectBuffer answers = version == 1 ? new UnsafeBuffer(new byte[0]) : ReplyCache.read(in);
         return new ApplierState(appliedThrough, lastSequence, timeNs, machineDigest, skippedDigest, timers,
-            version == 1 ? new UnsafeBuffer(new byte[0]) : ReplyCache.read(in),
-            version == VERSION ? readVersions(in) : Map.of());
+            version == VERSION ? readVersions(in) : Map.of(), answers);
     }
 
     private static Map<Long, Integer> readVersions(final DataInputStream in) throws IOException

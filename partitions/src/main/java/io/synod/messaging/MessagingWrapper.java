@@ -16,7 +16,6 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.Versioned;
-import io.synod.machines.WrappedVersions;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.messaging.codec.MalformedException;
 import io.synod.messaging.codec.PrefixedSnapshot;
@@ -218,7 +217,7 @@ final class MessagingWrapper implements ReplicatedStateMachine
     public void versionParts(final ObjLongConsumer<Versioned> parts)
     {
         machine.versionParts(
-            (code, key) -> parts.accept(WrappedVersions.of(code, outbox::beginStep, this::endStep), key));
+            (code, key) -> parts.accept(Versioned.wrap(code, outbox::beginStep, this::endStep), key));
     }
 
     @Override

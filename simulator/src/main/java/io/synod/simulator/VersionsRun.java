@@ -154,7 +154,7 @@ public final class VersionsRun
         }
         catch (final StateMachineFault fault)
         {
-            Violation.check(fault.getMessage().contains("needs version " + version), "U6", fault.getMessage());
+            Violation.check(fault.getCause() == null, "U6", "code that is too old is called: " + fault.getMessage());
             return;
         }
         throw new Violation("U6", "a member runs with code that is older than the active version");

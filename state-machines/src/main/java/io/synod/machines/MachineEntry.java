@@ -82,7 +82,7 @@ final class MachineEntry
     void versionParts(final ObjLongConsumer<Versioned> parts)
     {
         machine.versionParts((code, key) -> parts.accept(
-            WrappedVersions.of(code, timeNs -> onActivation(), () -> {}), name.key ^ key * HASH));
+            Versioned.wrap(code, timeNs -> onActivation(), () -> {}), name.key ^ key * HASH));
     }
 
     private void onActivation()

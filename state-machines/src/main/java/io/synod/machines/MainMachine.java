@@ -157,7 +157,7 @@ public final class MainMachine implements ReplicatedStateMachine
     {
         main.versionParts(parts);
         others.versionParts(
-            (code, key) -> parts.accept(WrappedVersions.of(code, timeNs -> hasOthers = true, () -> {}), key));
+            (code, key) -> parts.accept(Versioned.wrap(code, timeNs -> hasOthers = true, () -> {}), key));
     }
 
     /** Returns just the main machine's snapshot, until a named machine gets a command or a backup is restored. */

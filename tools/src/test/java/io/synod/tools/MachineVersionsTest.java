@@ -12,7 +12,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -77,7 +76,7 @@ final class MachineVersionsTest
         while (!isDone.call())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), what);
-            LockSupport.parkNanos(1_000_000);
+            Thread.yield();
         }
     }
 

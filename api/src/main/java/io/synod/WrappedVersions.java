@@ -1,31 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.machines;
+package io.synod;
 
 import java.util.function.LongConsumer;
 
-import io.synod.Versioned;
-import io.synod.annotation.Internal;
-
 /** The versions of a state machine that runs inside another one, which acts before and after each activation. */
-@Internal
-public final class WrappedVersions implements Versioned
+final class WrappedVersions implements Versioned
 {
     private final Versioned inner;
     private final LongConsumer before;
     private final Runnable after;
     private int activated;
 
-    private WrappedVersions(final Versioned inner, final LongConsumer before, final Runnable after)
+    WrappedVersions(final Versioned inner, final LongConsumer before, final Runnable after)
     {
         this.inner = inner;
         this.before = before;
         this.after = after;
-    }
-
-    /** Returns null if {@code inner} is null. {@code before} gets the replicated time of each activation. */
-    public static Versioned of(final Versioned inner, final LongConsumer before, final Runnable after)
-    {
-        return inner == null ? null : new WrappedVersions(inner, before, after);
     }
 
     @Override
