@@ -30,7 +30,7 @@ final class TrialRestoreTest
     private long freeHeap = 1 << 20;
     private boolean restoresNothing;
 
-    private final class Value implements ReplicatedStateMachine
+    private class Value implements ReplicatedStateMachine
     {
         private final AtomicLong state;
 
@@ -126,6 +126,24 @@ final class TrialRestoreTest
 
         assertEquals(List.of("the snapshot at slot 0 is used without a trial restore: the heap has no space for a " +
             "second copy of the state"), reports);
+    }
+
+    /** The snapshots of the spare instance have all files inline, so they are too long to be compared. */
+    @Test
+    void aSpareInstanceThatSharesALargeDirectoryIsNotRestoredInto() throws IOException
+    {
+        final TrialRestore trial = new TrialRestore(new Value(realState)
+        {
+            @Override
+            public Snapshot snapshot()
+            {
+                return out -> out.write(new byte[(int)freeHeap]);
+            }
+        }, () -> freeHeap, problem -> reports.add(problem.getMessage()));
+        trial.start();
+        writeSnapshot(trial);
+
+        assertTrue(reports.get(0).endsWith("it seems to share state with the real one"), reports.get(0));
     }
 
     @Test

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,6 +13,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
@@ -17,7 +21,9 @@ import io.synod.quorum.Group;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotStore;
+import io.synod.snapshot.SnapshotWriter;
 import io.synod.snapshot.memory.SnapshotDisk;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.MemberIdentity;
@@ -37,6 +43,7 @@ final class SnapshotFetchTest
 
     private final SnapshotMailbox mailbox = new SnapshotMailbox();
     private final List<String> asked = new ArrayList<>();
+    private final SnapshotStore store = SnapshotStore.open(new SnapshotDisk(new Random(1), () -> {}), false);
     private SnapshotFetch fetch;
     private long nowNs = SECOND_NS;
     private int first;
@@ -181,7 +188,6 @@ final class SnapshotFetchTest
             new PeerIdentity(new MemberIdentity(1, 0, memberId), 1, MemberSet.ofFirst(3), digests);
         final SnapshotEncoder wire = new SnapshotEncoder(identity, this::onFrame);
         final TruncatableLog log = new WholeLog();
-        final SnapshotStore store = SnapshotStore.open(new SnapshotDisk(new Random(1), () -> {}), false);
         fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, null, store, mailbox, wire, null, null),
             new ReleasedCommands(memberId, new Group(Membership.ofVoters(3)), log, wire), slot -> {}, PATIENCE_NS);
         fetch.copy(1);
@@ -249,6 +255,20 @@ final class SnapshotFetchTest
         work(PATIENCE_NS / 50);
 
         assertEquals(List.of("first 0 0", "first 77 1"), asked);
+    }
+
+    @Test
+    void asksTheSamePeerAgainIfSnapshotsHaveFiles(@TempDir final Path directory) throws IOException
+    {
+        try (SnapshotWriter writer = store.create(new SnapshotHead(2, 256, 9, 0, 1)))
+        {
+            writer.attach(Files.writeString(directory.resolve("file"), "state"), () -> {});
+            writer.finish();
+        }
+        work(PATIENCE_NS);
+        work(PATIENCE_NS);
+
+        assertEquals(List.of("first 0 0", "first 0 0", "second 0 0"), asked);
     }
 
     /** It was asked for the rest of another snapshot, which it does not have. */
