@@ -62,6 +62,7 @@
         <module>integrations/spring-boot</module>
         <module>integrations/spring-boot-3</module>
         <module>integrations/xa</module>
+        <module>state-machines/examples/rocksdb</module>
         <module>tools/manual</module>
         <module>tools/bom</module>
         <module>tools/consumer</module>
