@@ -43,6 +43,11 @@
             <artifactId>synod-partitions</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-services</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
             <groupId>org.hdrhistogram</groupId>
             <artifactId>HdrHistogram</artifactId>
         </dependency>

@@ -19,6 +19,7 @@ import io.synod.tools.cluster.Hangup;
 import io.synod.tools.cluster.KeysCommand;
 import io.synod.tools.cluster.NodeCommand;
 import io.synod.tools.data.AppendCommand;
+import io.synod.tools.data.CallCommand;
 import io.synod.tools.data.SubscriptionsCommand;
 import io.synod.tools.data.TailCommand;
 import io.synod.tools.demo.DemoCommand;
@@ -48,7 +49,7 @@ public final class SynodCommand extends CommandGroup
 {
     private static final String LOG_FORMAT = "java.util.logging.SimpleFormatter.format";
     private static final List<String> NAMES = List.of(
-        "demo", "node", "append", "tail", "log", "topic", "group", "partition", "status", "doctor", "top",
+        "demo", "node", "append", "call", "tail", "log", "topic", "group", "partition", "status", "doctor", "top",
         "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "activate", "keys", "xa",
         "simulate", "etcd", "zookeeper", "bench", "warm-up", "help");
 
@@ -150,6 +151,7 @@ public final class SynodCommand extends CommandGroup
             case "demo" -> new DemoCommand();
             case "node" -> new NodeCommand();
             case "append" -> new AppendCommand();
+            case "call" -> new CallCommand();
             case "tail" -> new TailCommand();
             case "log" -> new LogCommand();
             case "topic" -> new TopicCommand();

@@ -1,0 +1,198 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools.data;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+import io.synod.Consistency;
+import io.synod.OrderedLog;
+import io.synod.ReplicatedStateMachine;
+import io.synod.failure.Reason;
+import io.synod.machines.MachineLog;
+import io.synod.machines.MachineName;
+import io.synod.node.ClientConfig;
+import io.synod.node.SynodClient;
+import io.synod.support.Causes;
+import io.synod.tools.cli.ClientCommand;
+import io.synod.tools.cli.Exit;
+import io.synod.tools.cli.LogChoice;
+import io.synod.tools.cli.TimeOption;
+
+/** Calls a method of a service. It needs none of the service's classes, because requests and responses are JSON. */
+@Command(
+    name = "call",
+    description = {
+        "Calls a method of a service, and prints the response as JSON.",
+        "Each argument is a JSON value. Any other text is sent as a string, so ann means \"ann\"."
+    },
+    footer = {
+        "",
+        "Example:",
+        "  M=0=127.0.0.1:20110,1=127.0.0.1:20120,2=127.0.0.1:20130",
+        "  synod call transfer ann bob 30 --members $M",
+        "  synod call place '{\"side\":\"BUY\",\"price\":5}' --log orders --members $M",
+        "",
+        "Exit codes: 0 the method has returned; 1 the response is an error, or the outcome is unknown; 2 usage " +
+            "error, or a missing right; 3 no response, so a command may still be executed."
+    })
+public final class CallCommand extends ClientCommand
+{
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final Pattern RESPONSE =
+        Pattern.compile("\\{\"sequence\":\\d+(?:,\"error\":\"([^\"]*)\")?.*", Pattern.DOTALL);
+
+    @Mixin
+    private final LogChoice log = new LogChoice();
+
+    @Option(
+        names = "--machine",
+        paramLabel = "NAME",
+        description = "The service's name, if the members run it in a StateMachines.")
+    private String machine;
+
+    @Option(
+        names = "--timeout",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "Gives up after this long, for example 500ms. A number without a unit is seconds. Default: 30s.")
+    private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
+
+    @Parameters(index = "0", paramLabel = "METHOD", description = "The name of a command or a query.")
+    private String method;
+
+    @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Its arguments, in order.")
+    private List<String> arguments = List.of();
+
+    @Override
+    public Integer call() throws InterruptedException, IOException
+    {
+        final byte[] request = encode(method, arguments);
+        final ClientConfig config = config();
+        try (SynodClient client = SynodClient.connect(config))
+        {
+            final OrderedLog whole = log.of(client, config, timeoutNs);
+            return print(send(machine == null ? whole : viewOf(whole), request));
+        }
+        catch (final TimeoutException ex)
+        {
+            return unreachable("no response within " + TimeOption.text(timeoutNs) + "; a command may still be " +
+                "executed. Run 'synod doctor' to find the cause");
+        }
+        catch (final ExecutionException ex)
+        {
+            return printError(
+                ex.getCause().getMessage(), Causes.hasReason(ex, Reason.NOT_PERMITTED) ? Exit.USAGE : Exit.FINDING);
+        }
+    }
+
+    private OrderedLog viewOf(final OrderedLog whole)
+    {
+        try
+        {
+            return MachineLog.of(whole, machine);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw mistake("--machine: " + ex.getMessage());
+        }
+    }
+
+    static byte[] encode(final String method, final List<String> arguments) throws IOException
+    {
+        final ByteArrayOutputStream request = new ByteArrayOutputStream();
+        try (JsonGenerator out = JSON.createGenerator(request))
+        {
+            out.writeStartObject();
+            out.writeArrayFieldStart(method);
+            for (final String argument : arguments)
+            {
+                if (isJson(argument))
+                {
+                    out.writeRawValue(argument);
+                }
+                else
+                {
+                    out.writeString(argument);
+                }
+            }
+            out.writeEndArray();
+            out.writeEndObject();
+        }
+        return request.toByteArray();
+    }
+
+    private static boolean isJson(final String text)
+    {
+        try (JsonParser in = JSON.createParser(text))
+        {
+            return in.nextToken() != null && in.getText() != null && in.skipChildren().nextToken() == null;
+        }
+        catch (final IOException notJson)
+        {
+            return false;
+        }
+    }
+
+    /** Only the service knows whether a method is a command. A query asks that without writing to the log. */
+    private String send(final OrderedLog service, final byte[] request)
+        throws InterruptedException, ExecutionException, TimeoutException
+    {
+        try
+        {
+            if (request.length <= ReplicatedStateMachine.Query.MAX_LENGTH - MachineName.PREFIX_LENGTH)
+            {
+                final String response = await(service.query(request, Consistency.LINEARIZABLE));
+                final Matcher parts = RESPONSE.matcher(response);
+                if (!parts.matches() || !"@is-command".equals(parts.group(1)))
+                {
+                    return response;
+                }
+            }
+        }
+        catch (final ExecutionException ex)
+        {
+            if (!Causes.hasReason(ex, Reason.NOT_PERMITTED))
+            {
+                throw ex;
+            }
+        }
+        return await(service.submit(request));
+    }
+
+    private String await(final CompletableFuture<byte[]> response)
+        throws InterruptedException, ExecutionException, TimeoutException
+    {
+        return new String(response.get(timeoutNs, TimeUnit.NANOSECONDS), StandardCharsets.UTF_8);
+    }
+
+    private int print(final String response)
+    {
+        final Matcher parts = RESPONSE.matcher(response);
+        if (!parts.matches())
+        {
+            return printError("the log's state machine is not a service: check --log and --machine");
+        }
+        out().println(response);
+        if (parts.group(1) == null)
+        {
+            return Exit.OK;
+        }
+        return parts.group(1).equals("@denied") ? Exit.USAGE : Exit.FINDING;
+    }
+}

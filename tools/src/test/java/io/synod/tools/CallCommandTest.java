@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.machines.StateMachines;
+import io.synod.services.Command;
+import io.synod.services.Query;
+import io.synod.services.Service;
+import io.synod.testing.LocalCluster;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+@Tag("once")
+@Tag("slow")
+class CallCommandTest
+{
+    record Note(String text, int stars)
+    {
+    }
+
+    interface Notes
+    {
+        @Command
+        int add(String author, Note note);
+
+        @Query
+        List<Note> all();
+    }
+
+    static final class State implements Notes
+    {
+        final List<Note> notes = new ArrayList<>();
+
+        @Override
+        public int add(final String author, final Note note)
+        {
+            notes.add(new Note(author + ": " + note.text(), note.stars()));
+            return notes.size();
+        }
+
+        @Override
+        public List<Note> all()
+        {
+            return notes;
+        }
+    }
+
+    private static String synod(final LocalCluster cluster, final int exitCode, final String... arguments)
+    {
+        final Processes.Run run = Processes.synod(Stream.concat(Stream.of(arguments),
+            Stream.of("--members", cluster.members(), "--timeout", "60s")).toArray(String[]::new));
+        assertEquals(exitCode, run.exitCode(), run.out() + run.err());
+        return (run.out() + run.err()).strip();
+    }
+
+    @Test
+    void callsCommandsAndQueriesAndTailShowsOnlyTheCommands()
+    {
+        try (LocalCluster cluster = LocalCluster.builder(1)
+            .stateMachine(() -> new StateMachines().add("notes", Service.of(Notes.class, State::new))).start())
+        {
+            assertEquals("{\"sequence\":1,\"result\":1}",
+                synod(cluster, 0, "call", "--machine=notes", "add", "1 \"ann", "{\"text\":\"é\",\"stars\":5}"));
+            assertEquals("{\"sequence\":1,\"result\":[{\"stars\":5,\"text\":\"1 \\\"ann: é\"}]}",
+                synod(cluster, 0, "call", "--machine=notes", "all"));
+            assertTrue(synod(cluster, 1, "call", "--machine=notes", "add", "5", "{}").contains("not a valid String"));
+            assertTrue(synod(cluster, 1, "call", "--machine=other", "all").contains("no state machine is named"));
+            assertTrue(synod(cluster, 1, "call", "all").contains("not a service"));
+            assertTrue(synod(cluster, 2, "call", "--machine=much-too-long", "all").contains("--machine"));
+
+            final List<String> log = synod(cluster, 0, "tail").lines().toList();
+            assertEquals(1, log.size(), log::toString);
+            assertTrue(log.get(0).endsWith("ann\",{\"text\":\"é\",\"stars\":5}]}"), log::toString);
+        }
+    }
+}
