@@ -42,6 +42,10 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-services</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-jdbc</artifactId>
             <version>${project.version}</version>
         </dependency>

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,12 @@ import java.util.stream.Stream;
 public final class Installation
 {
     private static final String SMALL_JVM = "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+
+    /** This module's classes, and the libraries that its service needs besides {@code synod.jar}. */
+    private static final String SERVICE_CLASS_PATH =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .filter(entry -> entry.matches(".*(soak/target/classes|/synod-services-[^/]*|/jackson-[^/]*)"))
+            .collect(Collectors.joining(File.pathSeparator));
 
     private final Path home;
     private final boolean isRelease;
@@ -44,6 +51,10 @@ public final class Installation
         for (final String integration : List.of("jdbc", "xa"))
         {
             copy(checkout.resolve("integrations/" + integration + "/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
+        }
+        if (!isRelease)
+        {
+            copy(checkout.resolve("services/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
         }
         return new Installation(home, isRelease);
     }
@@ -90,6 +101,7 @@ public final class Installation
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
         builder.environment().put("SYNOD_JAVA_OPTS", SMALL_JVM);
+        builder.environment().put("SYNOD_CLASSPATH", SERVICE_CLASS_PATH);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
     }

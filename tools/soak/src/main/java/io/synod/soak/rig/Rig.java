@@ -25,6 +25,7 @@ import io.synod.soak.cluster.Shell;
 import io.synod.soak.ledger.Ledger;
 import io.synod.soak.workloads.Application;
 import io.synod.soak.workloads.Grant;
+import io.synod.soak.workloads.Tickets;
 import io.synod.soak.workloads.Workload;
 import io.synod.testkit.ClusterLauncher;
 import io.synod.testkit.JavaProcess;
@@ -98,6 +99,10 @@ public final class Rig
             {
                 synod(command + " --timeout 120s");
             }
+        }
+        if (areMembersUpgraded)
+        {
+            onMembersUpgraded();
         }
         clients = launch();
         clients.require("create");
@@ -180,9 +185,16 @@ public final class Rig
         clients = startClients();
     }
 
-    /** Notes the upgrade. From its next restart, the application uses its narrowest credentials. */
-    public void onMembersUpgraded()
+    /** Creates the log of the service. From its next restart, the application uses its narrowest credentials. */
+    public void onMembersUpgraded() throws Exception
     {
+        final Path created = shell.directory().resolve(Tickets.LOG);
+        if (!tested.isRelease() && !Files.exists(created))
+        {
+            synod(
+                "log create " + Tickets.LOG + " --machine " + Tickets.LOG + " --snapshot-interval 64k --timeout 120s");
+            Files.createFile(created);
+        }
         areMembersUpgraded = true;
     }
 
