@@ -68,6 +68,14 @@
             <artifactId>synod-partitions</artifactId>
         </dependency>
         <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-services</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-core</artifactId>
         </dependency>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,19 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.testkit.JavaProcess;
-import io.synod.testkit.LoopbackPorts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Compiles and runs the example of docs/programming/benchmarking.md with the page's own commands. */
+/** Compiles and runs the example of docs/programming/benchmarking.md on this module's class path. */
 @Tag("once")
 @Tag("slow")
 final class BenchmarkingPageTest
 {
     private static final Path PAGES = Path.of("..", "docs", "programming");
     private static final Pattern JAVA = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);
-    private static final String ADDRESS = "127.0.0.1:20110";
 
     @TempDir
     private Path project;
@@ -36,14 +35,15 @@ final class BenchmarkingPageTest
     void theExampleMeasuresTheTutorialsBankAndWritesJson() throws Exception
     {
         final String page = Files.readString(PAGES.resolve("benchmarking.md"));
-        final String tutorial = Files.readString(PAGES.resolve("state-machines.md"));
-        assertTrue(page.contains(ADDRESS), "the address that is replaced here");
-        save(tutorial, "src/main", "Bank");
-        save(tutorial, "src/main", "Requests");
-        save(page.replace(ADDRESS, "127.0.0.1:" + LoopbackPorts.find(1)[0]), "src/jmh", "BankBenchmark");
+        final String tutorial = Files.readString(PAGES.resolve("services.md"));
+        save(tutorial, "Bank");
+        save(tutorial, "BankState");
+        save(page, "BankBenchmark");
 
-        run(page, "javac ", "-J-XX:TieredStopAtLevel=1");
-        run(page, "java ", "-wi 0 -i 1 -r 100ms -foe true");
+        run("javac -cp PATH -d . -processor org.openjdk.jmh.generators.BenchmarkProcessor " +
+            "Bank.java BankState.java BankBenchmark.java");
+        run(page.lines().filter(line -> line.startsWith("java ")).findFirst().orElseThrow().replaceAll("'.*'", "PATH") +
+            " -wi 0 -i 1 -r 100ms -foe true");
 
         final String json = Files.readString(project.resolve("bank.json"));
         assertEquals(List.of("latency", "pipelined"), all("\"bank.BankBenchmark.(\\w+)\"", json));
@@ -56,26 +56,25 @@ final class BenchmarkingPageTest
         return Pattern.compile(regex).matcher(text).results().map(each -> each.group(1)).toList();
     }
 
-    private void save(final String page, final String root, final String name) throws IOException
+    private void save(final String page, final String name) throws IOException
     {
         final Matcher blocks = JAVA.matcher(page);
         final String source = blocks.results().map(each -> each.group(1))
-            .filter(block -> Pattern.compile("class " + name + "\\b").matcher(block).find()).findFirst().orElseThrow();
-        final Path directory = Files.createDirectories(project.resolve(root + "/java/bank"));
-        Files.writeString(directory.resolve(name + ".java"), source);
+            .filter(block -> Pattern.compile("(class|interface) " + name + "\\b").matcher(block).find()).findFirst()
+                .orElseThrow();
+        Files.writeString(project.resolve(name + ".java"), source);
     }
 
-    private void run(final String page, final String program, final String more) throws Exception
+    private void run(final String line) throws Exception
     {
-        final String line = page.lines().filter(each -> each.startsWith(program)).findFirst().orElseThrow();
-        final List<String> command = Stream.of((line + " " + more).split(" "))
-            .map(word -> word.replace("benchmarks.jar", System.getProperty("java.class.path")))
+        final List<String> command = Stream.of(line.split(" "))
+            .map(word -> word.replace("PATH", "." + File.pathSeparator + System.getProperty("java.class.path")))
             .collect(Collectors.toList());
         command.set(0, Path.of(JavaProcess.java()).resolveSibling(command.get(0)).toString());
         final ProcessBuilder builder = new ProcessBuilder(command).directory(project.toFile());
         // JMH refuses to run while another JMH process holds its lock file in the temporary directory.
         builder.environment().put("JDK_JAVA_OPTIONS", "-Djmh.ignoreLock=true -XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
-        final JavaProcess process = new JavaProcess(program, project.resolve("output"));
+        final JavaProcess process = new JavaProcess(line, project.resolve("output"));
         process.start(builder);
         assertTrue(process.awaitEnd(150), process::toString);
         assertEquals(0, process.process().exitValue(), process::toString);
