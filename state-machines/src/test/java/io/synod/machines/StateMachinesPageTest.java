@@ -80,14 +80,14 @@ class StateMachinesPageTest
     @Test
     void theProjectOnThePageHasTheVersionsOfThisBuild() throws IOException
     {
-        final String page = Files.readString(PAGE);
+        final String page = Files.readString(PAGE.resolveSibling("services.md"));
         final String build = Files.readString(Path.of("..", "pom.xml"));
         for (final String version : new String[] {
             "<revision>([^<]*)", "<junit.version>([^<]*)",
             "<artifactId>maven-surefire-plugin</artifactId>\\s*<version>([^<]*)"})
         {
             final String wanted = "<version>" + findAll(Pattern.compile(version), 1, build).get(0) + "</version>";
-            assertTrue(page.contains(wanted), () -> PAGE + " lacks " + wanted);
+            assertTrue(page.contains(wanted), () -> "services.md lacks " + wanted);
         }
     }
 

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+import io.synod.testkit.JavaProcess;
+import io.synod.testkit.LoopbackPorts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Compiles and runs the Java code of the manual's pages on services. */
+@Tag("once")
+@Tag("slow")
+class ServicePagesTest
+{
+    private static final Path PAGES = Path.of("..", "docs", "programming");
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
+
+    @TempDir
+    private static Path project;
+
+    private static List<String> blocks(final String page, final String language) throws IOException
+    {
+        return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$").matcher(Files.readString(PAGES.resolve(page)))
+            .results().map(block -> block.group(1)).toList();
+    }
+
+    @BeforeAll
+    static void compile() throws IOException
+    {
+        final List<String> arguments =
+            new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH, "-d", project.toString()));
+        final List<String> sources = new ArrayList<>(blocks("services.md", "java"));
+        sources.addAll(blocks("service-events.md", "java"));
+        for (final String block : sources)
+        {
+            final String source = block.startsWith("package ") ? block :
+                "package bank; import io.synod.*; import io.synod.services.*; import java.time.*;" +
+                "import java.util.concurrent.*; class Futures { void run(OrderedLog log) throws Exception {" + block + "} }";
+            final String name =
+                Pattern.compile("(?:class|interface) (\\w+)").matcher(source).results().findFirst().orElseThrow()
+                    .group(1);
+            arguments.add(Files.writeString(project.resolve(name + ".java"), source).toString());
+        }
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)));
+    }
+
+    private static JavaProcess start(final String main, final String... arguments)
+    {
+        final JavaProcess process = new JavaProcess(main, project.resolve(main + ".log"));
+        process.start(JavaProcess.command(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"),
+            project + File.pathSeparator + CLASS_PATH, main, arguments));
+        return process;
+    }
+
+    private static void assertPrints(final String page, final String main, final String... arguments) throws IOException
+    {
+        final JavaProcess process = start(main, arguments);
+        try
+        {
+            assertEquals(0, process.awaitExitCode(120), process::toString);
+            assertTrue(Files.readString(project.resolve(main + ".log")).contains(blocks(page, "text").get(0)),
+                process::toString);
+        }
+        finally
+        {
+            process.kill();
+        }
+    }
+
+    @Test
+    void theBankWithItsMemberAndClientHasAtMostFortyLines() throws IOException
+    {
+        final String code = String.join("", blocks("services.md", "java").subList(0, 4));
+        assertTrue(code.lines().filter(line -> !line.isBlank()).count() <= 40);
+    }
+
+    @Test
+    void theClientCallsTheMember() throws IOException
+    {
+        final String members = "0=127.0.0.1:" + LoopbackPorts.find(1)[0];
+        final JavaProcess member = start("bank.BankMember", "0", members, project.resolve("data").toString());
+        try
+        {
+            assertPrints("services.md", "bank.BankClient", members);
+        }
+        finally
+        {
+            member.terminate();
+            member.awaitEnd(60);
+            member.kill();
+        }
+    }
+
+    @Test
+    void theBankPassesItsSimulation() throws Exception
+    {
+        try (URLClassLoader loader =
+            new URLClassLoader(new URL[] {project.toUri().toURL()}, getClass().getClassLoader()))
+        {
+            final Class<?> test = loader.loadClass("bank.BankTest");
+            ReflectionSupport.invokeMethod(
+                test.getDeclaredMethod("moneyIsNeitherMadeNorLost"), ReflectionSupport.newInstance(test));
+        }
+    }
+
+    @Test
+    void theAuctionPrintsItsEvents() throws IOException
+    {
+        assertPrints("service-events.md", "auction.AuctionDemo");
+    }
+}

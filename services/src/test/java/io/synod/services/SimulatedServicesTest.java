@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Supplier;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.synod.services.events.EventQuery;
+import io.synod.simulation.Seeds;
+import io.synod.simulation.Simulation;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** Services under faults, in virtual time. */
+@Tag("slow")
+class SimulatedServicesTest
+{
+    private static byte[] anyCommand(final Random random)
+    {
+        final String name = "user" + random.nextInt(3);
+        return switch (random.nextInt(6))
+        {
+            case 0 -> Service.encode(Shop.class, shop -> shop.order(name,
+                new Shop.Order("tea", random.nextInt(15), Shop.Size.SMALL, null, Set.of("a", "b"), null)));
+            case 1 -> Service.encode(Shop.class, shop -> shop.remind(name, Duration.ofMillis(random.nextInt(900))));
+            case 2 -> Service.encode(Shop.class, Shop::draw);
+            case 3 -> Host.bytesOf("{'@hold':['" + name + "'," + random.nextInt(2) + ",1000]}");
+            default -> Service.encode(Shop.class, shop -> shop.sell(name));
+        };
+    }
+
+    private static byte[] booking(final Random random)
+    {
+        return Service.encode(Ledgers.V1.class,
+            ledger -> ledger.book(new Ledgers.V1.Entry("user" + random.nextInt(3), random.nextInt(9), null)));
+    }
+
+    @Test
+    void timersEventsAndPresencesAreDeterministicAndSurviveSnapshots()
+    {
+        Simulation.of(() -> Shop.create().withEventBuffer(1500))
+            .clients(3, SimulatedServicesTest::anyCommand)
+            .questions(1, random -> random.nextBoolean() ? Service.encode(Shop.class, shop -> shop.isHere("user1")) :
+                EventQuery.encode(EventQuery.OLDEST, List.of(EventQuery.keyBytes("user1"))))
+            .run(Seeds.first(6));
+    }
+
+    @Test
+    void addingFieldsAndMethodsIsCompatible()
+    {
+        Simulation.of(Ledgers.V1::create)
+            .clients(2, SimulatedServicesTest::booking)
+            .clients(1, random -> Service.encode(Ledgers.V2.class, Ledgers.V2::turnover))
+            .upgradeTo(Ledgers.V2::create)
+            .clients(1, random -> Service.encode(Ledgers.V2.class,
+                ledger -> ledger.book(new Ledgers.V2.Entry("memo", "ann", 1, Ledgers.V2.Kind.CARD))))
+            .run(Seeds.first(6));
+    }
+
+    @Test
+    void anIncompatibleChangeIsReportedWithItsSeed()
+    {
+        assertFails(() -> Service.of(Ledgers.V2.class, Ledgers.Hasty::new).withVersion(2), "results differ");
+        assertFails(
+            () -> Service.of(Ledgers.Broken.class, Ledgers.Broken.State::new).withVersion(2), "book() was removed");
+        assertFails(() -> Service.of(Ledgers.V2.class, Ledgers.V2.State::new), "withVersion(2)");
+    }
+
+    private static void assertFails(final Supplier<Service<?>> code, final String part)
+    {
+        final String failure = Simulation.of(Ledgers.V1::create).clients(2, SimulatedServicesTest::booking)
+            .upgradeTo(code).findFailure(1).orElseThrow();
+        assertTrue(failure.contains(part), failure);
+    }
+}
