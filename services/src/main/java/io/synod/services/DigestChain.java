@@ -65,7 +65,7 @@ final class DigestChain
     {
         commandBytes = 0;
         checksum.reset();
-        final long[] length = {0};
+        stateBytes = 0;
         state.writeTo(new OutputStream()
         {
             @Override
@@ -78,10 +78,9 @@ final class DigestChain
             public void write(final byte[] bytes, final int offset, final int count)
             {
                 checksum.update(bytes, offset, count);
-                length[0] += count;
+                stateBytes += count;
             }
         });
-        stateBytes = length[0];
         add(checksum.getValue());
     }
 

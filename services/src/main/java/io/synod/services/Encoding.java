@@ -4,6 +4,7 @@ package io.synod.services;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -93,7 +94,7 @@ final class Encoding
 
     Object readTimer(final byte[] payload) throws IOException
     {
-        return responses.readValue(payload, timerType);
+        return responses.readValue(new String(payload, StandardCharsets.UTF_8), timerType);
     }
 
     void writeState(final Object state, final OutputStream out) throws IOException

@@ -5,8 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -34,6 +36,9 @@ final class EventPoller
 
     private final ScheduledExecutorService thread = Waits.newExecutor("synod-events");
     private final List<Group> groups = new ArrayList<>();
+
+    /** Groups of one stream that has caught up. They keep polling until a shared group takes them. */
+    private final Set<Group> joiners = new LinkedHashSet<>();
     private final OrderedLog log;
     private final CallCodec<?> codec;
 
@@ -119,7 +124,7 @@ final class EventPoller
             }
             if (streams.isEmpty())
             {
-                groups.remove(this);
+                leave();
                 return;
             }
             if (query == null)
@@ -179,30 +184,35 @@ final class EventPoller
                     .forEach(stream -> stream.deliver(item));
             }
             streams.forEach(stream -> stream.advance(page.through()));
-            if (!isShared && page.through() == page.head() && !streams.get(0).isStopped())
+            if (isShared)
             {
-                share();
+                absorbJoiners();
             }
-            else
+            else if (page.through() == page.head() && !joiners.contains(this))
             {
-                poll();
+                isShared = groups.stream().noneMatch(group -> group.hasSpaceFor(this));
+                (isShared ? groups : joiners).add(this);
             }
+            poll();
         }
 
-        private void share()
+        private boolean hasSpaceFor(final Group other)
         {
-            final Group other =
-                groups.stream().filter(group -> group.keyBytes + keyBytes <= MAX_KEY_BYTES).findFirst().orElse(null);
-            if (other == null)
+            return keyBytes + other.keyBytes <= MAX_KEY_BYTES;
+        }
+
+        /** Called between two queries, so that no response of this group is wasted. */
+        private void absorbJoiners()
+        {
+            for (final Group joiner : List.copyOf(joiners))
             {
-                isShared = true;
-                groups.add(this);
-                poll();
-            }
-            else
-            {
-                other.add(streams.get(0));
-                other.poll();
+                if (hasSpaceFor(joiner))
+                {
+                    joiner.streams.forEach(this::add);
+                    joiner.polls++;
+                }
+                // If it does not fit, its next response makes it look for another group.
+                joiners.remove(joiner);
             }
         }
 
@@ -223,7 +233,17 @@ final class EventPoller
             else
             {
                 streams.forEach(stream -> stream.stop(reason == Reason.CLOSED ? null : failure));
-                groups.remove(this);
+                leave();
+            }
+        }
+
+        private void leave()
+        {
+            groups.remove(this);
+            joiners.remove(this);
+            if (groups.isEmpty())
+            {
+                joiners.clear();
             }
         }
     }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -20,31 +19,40 @@ import io.synod.failure.Reason;
 import io.synod.services.events.EventQuery;
 import io.synod.support.Causes;
 
-/** A client's presence. One thread renews all presences of the process, and never blocks. */
+/**
+ * A client's presence. Its renewals wait for capacity like any command, on a thread that the client's presences share.
+ */
 final class HeldPresence implements Presence, Dependent
 {
     private static final System.Logger LOG = System.getLogger(Presence.class.getName());
-    private static final ScheduledExecutorService RENEWALS = Waits.newExecutor("synod-presence");
     private static final CallCodec<PresenceCommands> CODEC = CallCodec.of(PresenceCommands.class);
     private static final SecureRandom TOKENS = new SecureRandom();
     private static final long CLOSE_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long RETRY_MS = 100;
 
     private final OrderedLog log;
+    private final ScheduledExecutorService thread;
     private final String name;
     private final long token = TOKENS.nextLong();
     private final long intervalMs;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final AtomicBoolean isClosing = new AtomicBoolean();
 
-    private HeldPresence(final OrderedLog log, final String name, final long intervalMs)
+    private HeldPresence(
+        final OrderedLog log, final ScheduledExecutorService thread, final String name, final long intervalMs)
     {
         this.log = log;
+        this.thread = thread;
         this.name = name;
         this.intervalMs = intervalMs;
     }
 
-    static Presence hold(final OrderedLog log, final String name, final Duration expiresAfter, final Duration timeout)
+    static Presence hold(
+        final OrderedLog log,
+        final ScheduledExecutorService thread,
+        final String name,
+        final Duration expiresAfter,
+        final Duration timeout)
     {
         EventQuery.keyBytes(name);
         final long timeoutMs = TimeUnit.MILLISECONDS.convert(expiresAfter);
@@ -52,7 +60,7 @@ final class HeldPresence implements Presence, Dependent
         {
             throw new IllegalArgumentException("expiresAfter=" + expiresAfter + " must be from 1 second to 1 hour");
         }
-        final HeldPresence presence = new HeldPresence(log, name, timeoutMs / 3);
+        final HeldPresence presence = new HeldPresence(log, thread, name, timeoutMs / 3);
         final CallCodec.Encoded hold = CODEC.recordAction(commands -> commands.hold(name, presence.token, timeoutMs));
         Waits.unchecked(CODEC.send(log, hold, null), timeout, "holdPresence", true);
         final Runnable unregister = log.closeFirst(presence);
@@ -63,7 +71,7 @@ final class HeldPresence implements Presence, Dependent
 
     private void later(final Runnable task, final long delayMs)
     {
-        final Future<?> unused = RENEWALS.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+        final Future<?> unused = thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
     }
 
     private void renew()
@@ -106,8 +114,7 @@ final class HeldPresence implements Presence, Dependent
 
     private static boolean isTransient(final Throwable failure)
     {
-        return Causes.unwrapAll(failure) instanceof RejectedExecutionException ||
-            Causes.reasonOf(failure).isTransient();
+        return Causes.reasonOf(failure).isTransient();
     }
 
     private void submit(final ServiceClient.Action<PresenceCommands> action, final BiConsumer<Object, Throwable> next)
@@ -115,9 +122,7 @@ final class HeldPresence implements Presence, Dependent
         final CallCodec.Encoded call = CODEC.recordAction(action);
         try
         {
-            final CompletableFuture<?> unused = log.submitAsync(call.request())
-                .thenCompose(response -> CODEC.complete(call, response, null)).thenApply(Result::value)
-                .whenComplete(next);
+            final CompletableFuture<?> unused = CODEC.send(log, call, null).thenApply(Result::value).whenComplete(next);
         }
         catch (final RuntimeException ex)
         {
@@ -143,7 +148,7 @@ final class HeldPresence implements Presence, Dependent
     {
         if (isClosing.compareAndSet(false, true))
         {
-            release();
+            later(this::release, 0);
         }
     }
 

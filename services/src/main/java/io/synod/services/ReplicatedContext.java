@@ -145,7 +145,8 @@ final class ReplicatedContext implements ServiceContext
         require(Phase.CHANGING, "schedule");
         Objects.requireNonNull(name, "name must not be null");
         final long seconds = Math.max(0, Math.min(deadline.getEpochSecond(), Long.MAX_VALUE / NANOS_PER_SECOND - 1));
-        final long deadlineNs = seconds * NANOS_PER_SECOND + deadline.getNano();
+        // A timer that is due at once, and that its callback schedules again, would block the member forever.
+        final long deadlineNs = Math.max(seconds * NANOS_PER_SECOND + deadline.getNano(), timeNs + 1);
         try
         {
             final byte[] json = encoding.writeTimer(payload);

@@ -2,6 +2,8 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,9 @@ final class RequestReader
     static final RequestReader PRESENCE;
 
     private static final ObjectMapper MAPPER = Mappers.forRequests();
+
+    /** Stands for bytes that are not UTF-8. */
+    private static final char REPLACEMENT = 0xFFFD;
 
     static
     {
@@ -66,14 +71,21 @@ final class RequestReader
                 .anyMatch(type -> !type.isPrimitive() && !type.hasRawClass(String.class))));
     }
 
-    Call read(final byte[] request, final int length) throws Refusal
+    Call read(final byte[] bytes, final int length) throws Refusal
     {
-        try (JsonParser in = MAPPER.getFactory().createParser(request, 0, length))
+        // Versions of Jackson differ in the bytes that they accept, so the JDK decodes them.
+        final String request = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        if (request.indexOf(REPLACEMENT) >= 0 &&
+            !StandardCharsets.UTF_8.encode(request).equals(ByteBuffer.wrap(bytes, 0, length)))
+        {
+            throw new Refusal(Refusal.MALFORMED, "a request must be JSON in UTF-8");
+        }
+        try (JsonParser in = MAPPER.getFactory().createParser(request))
         {
             final Active active = readHead(in);
             if (active.hasParts)
             {
-                rejectUnknownParts(request, length);
+                rejectUnknownParts(request);
             }
             final Object[] arguments = new Object[active.readers.size()];
             for (int i = 0; i < arguments.length; i++)
@@ -90,11 +102,15 @@ final class RequestReader
             }
             return new Call(active.method, arguments);
         }
+        catch (final UnknownParts.NotAnObject ex)
+        {
+            throw new Refusal(Refusal.MALFORMED, ex.getMessage());
+        }
         catch (final IOException | RuntimeException ex)
         {
             rethrowErrors(ex);
             throw new Refusal(Refusal.MALFORMED, "the request is not valid JSON, is nested more than " +
-                Mappers.MAX_DEPTH + " deep, or has a huge number");
+                Mappers.MAX_DEPTH + " deep, repeats a name, or has a huge number");
         }
     }
 
@@ -113,9 +129,9 @@ final class RequestReader
         return active;
     }
 
-    private void rejectUnknownParts(final byte[] request, final int length) throws IOException, Refusal
+    private void rejectUnknownParts(final String request) throws IOException, Refusal
     {
-        try (JsonParser in = MAPPER.getFactory().createParser(request, 0, length))
+        try (JsonParser in = MAPPER.getFactory().createParser(request))
         {
             for (final ServiceMethod.Value parameter : readHead(in).method.parameters)
             {

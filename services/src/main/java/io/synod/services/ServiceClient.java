@@ -4,6 +4,7 @@ package io.synod.services;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
 import io.synod.Consistency;
@@ -55,6 +56,7 @@ public final class ServiceClient<T>
     private final CallCodec<T> codec;
     private final OrderedLog log;
     private final EventPoller events;
+    private final ScheduledExecutorService renewals;
     private final Consistency consistency;
     private final Duration timeout;
 
@@ -62,12 +64,14 @@ public final class ServiceClient<T>
         final CallCodec<T> codec,
         final OrderedLog log,
         final EventPoller events,
+        final ScheduledExecutorService renewals,
         final Consistency consistency,
         final Duration timeout)
     {
         this.codec = codec;
         this.log = log;
         this.events = events;
+        this.renewals = renewals;
         this.consistency = consistency;
         this.timeout = timeout;
     }
@@ -82,14 +86,16 @@ public final class ServiceClient<T>
     {
         final CallCodec<T> codec = CallCodec.of(service);
         Objects.requireNonNull(log, "log must not be null");
-        return new ServiceClient<>(codec, log, new EventPoller(log, codec), Consistency.LINEARIZABLE, DEFAULT_TIMEOUT);
+        return new ServiceClient<>(codec, log, new EventPoller(log, codec), Waits.newExecutor("synod-presence"),
+            Consistency.LINEARIZABLE, DEFAULT_TIMEOUT);
     }
 
     /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
     public ServiceClient<T> withConsistency(final Consistency newConsistency)
     {
         return new ServiceClient<>(
-            codec, log, events, Objects.requireNonNull(newConsistency, "consistency must not be null"), timeout);
+            codec, log, events, renewals, Objects.requireNonNull(newConsistency, "consistency must not be null"),
+                timeout);
     }
 
     /** Returns a client that waits for another time than 30 seconds wherever it blocks. */
@@ -99,7 +105,7 @@ public final class ServiceClient<T>
         {
             throw new IllegalArgumentException("timeout=" + newTimeout + " must be positive");
         }
-        return new ServiceClient<>(codec, log, events, consistency, newTimeout);
+        return new ServiceClient<>(codec, log, events, renewals, consistency, newTimeout);
     }
 
     /**
@@ -189,6 +195,6 @@ public final class ServiceClient<T>
      */
     public Presence holdPresence(final String name, final Duration expiresAfter)
     {
-        return HeldPresence.hold(log, name, expiresAfter, timeout);
+        return HeldPresence.hold(log, renewals, name, expiresAfter, timeout);
     }
 }

@@ -112,7 +112,9 @@ class CallsTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         ``                                                        | must have the form
         ['sell','ann']                                            | must have the form
-        {'sell':['ann'],'sell':['bob']}                           | must have the form
+        {'sell':['ann'],'draw':[]}                                | must have the form
+        {'order':['a',{'count':1,'count':2}]}                     | repeats a name
+        {'order':['a','tea']}                                     | Order must be a JSON object
         {'sell':['ann']} 1                                        | must have the form
         {'sell':['ann'                                            | not valid JSON
         {'buy':[]}                                                | does not have the method buy

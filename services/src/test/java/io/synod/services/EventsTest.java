@@ -87,6 +87,27 @@ class EventsTest
     }
 
     @Test
+    void aQuietKeysQueryReturnsBeforeItsPositionIsDropped()
+    {
+        host = Host.active(Shop.create().withEventBuffer(5000));
+        long position = host.events(EventQuery.NONE).head();
+        for (int i = 0; i < 500; i++)
+        {
+            host.command("{'sell':['bob']}");
+            final EventPage page = host.events(position, "ann");
+            assertTrue(page == null || page.floor() <= position);
+            position = page == null ? position : page.through();
+        }
+    }
+
+    @Test
+    void aTimerIsNeverDueAtTheTimeThatSchedulesIt()
+    {
+        host.command("{'remind':['-a','PT-5S']}");
+        assertEquals(List.of(host.timeNs + 1), List.copyOf(host.timers.values()));
+    }
+
+    @Test
     void aRestoreFromABackupInvalidatesThePositionsThatItMayHaveLost()
     {
         final long lost = host.events(EventQuery.NONE).head() + 1;

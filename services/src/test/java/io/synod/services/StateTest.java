@@ -7,13 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
@@ -35,6 +36,7 @@ import io.synod.ReplicatedStateMachine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -63,6 +65,11 @@ class StateTest
 
     record Key(String name, int number)
     {
+        /** Jackson's defaults would write this in place of the component. */
+        public boolean isNumber()
+        {
+            return false;
+        }
     }
 
     static final class Rich implements Anything
@@ -72,9 +79,14 @@ class StateTest
         final Map<Key, Account> accounts = new LinkedHashMap<>();
         final Map<Shop.Size, Shop.Payment> payments = new EnumMap<>(Shop.Size.class);
         final List<String> seeded = new ArrayList<>(List.of("first"));
+        final Map<Integer, Integer> prices = new TreeMap<>();
+        final Set<Integer> byPrice = new TreeSet<>(Comparator.comparing(prices::get));
         final long[] numbers = {1, 2};
         transient Object cache = new Object();
-        List<Collection<String>> others = new ArrayList<>();
+        List<List<String>> lists = new ArrayList<>();
+        final Map<String, PriorityQueue<Long>> heaps = new TreeMap<>();
+        final List<Set<Shop.Size>> sizes = new ArrayList<>();
+        List<Set<String>> others = new ArrayList<>();
         String initial = "set";
         double ratio = Double.NaN;
     }
@@ -96,8 +108,11 @@ class StateTest
         state.payments.put(Shop.Size.LARGE, new Shop.Cash(new BigDecimal("1.50")));
         state.seeded.set(0, null);
         state.numbers[1] = 7;
-        state.others.addAll(
-            List.of(List.of("x"), Set.of("b", "a"), new HashSet<>(Set.of("d", "c")), new ArrayDeque<>()));
+        state.others.addAll(List.of(Set.of("b", "a"), new HashSet<>(Set.of("d", "c"))));
+        state.lists.addAll(List.of(List.of("x"), Stream.of("y").toList(), Arrays.asList("z")));
+        state.heaps.put("ann", new PriorityQueue<>(List.of(3L, 1L, 2L)));
+        state.sizes.addAll(
+            List.of(EnumSet.noneOf(Shop.Size.class), Collections.unmodifiableSet(EnumSet.allOf(Shop.Size.class))));
         state.initial = null;
 
         final Host<Rich> restored = host.restoredAs(Service.of(Anything.class, Rich::new));
@@ -112,7 +127,13 @@ class StateTest
         assertEquals(state.payments, copy.payments);
         assertEquals(Collections.singletonList(null), copy.seeded);
         assertArrayEquals(new long[] {1, 7}, copy.numbers);
-        assertThrows(UnsupportedOperationException.class, () -> copy.others.get(0).add("y"));
+        copy.lists.forEach(list -> assertThrows(UnsupportedOperationException.class, () -> list.add("y")));
+        assertThrows(NullPointerException.class, () -> copy.lists.get(0).contains(null));
+        assertFalse(copy.lists.get(1).contains(null));
+        assertEquals("z", copy.lists.get(2).set(0, "y"));
+        assertEquals(1, copy.heaps.get("ann").peek());
+        assertEquals("[[], [SMALL, LARGE]]", copy.sizes.toString());
+        assertEquals(new Key("z", 5), new ArrayList<>(copy.byNumber).get(1));
         assertNull(copy.initial);
         assertTrue(Double.isNaN(copy.ratio));
     }
@@ -123,6 +144,12 @@ class StateTest
         final Account account = new Account();
         assertNoSnapshot("refers to one Account twice",
             state -> state.accounts.putAll(Map.of(new Key("a", 1), account, new Key("b", 2), account)));
+        assertNoSnapshot("refers to one ArrayList twice", state -> state.lists.add(state.seeded));
+        assertNoSnapshot("reads only its arguments", state ->
+        {
+            state.prices.putAll(Map.of(1, 5, 2, 4));
+            state.byPrice.addAll(List.of(1, 2));
+        });
         assertNoSnapshot("a Savings would be read back", state -> state.accounts.put(new Key("a", 1), new Savings()));
         assertNoSnapshot("java.util.TreeSet cannot be restored here",
             state -> state.others.add(new TreeSet<>(String.CASE_INSENSITIVE_ORDER)));

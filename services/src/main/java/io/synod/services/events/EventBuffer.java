@@ -151,7 +151,9 @@ public final class EventBuffer
         final long after = asked == EventQuery.OLDEST ? floor : asked;
         final boolean isKept = after >= floor && after <= head;
         final boolean hasNews = isKept && (select(query, length, after) || newestToAll > after);
-        if (isKept && !hasNews && call.waitForChange())
+        // A waiting query keeps its position, so it must return before other keys' events push that out.
+        final boolean isAtRisk = bytes > capacity / 4 && after - floor < head - after;
+        if (isKept && !hasNews && !isAtRisk && call.waitForChange())
         {
             return true;
         }

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 import com.fasterxml.jackson.databind.ObjectWriter;
 
@@ -26,6 +28,7 @@ final class CanonicalOrder
      *
      * @param keys encodes an item, or the key of an entry.
      */
+    @SuppressWarnings("EnumOrdinal")
     static Collection<?> itemsOf(final Object value, final ObjectWriter keys) throws IOException
     {
         final Collection<?> items = value instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>)value;
@@ -33,11 +36,18 @@ final class CanonicalOrder
         {
             return items;
         }
+        final Function<Object, Object> keyOf = item -> value instanceof Map ? ((Map.Entry<?, ?>)item).getKey() : item;
+        if (items.stream().map(keyOf).allMatch(Enum.class::isInstance))
+        {
+            // An EnumSet or EnumMap does not report its order, nor does a view of one.
+            return items.stream().sorted(Comparator.comparing(item -> (Enum<?>)keyOf.apply(item),
+                Comparator.<Enum<?>, String>comparing(key -> key.getDeclaringClass().getSimpleName())
+                    .thenComparingInt(Enum::ordinal))).toList();
+        }
         final List<Encoded<Object>> sorted = new ArrayList<>(items.size());
         for (final Object item : items)
         {
-            final Object key = value instanceof Map ? ((Map.Entry<?, ?>)item).getKey() : item;
-            sorted.add(new Encoded<>(keys.writeValueAsBytes(key), item));
+            sorted.add(new Encoded<>(keys.writeValueAsBytes(keyOf.apply(item)), item));
         }
         sorted.sort((left, right) -> Arrays.compareUnsigned(left.json, right.json));
         return sorted.stream().map(Encoded::item).toList();

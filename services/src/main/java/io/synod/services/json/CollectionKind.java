@@ -24,118 +24,178 @@ import java.util.SortedSet;
 import java.util.Spliterator;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import com.fasterxml.jackson.databind.JavaType;
 
 /**
  * How a collection or map in the state behaves. A snapshot records it, because a field of type {@code Map} may hold a
- * {@code TreeMap}, and a restored member must iterate in the same order as the others. Snapshots store the names.
+ * {@code TreeMap}, and a restored member must iterate, and fail, as the others do. Snapshots store the names.
  */
 enum CollectionKind
 {
-    ARRAY(ArrayList::new, null),
-    LINKED(LinkedList::new, null),
-    DEQUE(ArrayDeque::new, null),
-    ORDERED(LinkedHashSet::new, LinkedHashMap::new),
-    HASHED(HashSet::new, HashMap::new),
-    SORTED(TreeSet::new, TreeMap::new),
-    REVERSED(() -> new TreeSet<>(Collections.reverseOrder()), () -> new TreeMap<>(Collections.reverseOrder())),
-    FIXED_LIST(ArrayList::new, null),
-    FIXED(LinkedHashSet::new, LinkedHashMap::new),
+    ARRAY, LINKED, DEQUE, HEAP, ORDERED, HASHED, SORTED, REVERSED, ENUM,
+    /** From {@code Arrays.asList}. */
+    FIXED_SIZE,
+    UNMODIFIABLE_LIST, UNMODIFIABLE,
+    /** From {@code List.of}, {@code Set.of} and {@code Map.of}, which throw when they are asked for null. */
+    IMMUTABLE_LIST, IMMUTABLE,
     /** Any other, such as a tree with a comparator. A restore fills the instance that the constructor has created. */
-    INITIAL(null, null);
+    INITIAL;
 
     private static final Map<Class<?>, CollectionKind> PLAIN = Map.of(ArrayList.class, ARRAY,
-        Arrays.asList().getClass(), ARRAY, LinkedList.class, LINKED, ArrayDeque.class, DEQUE, LinkedHashSet.class,
+        Arrays.asList().getClass(), FIXED_SIZE, LinkedList.class, LINKED, ArrayDeque.class, DEQUE, LinkedHashSet.class,
         ORDERED, LinkedHashMap.class, ORDERED, HashSet.class, HASHED, HashMap.class, HASHED);
-    private static final Pattern IMMUTABLE =
-        Pattern.compile("java\\.util\\.(ImmutableCollections\\$|Collections\\$(Unmodifiable|Empty|Singleton)).*");
+    private static final Set<Class<?>> COMPARING = Set.of(TreeSet.class, TreeMap.class, PriorityQueue.class);
+    private static final List<String> IMMUTABLES = List.of("java.util.ImmutableCollections$",
+        "java.util.Collections$Unmodifiable", "java.util.Collections$Empty", "java.util.Collections$Singleton");
 
-    private final Supplier<Collection<Object>> collections;
-    private final Supplier<Map<Object, Object>> maps;
-
-    CollectionKind(final Supplier<Collection<Object>> collections, final Supplier<Map<Object, Object>> maps)
-    {
-        this.collections = collections;
-        this.maps = maps;
-    }
-
-    static CollectionKind of(final Object value)
+    /** {@code type} is the declared type. */
+    static CollectionKind of(final Object value, final JavaType type)
     {
         final CollectionKind plain = PLAIN.get(value.getClass());
         if (plain != null)
         {
             return plain;
         }
-        if (value instanceof SortedSet || value instanceof SortedMap)
+        if (COMPARING.contains(value.getClass()))
         {
             final Comparator<?> order = comparatorOf(value);
-            final boolean isPlain = value.getClass() == TreeSet.class || value.getClass() == TreeMap.class;
-            if (isPlain && (order == null || order.equals(Comparator.naturalOrder())))
+            if (order == null || order.equals(Comparator.naturalOrder()))
             {
-                return SORTED;
+                return value instanceof Queue ? HEAP : SORTED;
             }
-            return isPlain && order.equals(Collections.reverseOrder()) ? REVERSED : INITIAL;
+            return order.equals(Collections.reverseOrder()) && !(value instanceof Queue) ? REVERSED : INITIAL;
         }
-        if (IMMUTABLE.matcher(value.getClass().getName()).matches())
+        if ((value instanceof EnumSet || value instanceof EnumMap) && keyTypeOf(type).isEnumType())
         {
-            return value instanceof Set || value instanceof Map ? FIXED : FIXED_LIST;
+            return ENUM;
         }
-        return INITIAL;
+        if (!isImmutable(value) || value instanceof SortedSet || value instanceof SortedMap)
+        {
+            return INITIAL;
+        }
+        if (value instanceof List<?> list)
+        {
+            return rejectsNull(list) ? IMMUTABLE_LIST : UNMODIFIABLE_LIST;
+        }
+        return value.getClass().getName().startsWith(IMMUTABLES.get(0)) ? IMMUTABLE : UNMODIFIABLE;
     }
 
-    /** Whether two collections or maps have the same class and the same class of comparator. */
-    static boolean areAlike(final Object left, final Object right)
+    static JavaType keyTypeOf(final JavaType type)
     {
-        return left != null && left.getClass() == right.getClass() &&
-            classOf(comparatorOf(left)) == classOf(comparatorOf(right));
+        return type.isMapLikeType() ? type.getKeyType() : type.getContentType();
     }
 
-    private static Class<?> classOf(final Object value)
+    static boolean isImmutable(final Object value)
     {
-        return value == null ? null : value.getClass();
+        return IMMUTABLES.stream().anyMatch(value.getClass().getName()::startsWith);
     }
 
-    private static Comparator<?> comparatorOf(final Object value)
+    /** {@code List.of} and {@code Stream.toList} use the same class, but only the first rejects null. */
+    private static boolean rejectsNull(final List<?> list)
+    {
+        try
+        {
+            final boolean unused = list.contains(null);
+            return false;
+        }
+        catch (final NullPointerException ex)
+        {
+            return true;
+        }
+    }
+
+    boolean isMutable()
+    {
+        return compareTo(FIXED_SIZE) <= 0 || this == INITIAL;
+    }
+
+    /** Whether filling a constructor's collection or map with the items of another gives the same order. */
+    static boolean fitsInto(final Object initial, final Object value)
+    {
+        if (initial == null || initial.getClass() != value.getClass())
+        {
+            return false;
+        }
+        final Comparator<Object> order = comparatorOf(initial);
+        if (order == null)
+        {
+            return comparatorOf(value) == null;
+        }
+        final Object[] items = keysOf(value).toArray();
+        try
+        {
+            return IntStream.range(1, items.length).allMatch(index -> value instanceof Queue ?
+                order.compare(items[(index - 1) / 2], items[index]) <= 0 :
+                order.compare(items[index - 1], items[index]) < 0);
+        }
+        catch (final RuntimeException readsTheState)
+        {
+            return false;
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Comparator<Object> comparatorOf(final Object value)
     {
         if (value instanceof PriorityQueue<?> queue)
         {
-            return queue.comparator();
+            return (Comparator<Object>)queue.comparator();
         }
         if (value instanceof SortedSet<?> set)
         {
-            return set.comparator();
+            return (Comparator<Object>)set.comparator();
         }
-        return value instanceof SortedMap<?, ?> map ? map.comparator() : null;
+        return value instanceof SortedMap<?, ?> map ? (Comparator<Object>)map.comparator() : null;
+    }
+
+    private static Collection<?> keysOf(final Object value)
+    {
+        return value instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)value;
     }
 
     /** Whether a collection or map iterates in an order that depends only on the operations that have built it. */
     static boolean hasDefinedOrder(final Object value)
     {
-        final Collection<?> items = value instanceof Map<?, ?> map ? map.keySet() : (Collection<?>)value;
-        return value instanceof List || value instanceof Queue || value instanceof EnumMap ||
-            value instanceof EnumSet || items.spliterator().hasCharacteristics(Spliterator.ORDERED);
+        return value instanceof List || value instanceof Queue || value instanceof SortedSet ||
+            value instanceof SortedMap || value instanceof EnumMap || value instanceof EnumSet ||
+            keysOf(value).spliterator().hasCharacteristics(Spliterator.ORDERED);
     }
 
-    /** Returns an empty instance to fill; null if there is none of this kind. */
-    Object newInstance(final boolean isMap)
+    /** Returns an empty instance to fill. */
+    @SuppressWarnings({"unchecked", "rawtypes", "JdkObsolete"})
+    Object newInstance(final JavaType type)
     {
-        final Supplier<?> factory = isMap ? maps : collections;
-        return factory == null ? null : factory.get();
+        final boolean isMap = type.isMapLikeType();
+        final Class keys = keyTypeOf(type).getRawClass();
+        return switch (this)
+        {
+            case ARRAY, FIXED_SIZE, UNMODIFIABLE_LIST, IMMUTABLE_LIST -> new ArrayList<>();
+            case LINKED -> new LinkedList<>();
+            case DEQUE -> new ArrayDeque<>();
+            case HEAP -> new PriorityQueue<>();
+            case HASHED -> isMap ? new HashMap<>() : new HashSet<>();
+            case SORTED -> isMap ? new TreeMap<>() : new TreeSet<>();
+            case REVERSED -> isMap ? new TreeMap<>(Collections.reverseOrder()) :
+                new TreeSet<>(Collections.reverseOrder());
+            case ENUM -> isMap ? new EnumMap(keys) : EnumSet.noneOf(keys);
+            default -> isMap ? new LinkedHashMap<>() : new LinkedHashSet<>();
+        };
     }
 
     /** Returns a filled instance in its final form. */
     Object finish(final Object filled)
     {
-        if (this == FIXED_LIST)
+        return switch (this)
         {
-            return Collections.unmodifiableList((List<?>)filled);
-        }
-        if (this == FIXED)
-        {
-            return filled instanceof Map<?, ?> map ?
+            case FIXED_SIZE -> Arrays.asList(((List<?>)filled).toArray());
+            case UNMODIFIABLE_LIST -> Collections.unmodifiableList((List<?>)filled);
+            case IMMUTABLE_LIST -> List.copyOf((List<?>)filled);
+            case UNMODIFIABLE -> filled instanceof Map<?, ?> map ?
                 Collections.unmodifiableMap(map) : Collections.unmodifiableSet((Set<?>)filled);
-        }
-        return filled;
+            case IMMUTABLE -> filled instanceof Map<?, ?> map ? Map.copyOf(map) : Set.copyOf((Set<?>)filled);
+            default -> filled;
+        };
     }
 }

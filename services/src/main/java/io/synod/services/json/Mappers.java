@@ -67,7 +67,10 @@ public final class Mappers
         return create(Use.CLIENT, schema, null).disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
-    /** Returns a mapper that converts no value to another type, and rejects null in collections. */
+    /**
+     * Returns a mapper that converts no value to another type, and rejects null in collections. It reads only strings,
+     * not bytes.
+     */
     public static ObjectMapper forRequests()
     {
         final SimpleModule module = new SimpleModule("requests");
@@ -104,6 +107,7 @@ public final class Mappers
     {
         final ObjectMapper mapper = JsonMapper.builder(factory(use))
             .annotationIntrospector(new EncodedFields(use, state == null ? null : state.contextType()))
+            .accessorNaming(new RecordAccessors())
             .enable(MapperFeature.USE_STATIC_TYPING, MapperFeature.PROPAGATE_TRANSIENT_MARKER)
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS, MapperFeature.USE_GETTERS_AS_SETTERS)
             .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS, SerializationFeature.FLUSH_AFTER_WRITE_VALUE)
@@ -127,6 +131,10 @@ public final class Mappers
             .streamReadConstraints(
                 (use == Use.REQUEST ? limits.maxNestingDepth(MAX_DEPTH) : limits.maxNumberLength(Integer.MAX_VALUE))
                     .build())
+            // The shared table of names would let requests fill the heap.
+            .configure(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES, use != Use.REQUEST)
+            // Whether a record accepts a repeated name depends on its other components, and so on the version.
+            .configure(StreamReadFeature.STRICT_DUPLICATE_DETECTION, use == Use.REQUEST)
             // This check depends on a random seed and on earlier input, so members would disagree.
             .disable(JsonFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  * code can behave like that version.
  * <p>
  * It maps elements to descriptions. An element is a method ({@code transfer()}), a type ({@code Order}), or a part of a
- * type ({@code Order.price}). A value's type is written as a name, as {@code [Order]} for a list or an array, as
- * {@code <Order>} for a set, or as <code>{String:Order}</code> for a map.
+ * type ({@code Order.price}). A value's type is written as a name, as {@code [Order]} for a list, as {@code (Order)}
+ * for an array, as {@code <Order>} for a set, or as <code>{String:Order}</code> for a map.
  */
 public record Schema(SortedMap<String, String> elements)
 {

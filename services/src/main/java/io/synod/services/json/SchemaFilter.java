@@ -60,6 +60,18 @@ final class SchemaFilter extends BeanSerializerModifier
             new MutableObjects(bean.getBeanClass(), fields) : serializer;
     }
 
+    /** Fails if a mutable object has been written before. */
+    @SuppressWarnings("unchecked")
+    static void rejectAlias(final Object value, final SerializerProvider provider) throws JsonMappingException
+    {
+        final Set<Object> written = (Set<Object>)provider.getAttribute(WRITTEN);
+        if (written != null && !written.add(value))
+        {
+            provider.reportMappingProblem("the state refers to one %s twice, and a restore would make two of it: " +
+                "keep it in one place, and refer to it by an id", value.getClass().getSimpleName());
+        }
+    }
+
     private static final class MutableObjects extends JsonSerializer<Object> implements ResolvableSerializer
     {
         private final Class<?> type;
@@ -78,7 +90,6 @@ final class SchemaFilter extends BeanSerializerModifier
         }
 
         @Override
-        @SuppressWarnings("unchecked")
         public void serialize(final Object value, final JsonGenerator out, final SerializerProvider provider)
             throws IOException
         {
@@ -87,12 +98,7 @@ final class SchemaFilter extends BeanSerializerModifier
                 provider.reportMappingProblem("a %s would be read back as a %s: declare a sealed interface for them",
                     value.getClass().getSimpleName(), type.getSimpleName());
             }
-            final Set<Object> written = (Set<Object>)provider.getAttribute(WRITTEN);
-            if (written != null && !written.add(value))
-            {
-                provider.reportMappingProblem("the state refers to one %s twice, and a restore would make two of " +
-                    "it: keep it in one place, and refer to it by an id", type.getSimpleName());
-            }
+            rejectAlias(value, provider);
             fields.serialize(value, out, provider);
         }
     }

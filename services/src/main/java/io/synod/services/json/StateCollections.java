@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
@@ -36,62 +37,81 @@ final class StateCollections
         private final ObjectMapper mapper;
         private final Map<Member, Object> initialValues;
 
-        /** What the constructor puts into the field that is being written; null if it is not a field. */
-        private final Object initial;
-        private volatile ObjectWriter keys;
+        /** The field or record component that contains the collection, perhaps indirectly; null if unknown. */
+        private final BeanProperty property;
+        private volatile Parts parts;
+
+        /** {@code keys} are a map's keys or a collection's items. */
+        private record Parts(ObjectWriter order, JsonSerializer<Object> keys, JsonSerializer<Object> values)
+        {
+        }
 
         Writer(
             final JavaType type,
             final ObjectMapper mapper,
             final Map<Member, Object> initialValues,
-            final Object initial)
+            final BeanProperty property)
         {
             this.type = type;
             this.mapper = mapper;
             this.initialValues = initialValues;
-            this.initial = initial;
+            this.property = property;
         }
 
         @Override
-        public JsonSerializer<?> createContextual(final SerializerProvider provider, final BeanProperty property)
+        public JsonSerializer<?> createContextual(final SerializerProvider provider, final BeanProperty owner)
         {
-            return property == null || !property.getType().equals(type) ? this :
-                new Writer(type, mapper, initialValues, initialValues.get(property.getMember().getMember()));
+            return new Writer(type, mapper, initialValues, owner);
         }
 
         @Override
         public void serialize(final Object value, final JsonGenerator out, final SerializerProvider provider)
             throws IOException
         {
-            final CollectionKind kind = CollectionKind.of(value);
-            if (kind == CollectionKind.INITIAL && !CollectionKind.areAlike(initial, value))
+            final CollectionKind kind = CollectionKind.of(value, type);
+            check(value, kind, provider);
+            if (parts == null)
             {
-                provider.reportMappingProblem("a %s cannot be restored here: create it in a field's initializer, " +
-                    "or use an ArrayList, ArrayDeque, LinkedHashMap, or a TreeMap without a comparator",
-                    value.getClass().getName());
+                final JavaType keys = CollectionKind.keyTypeOf(type);
+                parts = new Parts(mapper.writerFor(keys), provider.findContentValueSerializer(keys, property),
+                    provider.findContentValueSerializer(type.getContentType(), property));
             }
-            final JavaType keyType = type.isMapLikeType() ? type.getKeyType() : type.getContentType();
-            if (keys == null)
-            {
-                keys = mapper.writerFor(keyType);
-            }
-            final JsonSerializer<Object> keyWriter = provider.findContentValueSerializer(keyType, null);
-            final JsonSerializer<Object> values = provider.findContentValueSerializer(type.getContentType(), null);
             out.writeStartArray();
             out.writeString(kind.name());
-            for (final Object item : CanonicalOrder.itemsOf(value, keys))
+            for (final Object item : CanonicalOrder.itemsOf(value, parts.order))
             {
                 if (type.isMapLikeType())
                 {
-                    MessageCollections.write(((Map.Entry<?, ?>)item).getKey(), keyWriter, out, provider);
-                    MessageCollections.write(((Map.Entry<?, ?>)item).getValue(), values, out, provider);
+                    MessageCollections.write(((Map.Entry<?, ?>)item).getKey(), parts.keys, out, provider);
+                    MessageCollections.write(((Map.Entry<?, ?>)item).getValue(), parts.values, out, provider);
                 }
                 else
                 {
-                    MessageCollections.write(item, values, out, provider);
+                    MessageCollections.write(item, parts.values, out, provider);
                 }
             }
             out.writeEndArray();
+        }
+
+        private void check(final Object value, final CollectionKind kind, final SerializerProvider provider)
+            throws JsonMappingException
+        {
+            final Member owner = property == null ? null : property.getMember().getMember();
+            if (kind == CollectionKind.INITIAL)
+            {
+                final Object initial =
+                    owner != null && property.getType().equals(type) ? initialValues.get(owner) : null;
+                if (!CollectionKind.fitsInto(initial, value))
+                {
+                    provider.reportMappingProblem("a %s cannot be restored here: create it in a field's initializer, " +
+                        "with a comparator that reads only its arguments", value.getClass().getName());
+                }
+            }
+            // Records are often shared, and their collections are rarely changed.
+            if (kind.isMutable() && owner != null && !owner.getDeclaringClass().isRecord())
+            {
+                SchemaFilter.rejectAlias(value, provider);
+            }
         }
     }
 
@@ -123,7 +143,7 @@ final class StateCollections
         {
             final String name = in.isExpectedStartArrayToken() ? in.nextTextValue() : null;
             final CollectionKind kind = CollectionKind.valueOf(String.valueOf(name));
-            final Object filled = kind == CollectionKind.INITIAL ? initial : kind.newInstance(type.isMapLikeType());
+            final Object filled = kind == CollectionKind.INITIAL ? initial : kind.newInstance(type);
             if (filled == null)
             {
                 return context.reportInputMismatch(type, "its initializer no longer creates the collection");

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -27,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.BeanDescription;
@@ -43,7 +45,7 @@ import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
 public final class TypeScan
 {
     private static final ObjectMapper INTROSPECTION = Mappers.forRequests();
-    private static final Set<Class<?>> COLLECTIONS = Set.of(Collection.class, List.class, ArrayList.class,
+    private static final Set<Class<?>> COLLECTIONS = Set.of(List.class, ArrayList.class,
         LinkedList.class, Queue.class, Deque.class, ArrayDeque.class, PriorityQueue.class, Set.class,
         LinkedHashSet.class, SortedSet.class, NavigableSet.class, TreeSet.class, EnumSet.class, Map.class,
         LinkedHashMap.class, SortedMap.class, NavigableMap.class, TreeMap.class, EnumMap.class);
@@ -91,7 +93,7 @@ public final class TypeScan
         }
         if (type.isArrayType())
         {
-            return "[" + scan(type.getContentType(), where) + "]";
+            return "(" + scan(type.getContentType(), where) + ")";
         }
         if (type.isContainerType())
         {
@@ -206,6 +208,15 @@ public final class TypeScan
     /** {@code instance} is newly constructed, or null for a record. */
     private void scanFields(final String name, final Class<?> raw, final Object instance)
     {
+        final Set<String> declared = new HashSet<>();
+        Stream.<Class<?>>iterate(raw, Objects::nonNull, Class::getSuperclass)
+            .flatMap(each -> Stream.of(each.getDeclaredFields()))
+            .filter(field -> !Modifier.isStatic(field.getModifiers()) && !declared.add(field.getName())).findFirst()
+            .ifPresent(field ->
+            {
+                throw new IllegalArgumentException(raw.getSimpleName() + "." + field.getName() +
+                    " hides a field of a superclass: rename one of them");
+            });
         final BeanDescription bean =
             INTROSPECTION.getSerializationConfig().introspect(INTROSPECTION.constructType(raw));
         for (final BeanPropertyDefinition property : bean.findProperties())
@@ -237,10 +248,13 @@ public final class TypeScan
         if (value instanceof Collection || value instanceof Map)
         {
             final int size = value instanceof Map<?, ?> map ? map.size() : ((Collection<?>)value).size();
-            if (!CollectionKind.hasDefinedOrder(value) &&
-                (size > 1 || CollectionKind.of(value) != CollectionKind.FIXED))
+            if (!CollectionKind.hasDefinedOrder(value) && (size > 1 || !CollectionKind.isImmutable(value)))
             {
                 throw rejected(where, value.getClass(), UNORDERED);
+            }
+            if (value.getClass().getSimpleName().startsWith("Unmodifiable"))
+            {
+                throw rejected(where, value.getClass(), ", a view that a restore would detach: create it in a method");
             }
             state.initialValues().put(field, value);
         }

@@ -10,12 +10,23 @@ import com.fasterxml.jackson.core.JsonToken;
 
 /**
  * Finds the first field, enum constant or subtype in a request that a schema lacks. The result depends only on the
- * schema, so old and new code reject the same requests. Values of the wrong shape are skipped, because decoding them
- * fails anyway.
+ * schema, so old and new code reject the same requests. Other values of the wrong shape are skipped, because decoding
+ * them fails anyway.
  */
 public final class UnknownParts
 {
     private static final int MAX_NAME_LENGTH = 100;
+
+    /** Jackson would accept another value if the class happens to have a method such as {@code valueOf}. */
+    public static final class NotAnObject extends IOException
+    {
+        private static final long serialVersionUID = 1;
+
+        NotAnObject(final String type)
+        {
+            super("a value of " + type + " must be a JSON object");
+        }
+    }
 
     private final Map<String, String> kinds;
 
@@ -46,7 +57,7 @@ public final class UnknownParts
     public String find(final JsonParser in, final String type) throws IOException
     {
         final char first = type.charAt(0);
-        if ((first == '[' || first == '<') && in.hasToken(JsonToken.START_ARRAY))
+        if ((first == '[' || first == '(' || first == '<') && in.hasToken(JsonToken.START_ARRAY))
         {
             return inItems(in, type.substring(1, type.length() - 1));
         }
@@ -59,6 +70,10 @@ public final class UnknownParts
         if ((Schema.OBJECT.equals(kind) || Schema.SEALED.equals(kind)) && in.hasToken(JsonToken.START_OBJECT))
         {
             return inFields(in, type);
+        }
+        if (Schema.OBJECT.equals(kind) && !in.hasToken(JsonToken.VALUE_NULL))
+        {
+            throw new NotAnObject(type);
         }
         if (Schema.ENUM.equals(kind) && in.hasToken(JsonToken.VALUE_STRING))
         {
