@@ -62,11 +62,12 @@ final class FileTable
 
     byte[] encode()
     {
-        final ByteBuffer out = SnapshotFormat.buffer(numbered.size() * ENTRY_LENGTH);
+        final byte[] bytes = new byte[numbered.size() * ENTRY_LENGTH];
+        final ByteBuffer out = ByteBuffer.wrap(bytes).order(SnapshotFormat.BYTE_ORDER);
         numbered.forEach(file ->
             out.putLong(file.high()).putLong(file.low()).putLong(file.length()).putInt(file.checksum()));
 
-        return out.array();
+        return bytes;
     }
 
     List<PooledFile> numbered()

@@ -57,8 +57,8 @@ public final class SnapshotCheck
     {
         final PooledFile expected = check.files().distinct().get(fileIndex);
         final int count = (int)Math.min(Math.min(length, part.capacity()), expected.length() - fileOffset);
-        buffer.getBytes(index, part.array(), 0, count);
-        checksum.update(part.array(), 0, count);
+        buffer.getBytes(index, part.clear(), count);
+        checksum.update(part.flip());
         fileOffset += count;
         if (fileOffset == expected.length())
         {

@@ -117,7 +117,7 @@ final class StoredFiles
     /** Verifies all files but those given. It continues after damage, so that one transfer replaces every bad file. */
     void verifyExcept(final Set<PooledFile> skipped) throws IOException
     {
-        final ByteBuffer chunk = ByteBuffer.allocate(table.length() == 0 ? 0 : FilePool.CHUNK_LENGTH);
+        final byte[] chunk = new byte[table.length() == 0 ? 0 : FilePool.CHUNK_LENGTH];
         SnapshotDamage first = null;
         for (final PooledFile file : table.distinct())
         {
@@ -139,15 +139,15 @@ final class StoredFiles
         }
     }
 
-    private void copy(final PooledFile file, final ByteBuffer chunk, final OutputStream out, final Runnable onProgress)
+    private void copy(final PooledFile file, final byte[] chunk, final OutputStream out, final Runnable onProgress)
         throws IOException
     {
         closeHandle();
         long offset = 0;
         while (offset < file.length())
         {
-            final int count = read(file, offset, chunk.clear());
-            out.write(chunk.array(), 0, count);
+            final int count = read(file, offset, ByteBuffer.wrap(chunk));
+            out.write(chunk, 0, count);
             offset += count;
             onProgress.run();
         }
@@ -168,7 +168,7 @@ final class StoredFiles
         {
             try (OutputStream out = Files.newOutputStream(target, StandardOpenOption.CREATE_NEW))
             {
-                copy(file, ByteBuffer.allocate(FilePool.CHUNK_LENGTH), out, onProgress);
+                copy(file, new byte[FilePool.CHUNK_LENGTH], out, onProgress);
             }
         }
         pool.remember(target, Files.readAttributes(target, BasicFileAttributes.class), file);

@@ -36,7 +36,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class AttachedFilesTest
 {
     private static final int LENGTH = 300_000;
-    private static final Runnable NOTHING = () -> {};
 
     @TempDir
     Path directory;
@@ -113,7 +112,7 @@ class AttachedFilesTest
         {
             for (final String name : names)
             {
-                writer.attach(source(name), NOTHING);
+                writer.attach(source(name), () -> {});
             }
             return writer.finish();
         }
@@ -206,8 +205,8 @@ class AttachedFilesTest
         try (SnapshotReader reader = store.open(second))
         {
             reader.verifyFiles();
-            reader.extract(0, directory.resolve("restored"), NOTHING);
-            assertThrows(IOException.class, () -> reader.extract(2, directory.resolve("none"), NOTHING));
+            reader.extract(0, directory.resolve("restored"), () -> {});
+            assertThrows(IOException.class, () -> reader.extract(2, directory.resolve("none"), () -> {}));
         }
         assertArrayEquals(contents("b"), Files.readAllBytes(source("restored")));
         assertEquals(isSameFileSystem, Files.isSameFile(source("restored"), pooled("b")));
@@ -221,7 +220,7 @@ class AttachedFilesTest
     {
         try (SnapshotWriter writer = store.create(Snapshots.head(1)))
         {
-            writer.attach(source("a"), NOTHING);
+            writer.attach(source("a"), () -> {});
             assertEquals(0, readBytes);
             Files.delete(source("a"));
             store.verify(writer.finish());
@@ -249,7 +248,7 @@ class AttachedFilesTest
         }
         try (SnapshotWriter abandoned = store.create(Snapshots.head(2)))
         {
-            abandoned.attach(source("d"), NOTHING);
+            abandoned.attach(source("d"), () -> {});
         }
         assertEquals(Set.of(pooled("b"), pooled("c")), Set.copyOf(pool()));
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
@@ -72,7 +73,7 @@ class StateOnDiskTest
         private final Path home = directory.resolve("shelf" + instances.incrementAndGet());
         private final boolean isSpare;
         /** Computed from the files, so it is right only if they are. */
-        private volatile long digest;
+        private final AtomicLong digest = new AtomicLong();
 
         Shelf(final String name, final boolean isSpare)
         {
@@ -97,13 +98,13 @@ class StateOnDiskTest
             {
                 throw new UncheckedIOException(ex);
             }
-            digest = digest + Arrays.hashCode(bytes);
+            digest.addAndGet(Arrays.hashCode(bytes));
         }
 
         @Override
         public long digest()
         {
-            return digest;
+            return digest.get();
         }
 
         @Override
@@ -143,7 +144,7 @@ class StateOnDiskTest
                 sum += Arrays.hashCode(Files.readAllBytes(file.toPath()));
                 trialFiles.addAndGet(isSpare ? 1 : 0);
             }
-            digest = sum;
+            digest.set(sum);
         }
     }
 

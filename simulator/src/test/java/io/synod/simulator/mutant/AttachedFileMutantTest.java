@@ -4,6 +4,7 @@ package io.synod.simulator.mutant;
 import java.io.IOException;
 import java.util.List;
 
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +50,15 @@ class AttachedFileMutantTest
     }
 
     @Test
+    void eachMistakeCanStillBeMade()
+    {
+        MUTANTS.forEach(new MutantRunner(AttachedFileSeeds.class)::compile);
+    }
+
+    @Test
     void findsEveryMistake()
     {
+        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take hundreds of seeds");
         final MutantRunner runner = new MutantRunner(AttachedFileSeeds.class);
 
         assertEquals(List.of(),
