@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,7 @@ final class MachineVersionsTest
         while (!isDone.call())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), what);
-            Thread.yield();
+            YieldingIdleStrategy.INSTANCE.idle();
         }
     }
 

@@ -140,8 +140,7 @@ enum ClientMessage
             case NAMED_LOGS_STATUS -> to.answers().sendNamedLogsStatus(NONCE, namedLogsStatus());
             case PLACEMENT_STATUS -> to.answers().sendPlacementStatus(NONCE, placementStatus());
             case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
-            case VERSION_STATUS ->
-                to.answers().sendVersionStatus(NONCE, new MachineVersion("a/b", "c", 3, 2, -7, true));
+            case VERSION_STATUS -> to.answers().sendVersionStatus(NONCE, version());
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));
@@ -277,6 +276,11 @@ enum ClientMessage
     private static Alarm alarm()
     {
         return new Alarm(AlarmKind.DISK_FULL, 5000, "only 4096 bytes are free");
+    }
+
+    private static MachineVersion version()
+    {
+        return new MachineVersion("a/b", "c", 3, 2, -7, true);
     }
 
     private static LinkStatus linkStatus()
