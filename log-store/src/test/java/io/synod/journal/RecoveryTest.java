@@ -345,21 +345,21 @@ final class RecoveryTest
     void refusesANewerFormatAndNamesBoth(final String name)
     {
         openWith(1).close();
-        storage.flip(name, 8, 4);
-        final int newest = Mark.NAME.equals(name) ? 4 : Identity.NAME.equals(name) ? 1 : 2;
+        storage.flip(name, 8, 8);
+        final int newest = Mark.NAME.equals(name) ? 5 : Identity.NAME.equals(name) ? 1 : 2;
 
         assertMessage(assertThrows(StorageFault.class, this::reopen),
-            name + ": has format version 5", "reads only up to " + newest, "newer");
+            name + ": has format version 9", "reads only up to " + newest, "newer");
     }
 
     @Test
     void refusesAMarkOfWhichOnlyOneCopyIsNewer()
     {
         openWith(1).close();
-        storage.flip(Mark.NAME, 512 + 8, 4);
+        storage.flip(Mark.NAME, 512 + 8, 8);
 
-        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 5", "reads only up " +
-            "to 4");
+        assertMessage(assertThrows(StorageFault.class, this::reopen), "mark: has format version 9", "reads only up " +
+            "to 5");
     }
 
     @Test
