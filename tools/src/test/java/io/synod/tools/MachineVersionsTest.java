@@ -140,7 +140,7 @@ final class MachineVersionsTest
             assertTrue(inJournal.matches("the log after command \\d+ needs version 3 .* up to 2.*"), inJournal);
             final SynodNode repaired = cluster.restart(2, () -> new VersionedHash(3));
             assertEquals(3, submit(client));
-            await("it catches up", () -> repaired.appliedSequence() >= cluster.node(0).decidedSequence());
+            await("it catches up", () -> repaired.metrics().contains("active_version{machine=\"\"} 3"));
             awaitOutput(cluster, "snapshot take --id 2", "written");
             final String inSnapshot = faultOf(cluster.restart(2, () -> new VersionedHash(2)));
             assertTrue(inSnapshot.matches("the snapshot at command \\d+ needs version 3 .*"), inSnapshot);
