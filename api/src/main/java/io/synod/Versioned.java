@@ -13,7 +13,7 @@ import io.synod.annotation.Internal;
  * like the old code, and can be rolled back. A member whose code is older than the active version stops with a {@link
  * StateMachineFault}. A state machine that does not implement this interface has version 0.
  * <p>
- * In a new log, the version is activated before the first command.
+ * In a new log whose members all have the same version, it is activated before the first command.
  */
 public interface Versioned
 {

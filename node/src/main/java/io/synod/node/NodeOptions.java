@@ -114,8 +114,8 @@ final class NodeOptions
         .byDefault("none", values -> ""));
     static final Option<Activation> MACHINE_VERSIONS = member(
         Option.of("machineVersions", OptionType.choice(Activation.class),
-        "`automatic` activates a new version of a state machine once all members run it. `manual`, on any member, " +
-        "waits for `synod activate`, so that a rollback stays possible.")
+        "`automatic` activates a new version of a state machine once all replicas of its log run it. `manual`, on " +
+        "any of them, waits for `synod activate`, so that a rollback stays possible.")
         .byDefault(Activation.AUTOMATIC));
     static final Option<Long> READ_LEASE = member(Option.of("readLease", DURATION,
         "How long a leader answers linearizable queries without asking a majority. A new leader waits this long " +

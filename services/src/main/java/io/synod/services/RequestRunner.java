@@ -63,6 +63,11 @@ final class RequestRunner
     void onQuery(final Object state, final ReplicatedStateMachine.Query query, final ReplicatedStateMachine.Reply reply)
         throws IOException
     {
+        if (context.version == 0 && query.waitForChange())
+        {
+            // A new log is about to activate the service, and onUpgrade may create its first state.
+            return;
+        }
         copy(query.buffer(), query.offset(), query.length());
         if (!EventQuery.isOne(request, query.length()) || !context.events.answer(request, query.length(), query, reply))
         {

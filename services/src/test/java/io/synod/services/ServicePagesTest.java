@@ -52,7 +52,8 @@ class ServicePagesTest
         {
             final String source = block.startsWith("package ") ? block :
                 "package bank; import io.synod.*; import io.synod.services.*; import java.time.*;" +
-                "import java.util.concurrent.*; class Futures { void run(OrderedLog log) throws Exception {" + block + "} }";
+                "import java.util.concurrent.*; class Futures { void run(OrderedLog log) throws Exception {" +
+                block + "} }";
             final String name =
                 Pattern.compile("(?:class|interface) (\\w+)").matcher(source).results().findFirst().orElseThrow()
                     .group(1);

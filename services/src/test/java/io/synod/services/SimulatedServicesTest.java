@@ -56,6 +56,7 @@ class SimulatedServicesTest
         Simulation.of(Ledgers.V1::create)
             .clients(2, SimulatedServicesTest::booking)
             .clients(1, random -> Service.encode(Ledgers.V2.class, Ledgers.V2::turnover))
+            .always(service -> service.state().count() >= 0)
             .upgradeTo(Ledgers.V2::create)
             .clients(1, random -> Service.encode(Ledgers.V2.class,
                 ledger -> ledger.book(new Ledgers.V2.Entry("memo", "ann", 1, Ledgers.V2.Kind.CARD))))

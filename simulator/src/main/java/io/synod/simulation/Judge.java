@@ -183,14 +183,7 @@ final class Judge<M extends ReplicatedStateMachine> implements Application
 
     void checkInvariants(final M machine, final boolean isOld)
     {
-        if (upgrade != null && reference(true).machine().getClass().isInstance(machine))
-        {
-            check(upgrade.old().invariants(), machine);
-        }
-        if (!isOld)
-        {
-            check(code.invariants(), machine);
-        }
+        check(isOld ? upgrade.old().invariants() : code.invariants(), machine);
     }
 
     private void check(final List<Invariant<M>> invariants, final M machine)

@@ -220,7 +220,7 @@ public final class Simulation<M extends ReplicatedStateMachine>
      * <p>
      * The order of calls matters. {@link #clients} and {@link #questions} that are added after this call start once the
      * new version is active, so they can send its new requests. Invariants that are added after this call apply to the
-     * new code. Earlier ones apply to the old code, and to new code of the same class. Programs run throughout.
+     * new code. Earlier ones apply only to the old code. Programs run throughout.
      *
      * @param newMachines returns a new instance of the new code in its initial state on every call.
      * @param <N>         the type of the new state machine.

@@ -219,12 +219,13 @@ final class UpgradeTest
     }
 
     @Test
-    void invariantsOfBothCodesApplyAfterTheUpgrade()
+    void eachCodeHasItsOwnInvariants()
     {
         final Supplier<VersionedHash> next = () -> new VersionedHash(2);
         final Predicate<VersionedHash> isOld = machine -> machine.active() < 2;
 
-        assertTrue(ofVersion(1).always("x", isOld).upgradeTo(next).findFailure(1).orElseThrow().contains("violated"));
+        assertTrue(ofVersion(1).always("x", isOld).upgradeTo(next).findFailure(1).isEmpty());
+        assertTrue(ofVersion(1).always("x", isOld.negate()).upgradeTo(next).findFailure(1).isPresent());
         assertTrue(ofVersion(1).upgradeTo(next).always("x", isOld).findFailure(1).orElseThrow().contains("violated"));
     }
 }

@@ -20,6 +20,8 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.Versioned;
 import io.synod.annotation.Internal;
+import io.synod.services.Command;
+import io.synod.services.Query;
 
 /**
  * Runs one unnamed main state machine together with named ones:
@@ -30,7 +32,7 @@ import io.synod.annotation.Internal;
  * }</pre>
  * Clients of the main state machine use the log directly, and clients of the others use a {@link MachineLog}. This lets
  * you add state machines to a cluster that has run only the main one. Until a named state machine receives its first
- * command, it has no effect, and members with and without it work together.
+ * command or its first active version, it has no effect, and members with and without it work together.
  * <p>
  * The main state machine's commands and queries must not start with a visible ASCII character, its snapshots must not
  * start with the byte 126, and its timer ids must be between 0 and {@link Integer#MAX_VALUE}.

@@ -3,6 +3,7 @@ package io.synod.tools.members;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -12,6 +13,7 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.diagnosis.NamedLogsView;
 import io.synod.diagnosis.VersionDiagnosis;
+import io.synod.failure.Reason;
 import io.synod.node.ClusterAdmin;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
@@ -54,9 +56,9 @@ public final class ActivateCommand extends LogsTool
         {
             await(logs.logAsync(name));
         }
-        int activated = activate(name);
+        int activated = isAll ? 0 : activate(name);
         int failed = 0;
-        for (final String log : isAll ? namesWithMachine(logs) : List.<String>of())
+        for (final String log : isAll ? allLogs(logs) : List.<String>of())
         {
             try
             {
@@ -64,7 +66,11 @@ public final class ActivateCommand extends LogsTool
             }
             catch (final SynodException ex)
             {
-                printError("log " + log + ": " + ex.getMessage());
+                if (log == null && ex.reason() == Reason.NOT_PERMITTED)
+                {
+                    throw ex;
+                }
+                printError((log == null ? "" : "log " + log + ": ") + ex.getMessage());
                 failed++;
             }
         }
@@ -73,6 +79,12 @@ public final class ActivateCommand extends LogsTool
             out().println("nothing to activate: no member has a newer version than the active one");
         }
         return failed == 0 ? Exit.OK : Exit.FINDING;
+    }
+
+    /** Returns null for the main log, followed by the named logs that have a state machine. */
+    private List<String> allLogs(final NamedLogs logs) throws InterruptedException
+    {
+        return Stream.concat(Stream.of((String)null), namesWithMachine(logs).stream()).toList();
     }
 
     private List<String> namesWithMachine(final NamedLogs logs) throws InterruptedException
