@@ -45,7 +45,9 @@ public final class RocksMachine implements ReplicatedStateMachine, AutoCloseable
 
     private final Path live;
     private final Path checkpoint;
-    private final Options options = new Options().setCreateIfMissing(true).setAvoidFlushDuringShutdown(true);
+    /** Files are written back a megabyte at a time, because one large fsync would delay the journal's. */
+    private final Options options =
+        new Options().setCreateIfMissing(true).setAvoidFlushDuringShutdown(true).setBytesPerSync(1 << 20);
     private final WriteOptions writeOptions = new WriteOptions().setDisableWAL(true);
     private final ReadOptions readOptions = new ReadOptions();
     /** The writes that the database does not have yet. They are outside the heap, and queries see them. */

@@ -87,7 +87,13 @@ class RocksClusterTest
         {
             await("a leader", () -> IntStream.range(0, 3).allMatch(id -> counter("m" + id, "caughtUp") == 1));
             load(client);
-            IntStream.range(0, 3).forEach(id -> takeSnapshot(admin, id));
+            for (int round = 0; round < 2; round++)
+            {
+                // Snapshots lag behind such a load. Two more let each member truncate its log.
+                write(client, 0, 0);
+                awaitApplied();
+                IntStream.range(0, 3).forEach(id -> takeSnapshot(admin, id));
+            }
             final int leader = Ballot.memberId(counter("m0", "leaderBallot"));
             for (int round = 0; round < (IS_MEASURING ? 5 : 1); round++)
             {
@@ -347,7 +353,7 @@ class RocksClusterTest
         {
             assertTrue(System.nanoTime() - deadlineNs < 0 && processes.values().stream().allMatch(JavaProcess::isAlive),
                 () -> "waiting for " + what + processes.values());
-            new SleepingMillisIdleStrategy(20).idle();
+            new SleepingMillisIdleStrategy(IS_MEASURING ? 200 : 50).idle();
         }
     }
 
