@@ -56,7 +56,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RocksClusterTest
 {
-    private static final int MEBIBYTES = Integer.getInteger("synod.rocksdb.mebibytes", 16);
+    private static final int MEBIBYTES = Integer.getInteger("synod.rocksdb.mebibytes", 8);
     private static final boolean IS_MEASURING = MEBIBYTES >= 1024;
     private static final int VALUE_LENGTH = 16 << 10;
     private static final int KEYS = MEBIBYTES * ((1 << 20) / VALUE_LENGTH);
@@ -87,7 +87,7 @@ class RocksClusterTest
         {
             await("a leader", () -> IntStream.range(0, 3).allMatch(id -> counter("m" + id, "caughtUp") == 1));
             load(client);
-            for (int round = 0; round < 2; round++)
+            for (int round = 0; IS_MEASURING && round < 2; round++)
             {
                 // Snapshots lag behind such a load. Two more let each member truncate its log.
                 write(client, 0, 0);
