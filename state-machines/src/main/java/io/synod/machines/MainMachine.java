@@ -20,8 +20,6 @@ import io.synod.StateLimit;
 import io.synod.StateTable;
 import io.synod.Versioned;
 import io.synod.annotation.Internal;
-import io.synod.services.Command;
-import io.synod.services.Query;
 
 /**
  * Runs one unnamed main state machine together with named ones:

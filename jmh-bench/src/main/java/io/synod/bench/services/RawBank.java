@@ -8,7 +8,6 @@ import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
-import io.synod.services.Command;
 
 /** The bank of the raw tutorial: numbered accounts in an array, and commands of three ints. */
 final class RawBank implements ReplicatedStateMachine
