@@ -2,6 +2,7 @@
 package io.synod.snapshot;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
@@ -27,12 +28,12 @@ final class FilePool
     static final int CHUNK_LENGTH = 256 << 10;
 
     /** A file of the state machine, as it was when its contents were known. */
-    record Source(String name, long length, FileTime modified, PooledFile contents)
+    record Source(String name, long length, FileTime modified, FileTime created, PooledFile contents)
     {
-        static Source of(final Path path, final BasicFileAttributes attributes, final PooledFile contents)
+        boolean isLike(final Path path, final BasicFileAttributes attributes)
         {
-            return new Source(
-                path.getFileName().toString(), attributes.size(), attributes.lastModifiedTime(), contents);
+            return name.equals(path.getFileName().toString()) && length == attributes.size() &&
+                modified.equals(attributes.lastModifiedTime());
         }
     }
 
@@ -107,6 +108,11 @@ final class FilePool
         holders.remove(holder);
     }
 
+    synchronized boolean isHeld(final PooledFile file)
+    {
+        return holders.values().stream().anyMatch(files -> files.contains(file));
+    }
+
     /** Returns a copy, in the order in which the files were given. */
     synchronized Set<PooledFile> heldBy(final Object holder)
     {
@@ -151,12 +157,27 @@ final class FilePool
     }
 
     /** Records the contents of a state machine's file, so that later snapshots need not read it. */
-    synchronized void remember(final Path path, final BasicFileAttributes attributes, final PooledFile contents)
+    synchronized void remember(
+        final Path path, final BasicFileAttributes attributes, final FileTime created, final PooledFile contents)
     {
         if (attributes.fileKey() != null)
         {
-            sources.put(attributes.fileKey(), Source.of(path, attributes, contents));
+            sources.put(attributes.fileKey(), new Source(
+                path.getFileName().toString(), attributes.size(), attributes.lastModifiedTime(), created, contents));
         }
+    }
+
+    /**
+     * Returns a time that tells a file from an earlier one with the same inode. Where the JDK has no creation time, it
+     * reports the modification time or zero. The change time then stands in, although each new link changes it too.
+     */
+    static FileTime createdAt(final Path path, final BasicFileAttributes attributes) throws IOException
+    {
+        final FileTime created = attributes.creationTime();
+        final boolean isKnown = created.toMillis() != 0 && !created.equals(attributes.lastModifiedTime());
+
+        return isKnown || !path.getFileSystem().supportedFileAttributeViews().contains("unix") ?
+            created : (FileTime)Files.getAttribute(path, "unix:ctime");
     }
 
     /** Returns null if the file is new. */

@@ -94,6 +94,8 @@ public final class IncomingSnapshot implements AutoCloseable
         if (check.isComplete() && check.files().length() > 0)
         {
             files = new IncomingFiles(store.pool, check.files(), file.name, check.offset());
+            // The files of an abandoned transfer must not count against the free space.
+            store.deleteUnheld();
             final long missing = files.missingLength();
             final long free = store.pool.storage.freeBytes();
             if (free != SnapshotDiskFull.UNKNOWN && free < missing)
@@ -148,6 +150,13 @@ public final class IncomingSnapshot implements AutoCloseable
         store.publish(file, offered, check.files());
         close();
         return offered;
+    }
+
+    /** Closes and deletes the partial file, and the attached files that only this snapshot needs. */
+    public void discard()
+    {
+        file.abandon(new IOException("it is no longer needed"));
+        close();
     }
 
     /** Closes the partial file but keeps it, so that the transfer can be resumed. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ final class NewFiles
      *
      * @param expected what the file contained at an earlier snapshot or restore; null if it is new.
      */
-    private record Staged(int number, Path source, BasicFileAttributes attributes, PooledFile expected)
+    private record Staged(
+        int number, Path source, BasicFileAttributes attributes, FileTime created, PooledFile expected)
     {
         String name()
         {
@@ -66,14 +68,16 @@ final class NewFiles
         }
 
         final int number = files.size();
-        final PooledFile known = knownContents(source, attributes);
+        store.onFileAttached();
+        final FileTime created = FilePool.createdAt(source, attributes);
+        final PooledFile known = knownContents(source, attributes, created);
         if (known != null && isUnchanged(source, attributes) && pool.isStored(known))
         {
             files.add(known);
         }
         else
         {
-            final Staged file = new Staged(number, source, attributes, known);
+            final Staged file = new Staged(number, source, attributes, created, known);
             files.add(null);
             staged.add(file);
             if (!pool.isSyncable(attributes) || !storage.linkFrom(source, file.name()))
@@ -87,10 +91,13 @@ final class NewFiles
     }
 
     /** Returns what a file must contain, or null if it is new. Without a link to it, an inode may have been reused. */
-    private PooledFile knownContents(final Path source, final BasicFileAttributes attributes)
+    private PooledFile knownContents(final Path source, final BasicFileAttributes attributes, final FileTime created)
     {
         final FilePool.Source known = pool.recall(attributes);
-        if (known == null || !isUnchanged(source, attributes) && !storage.isLink(known.contents().name(), source))
+        final boolean isSameFile = known != null &&
+            (known.isLike(source, attributes) && known.created().equals(created) ||
+            storage.isLink(known.contents().name(), source));
+        if (!isSameFile)
         {
             return null;
         }
@@ -103,7 +110,7 @@ final class NewFiles
     {
         final FilePool.Source known = pool.recall(attributes);
 
-        return known != null && known.equals(FilePool.Source.of(source, attributes, known.contents()));
+        return known != null && known.isLike(source, attributes);
     }
 
     private void copy(final Staged file, final long bytesPerSecond, final Runnable onProgress) throws IOException
@@ -162,7 +169,7 @@ final class NewFiles
             force(file);
             pool.holdAlso(this, contents);
             pool.add(file.name(), contents);
-            pool.remember(file.source, file.attributes, contents);
+            pool.remember(file.source, file.attributes, file.created, contents);
             files.set(file.number, contents);
         }
         staged.clear();

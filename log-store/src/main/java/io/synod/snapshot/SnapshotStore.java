@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -137,6 +138,7 @@ public final class SnapshotStore implements AutoCloseable
             }
         }
         catalog.damaged().forEach(damage -> pool.holdAll(damage.file()));
+        hasFiles = !filesAt(0).isEmpty();
         measure();
     }
 
@@ -145,7 +147,6 @@ public final class SnapshotStore implements AutoCloseable
     {
         final List<SnapshotInfo> complete = catalog.valid();
         final Set<PooledFile> shared = filesAt(0);
-        hasFiles = !shared.isEmpty();
         shared.retainAll(filesAt(1));
         addedLength = complete.isEmpty() ? 0 : complete.get(0).length() - PooledFile.lengthOf(shared);
     }
@@ -155,7 +156,7 @@ public final class SnapshotStore implements AutoCloseable
     {
         final List<SnapshotInfo> complete = catalog.valid();
 
-        return index < 0 || index >= complete.size() ? new HashSet<>() : pool.heldBy(complete.get(index).fileName());
+        return index >= complete.size() ? new HashSet<>() : pool.heldBy(complete.get(index).fileName());
     }
 
     /** The newest snapshot's length, without the files that it shares with the previous one. Does not block. */
@@ -164,7 +165,7 @@ public final class SnapshotStore implements AutoCloseable
         return addedLength;
     }
 
-    /** Whether the newest snapshot has attached files. Does not block. */
+    /** Whether the last snapshot had attached files, even if it failed or is damaged. Does not block. */
     public boolean hasFiles()
     {
         return hasFiles;
@@ -282,29 +283,28 @@ public final class SnapshotStore implements AutoCloseable
     {
         try (SnapshotReader reader = open(info))
         {
-            reader.verifyExcept(sharedFiles(info, 1));
+            reader.verifyExcept(sharedFiles(info));
         }
     }
 
-    /** The attached files of the snapshot that is this many places after another in the list. */
-    private synchronized Set<PooledFile> sharedFiles(final SnapshotInfo info, final int distance)
+    /** The attached files of the snapshot that follows this one in the list. */
+    private synchronized Set<PooledFile> sharedFiles(final SnapshotInfo info)
     {
         final int index = catalog.valid().indexOf(info);
 
-        return index < 0 ? Set.of() : filesAt(index + distance);
+        return index < 0 ? Set.of() : filesAt(index + 1);
     }
 
     /**
-     * Like {@link #verify}, for the background scan. The snapshot may be deleted or replaced meanwhile, which is not
-     * damage. Damage is not thrown, but shows in {@link #lastDamage}.
+     * Like {@link #verify} without the attached files, for the background scan. The snapshot may be deleted or replaced
+     * meanwhile, which is not damage. Damage is not thrown, but shows in {@link #lastDamage}.
      *
      * @throws IOException if the file cannot be opened for a reason other than damage.
      */
     public void scan(final SnapshotInfo info, final ScanInput input) throws IOException
     {
         final String name = SnapshotNames.complete(info.head().slot());
-        final Set<PooledFile> files = pool.heldBy(name);
-        final long fileLength = info.length() - PooledFile.lengthOf(files);
+        final long fileLength = info.length() - PooledFile.lengthOf(pool.heldBy(name));
         try
         {
             input.open(name, fileLength);
@@ -331,19 +331,26 @@ public final class SnapshotStore implements AutoCloseable
             onDamage(info, failure instanceof SnapshotDamage damage ? damage :
                 new SnapshotDamage(name, offset, "cannot be read: " + failure, failure));
         }
+    }
 
-        // A file that several snapshots share is scanned with the newest of them.
-        files.removeAll(sharedFiles(info, -1));
+    /**
+     * Like {@link #scan}, for the attached files of all listed snapshots. A pass can outlast many snapshots, so it
+     * skips only the files that none needs any longer.
+     */
+    public void scanFiles(final ScanInput input) throws IOException
+    {
+        final Set<PooledFile> files = new LinkedHashSet<>();
+        catalog.valid().forEach(info -> files.addAll(pool.heldBy(info.fileName())));
         for (final PooledFile file : files)
         {
-            if (catalog.valid().contains(info))
+            if (pool.isHeld(file))
             {
-                scan(info, file, input);
+                scanFile(file, input);
             }
         }
     }
 
-    private void scan(final SnapshotInfo info, final PooledFile file, final ScanInput input) throws IOException
+    private void scanFile(final PooledFile file, final ScanInput input) throws IOException
     {
         String found;
         try
@@ -355,7 +362,7 @@ public final class SnapshotStore implements AutoCloseable
         {
             found = "is missing";
         }
-        if (found != null && catalog.valid().contains(info))
+        if (found != null && pool.isHeld(file))
         {
             onDamage(file, found, null);
         }
@@ -382,7 +389,7 @@ public final class SnapshotStore implements AutoCloseable
         deleteUnheld();
     }
 
-    private void deleteUnheld()
+    synchronized void deleteUnheld()
     {
         try
         {
@@ -575,6 +582,7 @@ public final class SnapshotStore implements AutoCloseable
         }
         forceNames(name);
         pool.hold(name, files.distinct());
+        hasFiles = files.length() > 0;
         catalog.add(info);
         measure();
     }
@@ -632,6 +640,11 @@ public final class SnapshotStore implements AutoCloseable
                 onDamage(info, file.damageOf(info.fileName(), found, cause));
             }
         }
+    }
+
+    void onFileAttached()
+    {
+        hasFiles = true;
     }
 
     synchronized void onReaderClosed(final String name)

@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -59,9 +60,9 @@ final class StoredFiles
     private int read(final PooledFile file, final long offset, final ByteBuffer into) throws IOException
     {
         final int count = (int)Math.min(into.limit(), file.length() - offset);
+        open(file);
         try
         {
-            open(file);
             handle.read(offset, into.limit(count));
         }
         catch (final ClosedChannelException interrupted)
@@ -90,20 +91,30 @@ final class StoredFiles
         return count;
     }
 
+    /** Only a missing file or a wrong length is damage. Other failures, such as too many open files, may pass. */
     private void open(final PooledFile file) throws IOException
     {
-        if (!file.equals(current))
+        if (file.equals(current))
         {
-            closeHandle();
-            handle = pool.storage.open(file.name());
-            current = file;
-            checksum.reset();
-            checkedLength = 0;
-            if (handle.length() != file.length())
-            {
-                throw new IOException("it has " + handle.length() + " bytes instead of " + file.length());
-            }
+            return;
         }
+        closeHandle();
+        try
+        {
+            handle = pool.storage.open(file.name());
+        }
+        catch (final NoSuchFileException missing)
+        {
+            throw damage(file, "is missing", missing);
+        }
+        final long length = handle.length();
+        if (length != file.length())
+        {
+            throw damage(file, "has " + length + " bytes instead of " + file.length(), null);
+        }
+        current = file;
+        checksum.reset();
+        checkedLength = 0;
     }
 
     private SnapshotDamage damage(final PooledFile file, final String found, final IOException cause)
@@ -171,7 +182,8 @@ final class StoredFiles
                 copy(file, new byte[FilePool.CHUNK_LENGTH], out, onProgress);
             }
         }
-        pool.remember(target, Files.readAttributes(target, BasicFileAttributes.class), file);
+        final BasicFileAttributes attributes = Files.readAttributes(target, BasicFileAttributes.class);
+        pool.remember(target, attributes, FilePool.createdAt(target, attributes), file);
         onProgress.run();
     }
 

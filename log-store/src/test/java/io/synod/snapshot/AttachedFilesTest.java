@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -46,6 +47,7 @@ class AttachedFilesTest
     private final List<String> synced = new ArrayList<>();
     private boolean isLinking = true;
     private boolean isSyncFailing;
+    private boolean isOutOfDescriptors;
 
     @BeforeEach
     void openStore() throws IOException
@@ -70,6 +72,10 @@ class AttachedFilesTest
             if (method.getName().startsWith("link") && !isLinking)
             {
                 return false;
+            }
+            if (isOutOfDescriptors && "open".equals(method.getName()) && ((String)args[0]).endsWith(".file"))
+            {
+                throw new IOException("too many open files");
             }
             if (isAttached && "read".equals(method.getName()))
             {
@@ -339,7 +345,7 @@ class AttachedFilesTest
         }
         switch (how)
         {
-            case "scan" -> store.scan(info, new WholeFiles());
+            case "scan" -> store.scanFiles(new WholeFiles());
             case "send" -> assertThrows(SnapshotDamage.class, () -> image(store, info));
             default -> assertThrows(SnapshotDamage.class, () -> store.verify(info));
         }
@@ -400,7 +406,88 @@ class AttachedFilesTest
         assertFalse(Files.isSameFile(source("a"), pooled("a")));
     }
 
-    private final class WholeFiles implements ScanInput
+    @Test
+    void theScanOutlastsTheSnapshotsThatItBeganWith() throws IOException
+    {
+        write(store, 1, "a", "deleted", "b");
+        final Path damaged = pooled("b");
+        store.scanFiles(new WholeFiles()
+        {
+            @Override
+            public void open(final String name, final long length) throws IOException
+            {
+                if (store.list().get(0).head().slot() == 1)
+                {
+                    write(store, 2, "a", "b");
+                    store.keepNewest(1);
+                    flip(damaged, 5);
+                }
+                super.open(name, length);
+            }
+        });
+
+        assertEquals(List.of(), store.list());
+        assertTrue(store.lastDamage().reason().contains(damaged.getFileName().toString()));
+    }
+
+    @Test
+    void aLackOfFileDescriptorsIsNotDamage() throws IOException
+    {
+        final SnapshotInfo info = write(store, 1, "a");
+        isOutOfDescriptors = true;
+        assertFalse(assertThrows(IOException.class, () -> store.verify(info)) instanceof SnapshotDamage);
+        assertEquals(List.of(info), store.list());
+    }
+
+    @Test
+    void knowsThatTheStateIsOnDiskWithoutAnIntactSnapshot() throws IOException
+    {
+        isSyncFailing = true;
+        assertThrows(IOException.class, () -> write(store, 1, "a"));
+        assertTrue(store.hasFiles());
+
+        isSyncFailing = false;
+        final SnapshotInfo info = write(store, 2, "a");
+        flip(pooled("a"), 5);
+        assertThrows(SnapshotDamage.class, () -> store.verify(info));
+        assertTrue(store.hasFiles());
+
+        write(store, 3);
+        assertFalse(store.hasFiles());
+    }
+
+    /** Most file systems give the second file the inode of the first. */
+    @Test
+    void readsARecreatedFileWithTheSameNameLengthAndModificationTime() throws IOException
+    {
+        isLinking = false;
+        final FileTime modified = FileTime.fromMillis(1000);
+        final Path file = Files.setLastModifiedTime(source("a"), modified);
+        final FileTime created = FilePool.createdAt(file, Files.readAttributes(file, BasicFileAttributes.class));
+        write(store, 1, "a");
+        do
+        {
+            Files.delete(file);
+            Files.setLastModifiedTime(Files.write(file, contents("b")), modified);
+        }
+        while (created.equals(FilePool.createdAt(file, Files.readAttributes(file, BasicFileAttributes.class))));
+        write(store, 2, "a");
+        store.keepNewest(1);
+
+        assertEquals(List.of(pooled("b")), pool());
+    }
+
+    @Test
+    void deletesTheFilesOfAnAbandonedTransferBeforeItReceivesOthers() throws IOException
+    {
+        final SnapshotStore peer = open("peer");
+        send(peer, write(peer, 1, "a", "b", "c"), 5 * LENGTH / 2);
+        send(peer, write(peer, 2, "b", "d"), LENGTH / 2);
+
+        assertEquals(List.of(pooled("b")), pool());
+    }
+
+    private class WholeFiles implements ScanInput
     {
         private byte[] bytes;
 

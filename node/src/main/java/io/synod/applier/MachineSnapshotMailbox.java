@@ -19,6 +19,8 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     private volatile long restoredSlot = NONE;
     private volatile long appliedThrough;
     private volatile boolean isUnsupported;
+    /** Initially true, because the applier begins with its newest snapshot. */
+    private volatile boolean isRestoreRunning = true;
     /** Whether commands must wait, because they would change the state that is being written to a snapshot. */
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
@@ -68,6 +70,12 @@ public final class MachineSnapshotMailbox implements SnapshotSource
         applier.wake();
     }
 
+    @Override
+    public boolean isRestoring()
+    {
+        return restoredSlot != NONE || isRestoreRunning;
+    }
+
     /** Whether there is nothing to do for snapshots. */
     boolean isQuiet()
     {
@@ -112,9 +120,18 @@ public final class MachineSnapshotMailbox implements SnapshotSource
         final long slot = restoredSlot;
         if (slot != NONE)
         {
+            // In this order, so that isRestoring() is never false in between.
+            isRestoreRunning = true;
             restoredSlot = NONE;
         }
         return slot;
+    }
+
+    /** Called when a restore has ended, even if no snapshot could be restored. */
+    void onRestoreEnded(final long through)
+    {
+        onApplied(through);
+        isRestoreRunning = false;
     }
 
     void onApplied(final long through)

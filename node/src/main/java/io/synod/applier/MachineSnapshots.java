@@ -49,10 +49,11 @@ record MachineSnapshots(
         {
             if (info.head().slot() > applier.appliedThrough() && restore(info))
             {
-                mailbox.onApplied(applier.appliedThrough());
+                mailbox.onRestoreEnded(applier.appliedThrough());
                 return true;
             }
         }
+        mailbox.onRestoreEnded(applier.appliedThrough());
         return false;
     }
 

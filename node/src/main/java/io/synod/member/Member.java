@@ -264,6 +264,7 @@ public final class Member implements AutoCloseable
         {
             snapshots.store.scan(snapshot, input.in(config.directory().resolve(SNAPSHOTS)));
         }
+        snapshots.store.scanFiles(input.in(config.directory().resolve(SNAPSHOTS)));
         return !snapshots.store.damaged().isEmpty();
     }
 

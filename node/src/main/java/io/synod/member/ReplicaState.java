@@ -270,7 +270,7 @@ final class ReplicaState
         {
             mailbox.applier().wake();
         }
-        if (hasNewlyDecided && metrics.get(Metric.SUBSCRIPTIONS) > 0)
+        if (hasNewlyDecided && (metrics.get(Metric.SUBSCRIPTIONS) > 0 || retention.isReceiving()))
         {
             links.feeder.wake();
         }

@@ -202,7 +202,7 @@ public final class BackupSender implements AutoCloseable
         parts.mailbox.backupSlot = parts.log.firstSlotKept();
         final long firstSlot = parts.log.firstSlotKept();
         final SnapshotReader snapshot =
-            SnapshotSections.openForBackup(parts.store, firstSlot, decidedThrough, hasMachine, parts.reports);
+            SnapshotSections.openForBackup(parts.store, firstSlot, decidedThrough, hasMachine, false, parts.reports);
         if (snapshot == null && firstSlot > 1)
         {
             throw new IOException("a backup needs a snapshot for the truncated slots before " + firstSlot +

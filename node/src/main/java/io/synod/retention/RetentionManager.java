@@ -110,6 +110,12 @@ public final class RetentionManager extends RetentionPart
         blockerCheckedNs -= BLOCKER_INTERVAL_NS;
     }
 
+    /** Whether a snapshot is partly received. Its thread must then learn of new decisions, which may obsolete it. */
+    public boolean isReceiving()
+    {
+        return mailbox.progress.length() > 0;
+    }
+
     public SnapshotInbox inbox()
     {
         return fetch;

@@ -138,6 +138,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     {
         final long needed = neededSlot();
         final SnapshotMailbox.Progress progress = mailbox.progress;
+        if (progress.length() > 0)
+        {
+            mailbox.neededSlot = needed;
+        }
         if (needed != seenNeededSlot || progress.nextOffset() != seenOffset)
         {
             isFlowing = progress.nextOffset() > seenOffset;
@@ -229,7 +233,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         {
             return copyFrom;
         }
-        return (isMachineCutOff() ? machine.appliedThrough() : replica.decidedThrough()) + 1;
+        // A machine that is restoring a snapshot only seems to be cut off.
+        final boolean isForMachine = machine != null && !machine.isRestoring() && isMachineCutOff();
+
+        return (isForMachine ? machine.appliedThrough() : replica.decidedThrough()) + 1;
     }
 
     /** Whether the log no longer has the next entry that the state machine needs. */
@@ -272,8 +279,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     public void onSnapshotPiece(
         final int from, final SnapshotPart part, final DirectBuffer buffer, final int index, final int length)
     {
-        if (part.slot() >= neededSlot())
+        final long needed = neededSlot();
+        if (part.slot() >= needed)
         {
+            mailbox.neededSlot = needed;
             hasPieceArrived |= from == peer && view.roundTripNs(from) != 0;
             mailbox.received.expect((windowsFor(from) + 1) * WINDOW_LENGTH);
             // A piece that does not fit is dropped, and requested again.

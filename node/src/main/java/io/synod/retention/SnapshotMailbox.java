@@ -27,6 +27,8 @@ public final class SnapshotMailbox
     // To the thread that may block on the disk.
     final Queue<Request> requests = new ConcurrentLinkedQueue<>();
     final PieceRing received = new PieceRing();
+    /** The first slot that this member lacks. It is kept up to date only while a snapshot is being received. */
+    volatile long neededSlot;
 
     // To the replica thread.
     final PieceRing toSend = new PieceRing();

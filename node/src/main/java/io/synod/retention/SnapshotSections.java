@@ -178,12 +178,14 @@ public final class SnapshotSections
      * Opens the oldest intact snapshot that fits a log with these first and last slots; null if there is none. The
      * oldest gives the most choice, because a backup can be restored only to a command after its snapshot. If {@code
      * isMachineNeeded} is set, snapshots without a state machine's state are skipped. Any damage found is reported.
+     * With {@code isVerified}, every byte is read first, for a caller that has no other member to turn to.
      */
     static SnapshotReader openForBackup(
         final SnapshotStore store,
         final long firstSlot,
         final long lastSlot,
         final boolean isMachineNeeded,
+        final boolean isVerified,
         final Consumer<Throwable> reports)
     {
         final List<SnapshotInfo> known = store.list();
@@ -196,6 +198,10 @@ public final class SnapshotSections
             }
             try
             {
+                if (isVerified)
+                {
+                    store.verify(known.get(i));
+                }
                 final SnapshotReader reader = store.open(known.get(i));
                 if (!isMachineNeeded || reader.sectionLength(MACHINE) > 0)
                 {

@@ -28,4 +28,7 @@ public interface SnapshotSource
 
     /** Makes the state machine restore the newest snapshot, which is at this slot. The log before it is gone. */
     void restore(long slot);
+
+    /** Whether a restore is pending or running, as at startup. If not, {@link #appliedThrough} includes its result. */
+    boolean isRestoring();
 }

@@ -78,6 +78,13 @@ public final class SnapshotTransfer implements AutoCloseable
     {
         nowNs = now;
         int workCount = mailbox.received.read(this::onPiece);
+        if (incoming != null && incoming.info().head().slot() < mailbox.neededSlot)
+        {
+            // The member has caught up in another way, so the rest will never be requested.
+            incoming.discard();
+            giveUp();
+            workCount++;
+        }
         for (SnapshotMailbox.Request asked = mailbox.requests.poll(); asked != null; asked = mailbox.requests.poll())
         {
             onRequest(asked);

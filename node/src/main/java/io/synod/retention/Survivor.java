@@ -320,12 +320,13 @@ public final class Survivor implements AutoCloseable
     /** Returns null if there is no snapshot, and none is needed. */
     private SnapshotReader openSnapshot() throws IOException
     {
-        final SnapshotReader snapshot =
-            SnapshotSections.openForBackup(snapshots, firstSlot, lastSlot, hasMachine(), damaged -> {});
+        final StringBuilder causes = new StringBuilder();
+        final SnapshotReader snapshot = SnapshotSections.openForBackup(snapshots, firstSlot, lastSlot, hasMachine(),
+            true, damaged -> causes.append("; ").append(damaged.getMessage()));
         if (snapshot == null && firstSlot > 1)
         {
             throw new IOException("there is no snapshot for the slots before " + firstSlot +
-                ", which were truncated or are damaged");
+                ", which were truncated or are damaged" + causes);
         }
         return snapshot;
     }

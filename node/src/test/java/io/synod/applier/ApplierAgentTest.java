@@ -116,7 +116,9 @@ final class ApplierAgentTest
             new IllegalStateException(effect), 0, 8, SkipList.read(directory),
             SnapshotStore.open(new DiskSnapshotStorage(directory), false), clock);
         assertFalse(box.applyShort(1), "it has not restored its snapshot yet");
+        assertTrue(box.snapshots().isRestoring());
         agent.onStart();
+        assertFalse(box.snapshots().isRestoring());
         // The replica thread would do this.
         box.health().answeringStateId = box.health().stateId;
     }

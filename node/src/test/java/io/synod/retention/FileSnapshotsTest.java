@@ -24,8 +24,10 @@ import io.synod.machine.SkipList;
 import io.synod.session.LogState;
 import io.synod.snapshot.DiskSnapshotStorage;
 import io.synod.snapshot.SnapshotDamage;
+import io.synod.snapshot.SnapshotHead;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
+import io.synod.snapshot.SnapshotWriter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -157,5 +159,45 @@ class FileSnapshotsTest
         assertEquals(3, to.complete.remove().slot());
         store.verify(store.list().get(0));
         assertEquals(2 + 3, directory.resolve("member/snapshots").toFile().list().length, "no partial file");
+    }
+
+    @Test
+    void deletesATransferThatTheMemberNoLongerNeeds() throws IOException
+    {
+        final SnapshotMailbox from = new SnapshotMailbox();
+        final SnapshotMailbox to = new SnapshotMailbox();
+        final SnapshotStore store = storeWith("member", "a");
+        final SnapshotStore peer = storeWith("peer", "b", "c", "d", "e", "f", "g");
+        try (SnapshotTransfer sender = new SnapshotTransfer(peer, from, true, ex -> fail(ex));
+            SnapshotTransfer receiver = new SnapshotTransfer(store, to, true, ex -> fail(ex)))
+        {
+            from.requests.add(new SnapshotMailbox.Request(1, 1, 0, 0));
+            sender.work(0);
+            from.toSend.read(to.received::write);
+            to.neededSlot = 6;
+            receiver.work(0);
+            assertTrue(pool("member").length > 1);
+
+            to.neededSlot = 7;
+            receiver.work(0);
+            assertEquals(SnapshotMailbox.Progress.NONE, to.progress);
+            assertEquals(1 + 1, directory.resolve("member/snapshots").toFile().list().length);
+        }
+    }
+
+    @Test
+    void aRecoverySkipsASnapshotWithADamagedFile() throws IOException
+    {
+        final SnapshotStore store = storeWith("member", "a");
+        Files.writeString(pool("member")[0].toPath(), "b".repeat(LENGTH));
+        try (SnapshotWriter writer = store.create(new SnapshotHead(2, 256, 9, 0, 1)))
+        {
+            writer.finish();
+        }
+
+        try (SnapshotReader reader = SnapshotSections.openForBackup(store, 1, 2, false, true, damage -> {}))
+        {
+            assertEquals(2, reader.head().slot());
+        }
     }
 }

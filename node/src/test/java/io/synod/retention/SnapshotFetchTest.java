@@ -2,6 +2,7 @@
 package io.synod.retention;
 
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,9 +48,12 @@ final class SnapshotFetchTest
     private SnapshotFetch fetch;
     private long nowNs = SECOND_NS;
     private int first;
+    private long firstSlotKept = 1;
+    private SnapshotSource machine;
+    private boolean isRestoring;
 
-    /** A log that begins with its first slot. */
-    private static final class WholeLog implements TruncatableLog
+    /** A log that is not truncated any further. */
+    private final class FixedLog implements TruncatableLog
     {
         @Override
         public long tailPosition()
@@ -102,7 +106,7 @@ final class SnapshotFetchTest
         @Override
         public void dropThrough(final long slot)
         {
-            throw new AssertionError("a whole log is not truncated");
+            throw new AssertionError("this log is not truncated");
         }
 
         @Override
@@ -126,7 +130,7 @@ final class SnapshotFetchTest
         @Override
         public long firstSlotKept()
         {
-            return 1;
+            return firstSlotKept;
         }
 
         @Override
@@ -187,10 +191,13 @@ final class SnapshotFetchTest
         final PeerIdentity identity =
             new PeerIdentity(new MemberIdentity(1, 0, memberId), 1, MemberSet.ofFirst(3), digests);
         final SnapshotEncoder wire = new SnapshotEncoder(identity, this::onFrame);
-        final TruncatableLog log = new WholeLog();
-        fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, null, store, mailbox, wire, null, null),
+        final TruncatableLog log = new FixedLog();
+        fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, machine, store, mailbox, wire, null, null),
             new ReleasedCommands(memberId, new Group(Membership.ofVoters(3)), log, wire), slot -> {}, PATIENCE_NS);
-        fetch.copy(1);
+        if (machine == null)
+        {
+            fetch.copy(1);
+        }
         work(0);
     }
 
@@ -283,5 +290,27 @@ final class SnapshotFetchTest
 
         assertEquals(
             List.of("first 0 0", "first 77 3", "first 77 3", "second 77 3", "second 88 1", "second 88 2"), asked);
+    }
+
+    @Test
+    void fetchesForAStateMachineOnlyIfItsRestoreLeavesItCutOff()
+    {
+        firstSlotKept = 2;
+        isRestoring = true;
+        machine = (SnapshotSource)Proxy.newProxyInstance(
+            SnapshotSource.class.getClassLoader(), new Class<?>[] {SnapshotSource.class},
+            (self, method, args) -> "isRestoring".equals(method.getName()) ? (Object)isRestoring : (Object)0L);
+        copyToALeader(-1);
+        work(2 * PATIENCE_NS);
+        work(2 * PATIENCE_NS);
+        assertEquals(List.of(), asked);
+
+        isRestoring = false;
+        work(2 * PATIENCE_NS);
+        work(2 * PATIENCE_NS);
+        assertEquals(List.of("first 0 0"), asked);
+
+        arrives(77, 1);
+        assertEquals(1, mailbox.neededSlot);
     }
 }

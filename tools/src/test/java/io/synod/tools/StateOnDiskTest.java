@@ -271,6 +271,11 @@ class StateOnDiskTest
         restore("restored", backup);
         synod(0, "recover " + directory.resolve("old2") + " " + directory.resolve("left"), "");
         restore("recovered", directory.resolve("left"));
+        for (final Path file : pool(2))
+        {
+            flip(file, 5);
+        }
+        synod(1, "recover --check " + directory.resolve("old2"), "has a checksum mismatch");
 
         flip(backup, LENGTH);
         assertNotEquals(0, Processes.synod("restore", "--check", backup.toString()).exitCode());

@@ -201,7 +201,11 @@ public final class RecoverCommand extends ToolCommand
         try (Survivor survivor = Survivor.open(directory))
         {
             describe(survivor, directory);
-            if (!isOnlyChecked)
+            if (isOnlyChecked)
+            {
+                survivor.checkSnapshot();
+            }
+            else
             {
                 try (BackupWriter writer = BackupWriter.create(file, isReplacing))
                 {
