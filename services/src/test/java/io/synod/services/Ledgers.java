@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Versions of one service. Each has its own types, as it would in its own jar. */
+@SuppressWarnings("SameNameButDifferent")
 final class Ledgers
 {
     private Ledgers()

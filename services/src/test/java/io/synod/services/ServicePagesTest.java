@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.BeforeAll;

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 /** Gives the items of hash tables an order that is the same in every JVM. */
 final class CanonicalOrder
 {
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
     private record Encoded<T>(byte[] json, T item)
     {
     }
