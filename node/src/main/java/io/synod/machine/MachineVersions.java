@@ -61,9 +61,9 @@ public final class MachineVersions
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(sequence, part + " threw " + ex + " when version " + version +
-                " was activated, after command " + sequence + ". Deploy code that can upgrade to this version, and " +
-                "restart the member", ex);
+            throw new StateMachineFault(sequence, "this code fails where the log activates version " + version +
+                " of " + part + ", after command " + sequence + ". Correct it, and restart the member. It threw " + ex,
+                ex);
         }
     }
 

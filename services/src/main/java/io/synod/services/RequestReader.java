@@ -201,7 +201,7 @@ final class RequestReader
     private static Refusal inactive(final String what)
     {
         return new Refusal(Refusal.INACTIVE, "the service's active version does not have " + what +
-            ": correct the name, or wait until all members are upgraded and the new version is active");
+            ": check its spelling and case, or wait until all members are upgraded and the new version is active");
     }
 
     private static Refusal wrongCount(final ServiceMethod method)

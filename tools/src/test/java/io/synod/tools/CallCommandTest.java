@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.machines.StateMachines;
 import io.synod.services.Command;
@@ -58,6 +61,35 @@ class CallCommandTest
             Stream.of("--members", cluster.members(), "--timeout", "60s")).toArray(String[]::new));
         assertEquals(exitCode, run.exitCode(), run.out() + run.err());
         return (run.out() + run.err()).strip();
+    }
+
+    @Test
+    void eachCallNeedsItsRight(@TempDir final Path directory)
+    {
+        final String keys = directory.resolve("cluster.keys").toString();
+        assertEquals(0, Processes.synod("keys", "new", keys).exitCode());
+        final BiFunction<String, String, String> client = (name, rights) ->
+        {
+            final String file = directory.resolve(name + ".keys").toString();
+            final List<String> words = new ArrayList<>(List.of("keys", "client", name, file, "--from", keys));
+            words.addAll(List.of(rights.split(" ")));
+            assertEquals(0, Processes.synod(words.toArray(String[]::new)).exitCode());
+            return "--keys=" + file;
+        };
+        final String writer = client.apply("writer", "--may append");
+        final String reader = client.apply("reader", "--may read");
+        final String confined = client.apply("ann", "--may append,read --prefix ann/");
+        try (LocalCluster cluster = LocalCluster.builder(1).option("keys", keys)
+            .stateMachine(() -> Service.of(Notes.class, State::new)).start())
+        {
+            assertTrue(synod(cluster, 0, "call", writer, "add", "ann", "{}").contains("\"result\":1"));
+            assertTrue(synod(cluster, 1, "call", writer, "all").contains("is a query"));
+            assertTrue(synod(cluster, 0, "call", reader, "all").contains("ann: null"));
+            synod(cluster, 2, "call", reader, "add", "ann", "{}");
+            assertTrue(synod(cluster, 2, "call", confined, "all").contains("@denied"));
+            assertTrue(synod(cluster, 2, "call", confined, "@hold", "bob/1", "1", "5000").contains("@denied"));
+            synod(cluster, 0, "call", confined, "@hold", "ann/1", "1", "5000");
+        }
     }
 
     @Test

@@ -46,8 +46,11 @@ public final class ServicesCommand implements Callable<Integer>
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--rounds", description = "Rounds of each comparison, after a cold one. Default: 5.")
+    @Option(names = "--rounds", description = "Counted rounds of each comparison. Default: 5.")
     private int rounds = 5;
+
+    @Option(names = "--warm-up", description = "Rounds that are printed but not counted. Default: 6.")
+    private int warmUp = 6;
 
     @Option(names = "--seconds", description = "Length of each run. Default: 3.")
     private int seconds = 3;
@@ -94,13 +97,13 @@ public final class ServicesCommand implements Callable<Integer>
         throws Exception
     {
         final double[] ratios = new double[rounds];
-        for (int round = 0; round <= rounds; round++)
+        for (int round = -Math.max(0, warmUp); round < rounds; round++)
         {
             final double baseRate = base.call();
             final double otherRate = other.call();
-            print("%s: %s %,.0f/s, %s %,.0f/s", round == 0 ? "cold" : "round " + round, baseName, baseRate, otherName,
+            print("%s: %s %,.0f/s, %s %,.0f/s", round < 0 ? "warm-up" : "round", baseName, baseRate, otherName,
                 otherRate);
-            ratios[Math.max(0, round - 1)] = otherRate / baseRate;
+            ratios[Math.max(0, round)] = otherRate / baseRate;
         }
         print("%s / %s: median %.2f", otherName, baseName, median(ratios));
     }

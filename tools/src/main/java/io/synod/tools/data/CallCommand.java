@@ -28,6 +28,7 @@ import io.synod.machines.MachineLog;
 import io.synod.machines.MachineName;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
+import io.synod.protocol.ConfigException;
 import io.synod.support.Causes;
 import io.synod.tools.cli.ClientCommand;
 import io.synod.tools.cli.Exit;
@@ -165,7 +166,7 @@ public final class CallCommand extends ClientCommand
                 }
             }
         }
-        catch (final ExecutionException ex)
+        catch (final ExecutionException | ConfigException ex)
         {
             if (!Causes.hasReason(ex, Reason.NOT_PERMITTED))
             {
