@@ -32,6 +32,7 @@ import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.JsonOutput;
 import io.synod.services.json.Mappers;
+import io.synod.services.json.PlainJson;
 
 /** A client's encoding of calls to one interface, and its decoding of their responses and of events. */
 final class CallCodec<T>
@@ -245,7 +246,22 @@ final class CallCodec<T>
     }
 
     /** Returns the result in a response, or throws the exception that the response stands for. */
+    @SuppressWarnings("unchecked")
     private <R> Result<R> decode(final Encoded call, final byte[] response) throws Exception
+    {
+        final PlainJson in = new PlainJson(response, response.length);
+        final Long sequence = in.skip("{\"sequence\":") ? in.readLong() : null;
+        if (sequence != null && in.endsWith("}"))
+        {
+            return new Result<>(null, sequence);
+        }
+        final Object value = sequence != null && call.results != null && in.skip(",\"result\":") ?
+            in.read(call.method.result.type().getRawClass()) : null;
+        return value != null && in.endsWith("}") ?
+            new Result<>((R)call.method.result.wrap(value), sequence) : decodeAny(call, response);
+    }
+
+    private <R> Result<R> decodeAny(final Encoded call, final byte[] response) throws Exception
     {
         final Exception failure;
         try (JsonParser in = mapper.getFactory().createParser(response))
@@ -281,7 +297,7 @@ final class CallCodec<T>
     private static <R> R readResult(final Encoded call, final JsonParser in) throws IOException
     {
         in.nextToken();
-        return (R)call.method.result.wrap(call.method.result.read(in, call.results));
+        return (R)call.method.result.wrap(call.results.readValue(in));
     }
 
     /** Returns the exception for a response to a query for events that is not a page. */

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 
 import io.synod.services.json.Mappers;
+import io.synod.services.json.PlainJson;
 import io.synod.services.json.Schema;
 import io.synod.services.json.UnknownParts;
 import io.synod.support.Causes;
@@ -72,6 +73,34 @@ final class RequestReader
     }
 
     Call read(final byte[] bytes, final int length) throws Refusal
+    {
+        final Call plain = readPlain(new PlainJson(bytes, length));
+        return plain != null ? plain : readAny(bytes, length);
+    }
+
+    /** Returns null if the request needs {@link #readAny}. */
+    private Call readPlain(final PlainJson in)
+    {
+        final Active active = in.skip("{") ? methods.get(in.readString()) : null;
+        if (active == null || !in.skip(":["))
+        {
+            return null;
+        }
+        final Object[] arguments = new Object[active.readers.size()];
+        for (int i = 0; i < arguments.length; i++)
+        {
+            final ServiceMethod.Value parameter = active.method.parameters.get(i);
+            final Object value = i == 0 || in.skip(",") ? in.read(parameter.type().getRawClass()) : null;
+            if (value == null)
+            {
+                return null;
+            }
+            arguments[i] = parameter.wrap(value);
+        }
+        return in.endsWith("]}") ? new Call(active.method, arguments) : null;
+    }
+
+    Call readAny(final byte[] bytes, final int length) throws Refusal
     {
         // Versions of Jackson differ in the bytes that they accept, so the JDK decodes them.
         final String request = new String(bytes, 0, length, StandardCharsets.UTF_8);
@@ -160,7 +189,7 @@ final class RequestReader
         String why = "";
         try
         {
-            final Object value = token == JsonToken.VALUE_NULL ? null : parameter.read(in, active.readers.get(index));
+            final Object value = token == JsonToken.VALUE_NULL ? null : active.readers.get(index).readValue(in);
             if (value != null || parameter.isOptional())
             {
                 return parameter.wrap(value);

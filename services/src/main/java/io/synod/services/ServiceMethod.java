@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
-import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -17,10 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JavaType;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 
 import io.synod.SynodException;
@@ -50,17 +46,6 @@ final class ServiceMethod
         Object unwrap(final Object value)
         {
             return isOptional && value != null ? ((Optional<?>)value).orElse(null) : value;
-        }
-
-        /** Reads the value at the current token. The commonest types bypass the reader, which is slower. */
-        Object read(final JsonParser in, final ObjectReader reader) throws IOException
-        {
-            if (in.hasToken(JsonToken.VALUE_STRING) && type.hasRawClass(String.class))
-            {
-                return in.getText();
-            }
-            return in.hasToken(JsonToken.VALUE_NUMBER_INT) && type.hasRawClass(long.class) ?
-                (Object)in.getLongValue() : reader.readValue(in);
         }
 
         Object wrap(final Object decoded)

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 
@@ -178,6 +179,48 @@ class CallsTest
             other = i % 250 == 0 ? other.restoredAs(Shop.create()) : other;
         }
         assertArrayEquals(host.snapshot(), other.snapshot());
+    }
+
+    interface Plain
+    {
+        @Command
+        void p(String text, long big, int small, Optional<String> other);
+    }
+
+    @Test
+    void theShortcutForPlainRequestsAgreesWithJackson()
+    {
+        final ServiceInterface plain = ServiceInterface.of(Plain.class);
+        final RequestReader reader = new RequestReader(plain, plain.schema);
+        final Random random = new Random(5);
+        final List<String> numbers = List.of("0", "-0", "-7", "10", "2147483647", "-2147483649", "999999999999999999",
+            "9223372036854775807", "9223372036854775808");
+        final byte[] alphabet = Host.bytesOf("{}[]':,-.e019\\ \t\177");
+        int accepted = 0;
+        for (int i = 0; i < 20_000; i++)
+        {
+            final byte[] request = Host.bytesOf("{'p':['ab'," + numbers.get(random.nextInt(numbers.size())) + "," +
+                numbers.get(random.nextInt(numbers.size())) + ",'c']}");
+            request[random.nextInt(request.length)] =
+                random.nextInt(4) == 0 ? (byte)random.nextInt() : alphabet[random.nextInt(alphabet.length)];
+            final int length = request.length - (random.nextInt(9) == 0 ? random.nextInt(request.length) : 0);
+            final Object outcome = outcomeOf(() -> reader.read(request, length));
+            assertEquals(outcomeOf(() -> reader.readAny(request, length)), outcome);
+            accepted += outcome instanceof List ? 1 : 0;
+        }
+        assertTrue(accepted > 1000);
+    }
+
+    private static Object outcomeOf(final Callable<RequestReader.Call> read)
+    {
+        try
+        {
+            return List.of(read.call().arguments());
+        }
+        catch (final Exception ex)
+        {
+            return assertInstanceOf(Refusal.class, ex).getMessage();
+        }
     }
 
     @Test
