@@ -130,9 +130,9 @@ class ClusterTest
             {
                 client.blocking().sell("ann");
                 assertEquals(new Shop.Sold("tea", i), next(received).value());
+                assertInstanceOf(AssertionError.class,
+                    assertThrows(ExecutionException.class, () -> get(throwing.completion())).getCause());
             }
-            assertInstanceOf(AssertionError.class,
-                assertThrows(ExecutionException.class, () -> get(throwing.completion())).getCause());
             assertEquals(start, throwing.position());
             assertEquals(
                 Reason.TRUNCATED, failureOf(client.listen("ann", start, Object.class, received::add).completion()));

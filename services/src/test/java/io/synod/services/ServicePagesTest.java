@@ -77,8 +77,9 @@ class ServicePagesTest
         try
         {
             assertEquals(0, process.awaitExitCode(120), process::toString);
-            assertTrue(Files.readString(project.resolve(main + ".log")).contains(blocks(page, "text").get(0)),
-                process::toString);
+            final List<String> expected = blocks(page, "text").get(0).lines().toList();
+            final List<String> printed = Files.readAllLines(project.resolve(main + ".log"));
+            assertEquals(expected, printed.stream().filter(expected::contains).toList(), process::toString);
         }
         finally
         {
