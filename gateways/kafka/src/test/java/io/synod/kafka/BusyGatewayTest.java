@@ -133,10 +133,9 @@ class BusyGatewayTest
         assertEquals("0", send(raw, Wire.batch("v0")));
         final MemoryBudget memory = cluster.recordMemory(leader);
         memory.take(Integer.MAX_VALUE);
-        for (int index = 1; index < count; index++)
-        {
-            raw.send(Wire.produce(topic, Wire.batch("v" + index)).setAcks((short)0), Wire.PRODUCE_VERSION);
-        }
+        // One segment carries all batches, so the reset discards none on the client's side.
+        raw.sendAtOnce(IntStream.range(1, count).mapToObj(index -> Wire.produce(topic, Wire.batch("v" + index))
+            .setAcks((short)0)).toList(), Wire.PRODUCE_VERSION);
         KafkaCluster.await("a waiting batch", () -> memory.waiting() > 0);
         raw.reset();
         // The gateway has seen the reset by the time it responds on a new connection.

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,6 +9,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -46,14 +48,27 @@ public final class RawKafka implements AutoCloseable
 
     public void send(final ApiMessage request, final int version) throws IOException
     {
+        write(frameOf(request, version));
+    }
+
+    /** Sends the requests in one write. After separate writes, TCP may hold some back until the gateway has read. */
+    void sendAtOnce(final List<? extends ApiMessage> requests, final int version) throws IOException
+    {
+        final ByteArrayOutputStream frames = new ByteArrayOutputStream();
+        requests.forEach(request -> frames.writeBytes(frameOf(request, version)));
+        write(frames.toByteArray());
+    }
+
+    private byte[] frameOf(final ApiMessage request, final int version)
+    {
         final ApiKeys key = ApiKeys.forId(request.apiKey());
         final RequestHeader header = new RequestHeader(key, (short)version, "raw", ++correlationId);
         final ByteBuffer body = RequestUtils.serialize(header.data(), header.headerVersion(), request, (short)version);
-        write(ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body).array());
         if (!(request instanceof ProduceRequestData produce && produce.acks() == 0))
         {
             sent.add(header);
         }
+        return ByteBuffer.allocate(Integer.BYTES + body.remaining()).putInt(body.remaining()).put(body).array();
     }
 
     /** Reads the response to the oldest request that has none yet. */
