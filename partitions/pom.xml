@@ -25,6 +25,19 @@
             <artifactId>synod-state-machines</artifactId>
         </dependency>
         <dependency>
+            <!-- This and the next two are loaded when a batch needs them. -->
+            <groupId>at.yawk.lz4</groupId>
+            <artifactId>lz4-java</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>com.github.luben</groupId>
+            <artifactId>zstd-jni</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.xerial.snappy</groupId>
+            <artifactId>snappy-java</artifactId>
+        </dependency>
+        <dependency>
             <groupId>io.synod</groupId>
             <artifactId>synod-simulator</artifactId>
             <scope>test</scope>

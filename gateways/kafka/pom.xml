@@ -37,12 +37,6 @@
                 <type>pom</type>
                 <scope>import</scope>
             </dependency>
-            <dependency>
-                <!-- Newer than Kafka's. The jar has a relocated copy, which users cannot upgrade. -->
-                <groupId>at.yawk.lz4</groupId>
-                <artifactId>lz4-java</artifactId>
-                <version>1.14.1</version>
-            </dependency>
         </dependencies>
     </dependencyManagement>
 
@@ -77,17 +71,6 @@
             <version>${slf4j.version}</version>
             <scope>runtime</scope>
             <optional>true</optional>
-        </dependency>
-        <dependency>
-            <!-- This and Snappy are called directly, to bound what they allocate. -->
-            <groupId>com.github.luben</groupId>
-            <artifactId>zstd-jni</artifactId>
-            <version>1.6.0-1</version>
-        </dependency>
-        <dependency>
-            <groupId>org.xerial.snappy</groupId>
-            <artifactId>snappy-java</artifactId>
-            <version>1.1.10.12</version>
         </dependency>
         <dependency>
             <!-- Makes certificates. -->
@@ -190,7 +173,6 @@
                             <artifactSet>
                                 <includes>
                                     <include>org.apache.kafka:kafka-clients</include>
-                                    <include>at.yawk.lz4:lz4-java</include>
                                     <include>org.slf4j:*</include>
                                 </includes>
                             </artifactSet>
@@ -207,16 +189,6 @@
                                         <exclude>NOTICE</exclude>
                                         <exclude>META-INF/maven/**</exclude>
                                         <exclude>META-INF/services/**</exclude>
-                                    </excludes>
-                                </filter>
-                                <filter>
-                                    <!-- It loads its classes by name. Native code cannot be relocated, so it uses Java. -->
-                                    <artifact>at.yawk.lz4:lz4-java</artifact>
-                                    <includes>
-                                        <include>net/**</include>
-                                    </includes>
-                                    <excludes>
-                                        <exclude>net/jpountz/util/*/*/**</exclude>
                                     </excludes>
                                 </filter>
                                 <filter>
@@ -237,10 +209,6 @@
                                 <relocation>
                                     <pattern>org.apache.kafka</pattern>
                                     <shadedPattern>io.synod.kafka.shaded.kafka</shadedPattern>
-                                </relocation>
-                                <relocation>
-                                    <pattern>net.jpountz</pattern>
-                                    <shadedPattern>io.synod.kafka.shaded.jpountz</shadedPattern>
                                 </relocation>
                                 <relocation>
                                     <pattern>org.slf4j</pattern>
@@ -344,7 +312,7 @@
                                 <ant antfile="../../config/launchers.xml" target="libraries" inheritRefs="true"/>
                                 <delete>
                                     <fileset dir="${project.build.directory}/lib"
-                                             includes="kafka-clients-*,lz4-java-*,slf4j-*"/>
+                                             includes="kafka-clients-*,slf4j-*"/>
                                 </delete>
                                 <ant antfile="../../config/launchers.xml" target="launcher">
                                     <property name="launcher.jar" value="${project.build.directory}/synod-kafka.jar"/>

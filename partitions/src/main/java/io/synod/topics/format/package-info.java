@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What topics store in the cluster: the names and properties of their logs, the bytes of a record, and the keys of a
- * consumer group. Stored data must stay readable.
+ * What topics store in the cluster: the names and properties of their logs, the bytes of records and batches, and the
+ * keys of a consumer group. Stored data must stay readable.
  *
- * <p>May import {@code io.synod} and {@code io.synod.store}.
+ * <p>May import {@code io.synod}, {@code io.synod.store} and the compression libraries.
  */
 @Internal
 package io.synod.topics.format;

@@ -4,21 +4,30 @@ package io.synod.kafka.records;
 import java.util.List;
 
 /**
- * A validated record batch from a Produce request, with each record converted to a log command.
+ * A validated record batch from a Produce request, converted to one log command for each record.
  *
  * @param producerId    negative unless the producer is idempotent.
  * @param firstSequence Kafka's sequence number of the first record.
  * @param entries       the commands, in groups that each fit one entry of the log. Usually there is one group.
  * @param large         the records that are too long for a command. Their stubs in the only entry are still empty.
  * @param heapBytes     an estimate of the memory that the commands take.
+ * @param highestTimestampMs the highest timestamp of the records; -1 if none has one.
+ * @param usesStorageTime    whether a record has no timestamp, so that consumers see the time of its storage.
  */
 record Batch(
     long producerId, short epoch, int firstSequence, List<List<byte[]>> entries, List<LargeWrites.Large> large,
-    long heapBytes)
+    long heapBytes, long highestTimestampMs, boolean usesStorageTime)
 {
     boolean isIdempotent()
     {
         return producerId >= 0;
+    }
+
+    /** Returns this batch once its large records have their stubs. */
+    Batch withStubs(final List<byte[]> entry)
+    {
+        return new Batch(producerId, epoch, firstSequence, List.of(entry), List.of(), heapBytes, highestTimestampMs,
+            usesStorageTime);
     }
 
     int count()

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -12,21 +11,24 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.CompressionType;
-import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MutableRecordBatch;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 import io.synod.OrderedLog;
-import io.synod.kafka.cluster.KafkaTopic;
+import io.synod.topics.format.BatchBuilder;
+import io.synod.topics.format.BatchCodec;
+import io.synod.topics.format.BatchRecords;
+import io.synod.topics.format.Decompression;
 import io.synod.topics.format.LargeRecord;
+import io.synod.topics.format.RecordFormat;
+import io.synod.topics.format.StoredBatch;
 
 /** Validates the batch that a Produce request has for one partition, and converts its records to commands. */
 final class BatchParser
 {
-    static final int MAX_EXPANDED_LENGTH = KafkaTopic.MAX_BATCH_BYTES;
+    static final int MAX_EXPANDED_LENGTH = StoredBatch.MAX_EXPANDED_LENGTH;
     static final int MAX_RECORDS = 250_000;
     /** Kafka's default for {@code message.timestamp.after.max.ms}. {@link TimeSearch} relies on this bound. */
     static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
@@ -40,25 +42,51 @@ final class BatchParser
         this.maxCommandLength = maxCommandLength;
     }
 
-    /** Parses a batch. If it is invalid, throws an {@link ApiException} with the error code for the producer. */
-    Batch parse(final BaseRecords records, final short version, final long nowMs)
+    /** What a first pass over a batch's records has found. */
+    private record Survey(long commandBytes, long highestTimestampMs, boolean lacksTimestamp, boolean isInOrder)
+    {
+    }
+
+    /**
+     * Parses a batch. If it is invalid, throws an {@link ApiException} with the error code for the producer.
+     *
+     * @param mayStoreBatch whether the records may be stored as a {@link StoredBatch}.
+     */
+    Batch parse(final BaseRecords sent, final short version, final long nowMs, final boolean mayStoreBatch)
     {
         try
         {
-            final ByteBuffer bytes = records instanceof MemoryRecords memory ? memory.buffer() : ByteBuffer.allocate(0);
+            final ByteBuffer bytes = sent instanceof MemoryRecords memory ? memory.buffer() : ByteBuffer.allocate(0);
             final DefaultRecordBatch batch = onlyBatchOf(bytes, version);
-            final ByteBuffer body = Decompression.expand(batch.compressionType(),
-                bytes.position(bytes.position() + DefaultRecordBatch.RECORD_BATCH_OVERHEAD), MAX_EXPANDED_LENGTH);
-            return convert(batch, body, nowMs);
+            final ByteBuffer data = bytes.position(bytes.position() + DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+            final BatchRecords records = new BatchRecords(Decompression.expand(codecOf(batch), data,
+                MAX_EXPANDED_LENGTH), batch.countOrNull(), batch.baseTimestamp(), true);
+            final Survey survey = survey(records, nowMs);
+            final List<LargeWrites.Large> large = new ArrayList<>();
+            final List<List<byte[]>> stored = mayStoreBatch ? asBatches(batch, data, records, survey) : List.of();
+            final List<List<byte[]>> entries = stored.isEmpty() ? asSingleRecords(records, large) : stored;
+            final long heapBytes = (long)batch.countOrNull() * OrderedLog.ATOMIC_COMMAND_OVERHEAD + (stored.isEmpty() ?
+                survey.commandBytes : stored.stream().mapToLong(entry -> entry.get(entry.size() - 1).length).sum());
+            return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, large,
+                heapBytes, survey.highestTimestampMs, survey.lacksTimestamp);
         }
         catch (final ApiException ex)
         {
             throw ex;
         }
-        catch (final IOException | RuntimeException ex)
+        catch (final Decompression.TooLongException ex)
+        {
+            throw Errors.MESSAGE_TOO_LARGE.exception(ex.getMessage() + ": lower the producer's batch.size");
+        }
+        catch (final RuntimeException ex)
         {
             throw invalid("the batch cannot be decoded: " + ex.getMessage());
         }
+    }
+
+    private static BatchCodec codecOf(final DefaultRecordBatch batch)
+    {
+        return BatchCodec.withId(batch.compressionType().id);
     }
 
     private static DefaultRecordBatch onlyBatchOf(final ByteBuffer bytes, final short version)
@@ -91,26 +119,92 @@ final class BatchParser
         return batch;
     }
 
+    /** Validates all records, without copying any. */
+    private static Survey survey(final BatchRecords records, final long nowMs)
+    {
+        long commandBytes = 0;
+        long highestMs = RecordBatch.NO_TIMESTAMP;
+        boolean lacksTimestamp = false;
+        boolean isInOrder = true;
+        while (records.next())
+        {
+            commandBytes += records.commandLength();
+            highestMs = Math.max(highestMs, records.timestampMs());
+            lacksTimestamp |= records.timestampMs() < 0;
+            isInOrder &= records.isInPlace();
+        }
+        if (highestMs > nowMs + MAX_TIMESTAMP_LEAD_MS)
+        {
+            throw Errors.INVALID_TIMESTAMP.exception(
+                "the timestamp " + highestMs + " is more than an hour ahead of the broker's clock");
+        }
+        if (commandBytes + (records.index() + 1L) * OrderedLog.ATOMIC_COMMAND_OVERHEAD > LargeRecord.MAX_LENGTH)
+        {
+            throw Errors.MESSAGE_TOO_LARGE.exception("the batch has too many headers");
+        }
+        return new Survey(commandBytes, highestMs, lacksTimestamp, isInOrder);
+    }
+
+    /** Returns the entries that store the records as batches; none if single records are shorter, or necessary. */
+    private List<List<byte[]>> asBatches(
+        final DefaultRecordBatch batch, final ByteBuffer data, final BatchRecords records, final Survey survey)
+    {
+        final int count = batch.countOrNull();
+        if (survey.lacksTimestamp || StoredBatch.HEADER_LENGTH + data.remaining() >= survey.commandBytes)
+        {
+            return List.of();
+        }
+        if (!survey.isInOrder || !StoredBatch.fits(data.remaining(), count, maxCommandLength))
+        {
+            return rebuild(codecOf(batch), records);
+        }
+        return List.of(StoredBatch.commands(StoredBatch.payload(
+            codecOf(batch), data, count, batch.baseTimestamp(), survey.highestTimestampMs, true), count));
+    }
+
+    /**
+     * Divides the records among batches that each fit an entry, and compresses them again. Only uncompressed lengths
+     * decide where a batch ends, so all gateways agree on that, whatever their compression libraries return.
+     */
+    private List<List<byte[]>> rebuild(final BatchCodec codec, final BatchRecords records)
+    {
+        final List<List<byte[]>> entries = new ArrayList<>();
+        records.rewind();
+        boolean hasNext = records.next();
+        while (hasNext)
+        {
+            final BatchBuilder part = new BatchBuilder(true);
+            while (hasNext && part.hasSpaceFor(records, maxCommandLength))
+            {
+                part.add(records);
+                hasNext = records.next();
+            }
+            if (part.count() == 0)
+            {
+                return List.of();
+            }
+            entries.add(StoredBatch.commands(part.build(codec), part.count()));
+        }
+        return entries;
+    }
+
     /**
      * Converts the records to commands, grouped by log entry. A batch always splits in the same places, so each entry
      * of a resent batch exactly matches an entry of the first attempt.
      */
-    private Batch convert(final DefaultRecordBatch batch, final ByteBuffer body, final long nowMs)
+    private List<List<byte[]>> asSingleRecords(final BatchRecords records, final List<LargeWrites.Large> large)
     {
-        final int count = batch.countOrNull();
         final List<List<byte[]>> entries = new ArrayList<>();
-        final List<LargeWrites.Large> large = new ArrayList<>();
         List<byte[]> entry = null;
         long entryLength = 0;
-        long totalLength = 0;
-        for (int index = 0; index < count; index++)
+        records.rewind();
+        while (records.next())
         {
-            final Record record = DefaultRecord.readFrom(body, 0, batch.baseTimestamp(), 0, null);
-            byte[] command = commandOf(record, nowMs);
-            totalLength += command.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
+            final RecordFormat record = records.record();
+            byte[] command = record.encode();
             if (command.length > maxCommandLength)
             {
-                large.add(new LargeWrites.Large(index, command, RecordMapping.timestampOf(record)));
+                large.add(new LargeWrites.Large(records.index(), command, record.timestampMs()));
                 command = new byte[LargeRecord.STUB_LENGTH];
             }
             final int length = command.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
@@ -123,31 +217,13 @@ final class BatchParser
             }
             entry.add(command);
             entryLength += length;
-            if (totalLength > LargeRecord.MAX_LENGTH)
-            {
-                throw Errors.MESSAGE_TOO_LARGE.exception("the batch has too many headers");
-            }
-        }
-        if (body.hasRemaining())
-        {
-            throw invalid("the batch has more records than its header says");
         }
         if (!large.isEmpty() && (entries.size() > 1 || entryLength > LargeRecord.MAX_DISTANCE))
         {
             throw Errors.MESSAGE_TOO_LARGE.exception("a record above " + maxCommandLength + " bytes shares its " +
                 "batch with too many others: lower the producer's batch.size");
         }
-        return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, large, totalLength);
-    }
-
-    private static byte[] commandOf(final Record record, final long nowMs)
-    {
-        if (record.timestamp() > nowMs + MAX_TIMESTAMP_LEAD_MS)
-        {
-            throw Errors.INVALID_TIMESTAMP.exception(
-                "the timestamp " + record.timestamp() + " is more than an hour ahead of the broker's clock");
-        }
-        return RecordMapping.toCommand(record);
+        return entries;
     }
 
     private static ApiException invalid(final String message)

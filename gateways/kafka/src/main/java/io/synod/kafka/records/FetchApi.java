@@ -82,7 +82,7 @@ public final class FetchApi implements AutoCloseable
                 // Skip duplicate partitions. Each would take a cursor, and could exhaust the pool.
                 if (named.add(new TopicPartition(topic.topic(), partition.partition())))
                 {
-                    parts.add(new PartitionFetch(topic.topic(), partition,
+                    parts.add(new PartitionFetch(topic.topic(), partition, request.version(),
                         Futures.attempt(() -> find(request, topic.topic(), partition.partition()))));
                 }
             }

@@ -45,8 +45,7 @@ record LargeWrites(OrderedLog log, int maxCommandLength)
                 return first;
             });
         }
-        return run.thenApply(first -> new Batch(
-            batch.producerId(), batch.epoch(), batch.firstSequence(), List.of(entry), List.of(), batch.heapBytes()));
+        return run.thenApply(first -> batch.withStubs(entry));
     }
 
     /** Appends a record's fragments from an index on, and returns the sequence of the run's first fragment. */

@@ -30,6 +30,7 @@ final class PartitionFetch
 
     private final String topic;
     private final FetchPartition request;
+    private final short version;
     private final CompletableFuture<Partition> found;
     private Partition partition;
     private History history = History.NONE;
@@ -42,8 +43,10 @@ final class PartitionFetch
     private Errors error = Errors.NONE;
 
     /** {@code topic} is the topic's Kafka name. */
-    PartitionFetch(final String topic, final FetchPartition request, final CompletableFuture<Partition> found)
+    PartitionFetch(
+        final String topic, final FetchPartition request, final short version, final CompletableFuture<Partition> found)
     {
+        this.version = version;
         this.topic = topic;
         this.request = request;
         this.found = found;

@@ -210,7 +210,7 @@ public final class ProduceApi implements AutoCloseable
                 "the topic is the target of an atomic appender, so Kafka clients can only read it");
         }
         final int epoch = topics.histories().of(partition.info()).check(-1).epochs().current();
-        final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs());
+        final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs(), false);
         checkSize(partition, part.data.records().sizeInBytes(), !batch.large().isEmpty());
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();

@@ -1,9 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
@@ -11,38 +9,24 @@ import org.agrona.DirectBuffer;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.Utils;
 
 import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.RecordFormat;
+import io.synod.topics.format.StoredBatch;
 
-/** Converts single records between Kafka's format and that of Synod's topics. */
+/** Converts single records from the format of Synod's topics to Kafka's. */
 final class RecordMapping
 {
     private RecordMapping()
     {
     }
 
-    static byte[] toCommand(final Record record)
-    {
-        final List<RecordFormat.Field> headers = new ArrayList<>(record.headers().length);
-        for (final Header header : record.headers())
-        {
-            headers.add(new RecordFormat.Field(header.key(), header.value()));
-        }
-        return new RecordFormat(Utils.toNullableArray(record.key()), headers, timestampOf(record),
-            Utils.toNullableArray(record.value())).encode();
-    }
-
-    static OptionalLong timestampOf(final Record record)
-    {
-        return record.timestamp() < 0 ? OptionalLong.empty() : OptionalLong.of(record.timestamp());
-    }
-
-    /** The timestamp of a command's record; -1 for the fragment of a large record. Throws as {@link #toRecord} does. */
+    /**
+     * The timestamp of a command's record, or the highest in a stored batch; -1 for a placeholder, and for the fragment
+     * of a large record. Throws as {@link #toRecord} does.
+     */
     static long timestampOf(
         final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -51,7 +35,11 @@ final class RecordMapping
         {
             return timestampOf(large.timestampMs(), timeNs);
         }
-        return LargeRecord.isFragment(buffer, offset, length) ?
+        if (StoredBatch.isPayload(buffer, offset, length))
+        {
+            return StoredBatch.highestTimestampMs(buffer, offset, timeNs);
+        }
+        return StoredBatch.isPlaceholder(length) || LargeRecord.isFragment(buffer, offset, length) ?
             RecordBatch.NO_TIMESTAMP : toRecord(sequence, timeNs, buffer, offset, length).timestamp();
     }
 

@@ -63,7 +63,7 @@ class BatchParserTest
 
     private Errors errorOf(final MemoryRecords batch)
     {
-        return Errors.forException(assertThrows(ApiException.class, () -> parser.parse(batch, VERSION, NOW_MS)));
+        return Errors.forException(assertThrows(ApiException.class, () -> parser.parse(batch, VERSION, NOW_MS, false)));
     }
 
     /** Repairs the length and the checksum of a batch that a test has changed. */
@@ -91,7 +91,7 @@ class BatchParserTest
         for (int seed = 0; seed < 50; seed++)
         {
             final SimpleRecord[] records = randomRecords(new Random(seed));
-            final List<List<byte[]>> entries = parser.parse(batchOf(type, records), VERSION, NOW_MS).entries();
+            final List<List<byte[]>> entries = parser.parse(batchOf(type, records), VERSION, NOW_MS, false).entries();
 
             assertEquals(List.of(records), entries.stream().flatMap(List::stream).map(command ->
                 RecordMapping.toRecord(1, 0, new UnsafeBuffer(command), 0, command.length))
@@ -117,7 +117,7 @@ class BatchParserTest
                 .forEach(index -> bytes.put(index, (byte)random.nextInt()));
             try
             {
-                assertFalse(parser.parse(sealed(bytes), VERSION, NOW_MS).entries().isEmpty());
+                assertFalse(parser.parse(sealed(bytes), VERSION, NOW_MS, false).entries().isEmpty());
             }
             catch (final ApiException ex)
             {
@@ -152,7 +152,7 @@ class BatchParserTest
         final ByteBuffer plain = batchOf(CompressionType.NONE, new SimpleRecord(1, new byte[9])).buffer();
         final byte[] block = Snappy.compress(
             Utils.toArray(plain.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD)));
-        assertEquals(1, parser.parse(withBody(CompressionType.SNAPPY, block), VERSION, NOW_MS).entries().size());
+        assertEquals(1, parser.parse(withBody(CompressionType.SNAPPY, block), VERSION, NOW_MS, false).count());
     }
 
     @Test

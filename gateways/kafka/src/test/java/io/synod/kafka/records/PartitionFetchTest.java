@@ -35,7 +35,7 @@ class PartitionFetchTest
         throws Exception
     {
         final PartitionFetch part = new PartitionFetch("t",
-            new FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(1000),
+            new FetchPartition().setFetchOffset(offset).setPartitionMaxBytes(1000), (short)12,
             CompletableFuture.completedFuture(partition));
         part.begin(context);
         KafkaCluster.await("the end", part::knowsEnd);
