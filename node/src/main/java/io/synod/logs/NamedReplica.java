@@ -420,6 +420,12 @@ public final class NamedReplica
         return duty != null && duty.takesPart();
     }
 
+    /** Whether the replica participates, and has not been told to close. */
+    boolean isRunning()
+    {
+        return takesPart() && !ended.isDone();
+    }
+
     /**
      * Whether the replica is opening its files or replaying its journal. False for a new replica that waits for other
      * members. True if the waiting replica was restored from a backup, so that it is not mistaken for an empty replica.

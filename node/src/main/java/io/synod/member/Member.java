@@ -13,7 +13,6 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.ReplicatedStateMachine;
-import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.applier.ApplierAgent;
 import io.synod.applier.ApplierMailbox;
@@ -32,6 +31,7 @@ import io.synod.machine.SkipList;
 import io.synod.machine.VersionedPart;
 import io.synod.member.clients.AeronResponseLinks;
 import io.synod.member.clients.DecidedWaiters;
+import io.synod.member.clients.JournalSubscription;
 import io.synod.member.clients.LocalSubscription;
 import io.synod.member.clients.MemberWiring;
 import io.synod.member.config.Activation;
@@ -297,7 +297,7 @@ public final class Member implements AutoCloseable
      *
      * @throws IllegalStateException if the member was closed.
      */
-    public Subscription subscribe(final long fromSequence, final CommandHandler handler)
+    public JournalSubscription subscribe(final long fromSequence, final CommandHandler handler)
     {
         final JournalReader reader = journal.newReader();
         final Consumer<LocalSubscription> onClose = closed ->

@@ -31,6 +31,7 @@ import io.synod.handle.Closing;
 import io.synod.http.MemberNumbers;
 import io.synod.http.MemberPages;
 import io.synod.http.MetricVisitor;
+import io.synod.logs.LocalJournal;
 import io.synod.logs.LocalReplica;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.agent.LocalCatalog;
@@ -318,6 +319,14 @@ public final class SynodNode extends MainLog
         final NamedReplica log = hostsNamedLogs() ? process.replicaManager().log(logId) : null;
         return log == null || log.fault() != null || log.isRemoved() ?
             Optional.empty() : Optional.of(LocalReplica.of(log.metrics()));
+    }
+
+    /** Returns the journal of this member's current replica of a named log; empty if it has none. */
+    @Internal
+    public Optional<LocalJournal> localJournal(final int logId)
+    {
+        return Optional.ofNullable(hostsNamedLogs() ? process.replicaManager().log(logId) : null)
+            .map(log -> LocalJournal.of(log, () -> process.fault() != null));
     }
 
     /** Returns this member's copy of the catalog of named logs. */

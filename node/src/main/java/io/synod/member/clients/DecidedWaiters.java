@@ -11,7 +11,7 @@ import org.agrona.collections.ArrayUtil;
 /**
  * Lets the threads of local subscriptions wait until this member decides another slot. This costs the replica thread
  * little: without waiters it only compares one number per iteration, and otherwise it wakes just one thread, which
- * wakes the others.
+ * wakes the others. A subscription may instead have a listener, which the replica thread runs.
  */
 public final class DecidedWaiters
 {
@@ -30,8 +30,18 @@ public final class DecidedWaiters
     {
         /** Null while no thread waits. */
         private volatile Thread thread;
+        private volatile Runnable listener;
         private volatile boolean isRemoved;
         private boolean isAdded;
+
+        private void runListener()
+        {
+            final Runnable action = listener;
+            if (action != null)
+            {
+                action.run();
+            }
+        }
     }
 
     public DecidedWaiters(final LongSupplier decidedThrough)
@@ -54,16 +64,30 @@ public final class DecidedWaiters
         {
             wakeAfter.set(NOBODY);
             isRelayDue.set(true);
+            boolean hasWoken = false;
             for (final Waiter waiter : waiters)
             {
                 final Thread thread = waiter.thread;
-                if (thread != null)
+                if (thread != null && !hasWoken)
                 {
                     LockSupport.unpark(thread);
-                    return;
+                    hasWoken = true;
                 }
+                waiter.runListener();
             }
         }
+    }
+
+    /** Like {@link #await}, but runs a listener instead of blocking. Returns false if the wait is over already. */
+    boolean watch(final Waiter waiter, final long seenThrough, final Runnable listener)
+    {
+        if (!waiter.isAdded)
+        {
+            add(waiter);
+        }
+        waiter.listener = listener;
+        wakeAfter.accumulateAndGet(seenThrough, Math::min);
+        return decidedThrough() <= seenThrough && !waiter.isRemoved;
     }
 
     /** Waits until a slot after the given one is decided, or the waiter is removed. May return early. */
@@ -107,6 +131,7 @@ public final class DecidedWaiters
         waiter.isRemoved = true;
         waiters = ArrayUtil.remove(waiters, waiter);
         LockSupport.unpark(waiter.thread);
+        waiter.runListener();
     }
 
     private void wakeAll()

@@ -17,7 +17,7 @@ import io.synod.transport.client.BatchCursor;
  * A subscription that reads the log directly from the mapped journal of a node in this process, without copying. The
  * node never unmaps the journal during a poll.
  */
-public final class LocalSubscription extends WaitingSubscription
+public final class LocalSubscription extends WaitingSubscription implements JournalSubscription
 {
     /** The longest wait. A reader must wake periodically to unmap truncated files, as truncation does not wake it. */
     private static final long MAX_WAIT_NS = 1_000_000_000L;
@@ -36,6 +36,8 @@ public final class LocalSubscription extends WaitingSubscription
     private final BatchCursor commands = new BatchCursor();
     /** The last decided slot at the time of the last poll. */
     private long seenThrough;
+    /** Whether the last poll has delivered all that it could read. */
+    private boolean isDrained;
 
     /** The command at which a damaged entry last stopped this subscription, and since when. */
     private long damagedSequence;
@@ -77,6 +79,9 @@ public final class LocalSubscription extends WaitingSubscription
     {
         final long decided = waiters.decidedThrough();
         seenThrough = decided;
+        isDrained = false;
+        // A slow reader may never find the log empty, and still maps the segment that it has left.
+        reader.releaseTruncated();
         int handed = 0;
         while (handed < limit && !use.isClosing() && cursor.read(decided, entry))
         {
@@ -101,6 +106,7 @@ public final class LocalSubscription extends WaitingSubscription
                 failUnlessRepairIsLikely();
             }
         }
+        isDrained = handed < limit;
         return handed;
     }
 
@@ -124,6 +130,18 @@ public final class LocalSubscription extends WaitingSubscription
     public void await(final long maxNs)
     {
         waiters.await(waiter, seenThrough, Math.min(maxNs, cursor.isDamaged() ? REPAIR_POLL_NS : MAX_WAIT_NS));
+    }
+
+    @Override
+    public boolean watch(final Runnable listener)
+    {
+        return isDrained && waiters.watch(waiter, seenThrough, listener);
+    }
+
+    @Override
+    public boolean isDamaged()
+    {
+        return cursor.isDamaged();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogInfo;
 import io.synod.catalog.CatalogEntry;
+import io.synod.logs.LocalJournal;
 import io.synod.logs.LocalReplica;
 import io.synod.logs.agent.LocalCatalog;
 import io.synod.node.SynodNode;
@@ -38,6 +39,12 @@ public final class Leaders
     public Optional<LocalReplica> localReplica(final LogInfo log)
     {
         return node.localReplica(log.id());
+    }
+
+    /** The journal of this member's replica of a log; empty if it has none. */
+    public Optional<LocalJournal> localJournal(final LogInfo log)
+    {
+        return node.localJournal(log.id());
     }
 
     /** Whether this gateway serves the log, judging only from this member's local state. */

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
@@ -15,6 +16,7 @@ import io.synod.Subscription;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.logs.LocalJournal;
 import io.synod.topics.format.LargeRecord;
 
 /** A subscription to one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
@@ -54,12 +56,14 @@ final class Cursor implements CommandHandler, AutoCloseable
     private long currentOffset;
     private long usedNs;
 
-    Cursor(final Partition partition, final long offset, final MemoryBudget largeMemory)
+    Cursor(
+        final Partition partition, final long offset, final MemoryBudget largeMemory,
+        final Optional<LocalJournal> journal)
     {
         this.largeMemory = largeMemory;
         this.partition = partition;
         startOffset = offset;
-        subscription = partition.log().subscribe(offset + 1, this);
+        subscription = PartitionSubscription.open(partition, journal, offset + 1, this);
     }
 
     Partition partition()

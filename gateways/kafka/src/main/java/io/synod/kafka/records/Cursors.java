@@ -6,17 +6,21 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.LogInfo;
 import io.synod.OrderedLog;
 import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.logs.LocalJournal;
 
 /**
- * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch finds its records already
- * received or in transit. Not thread-safe.
+ * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch need not find its position
+ * again. Not thread-safe.
  */
 final class Cursors implements AutoCloseable
 {
@@ -35,7 +39,14 @@ final class Cursors implements AutoCloseable
     private final Map<Cursor, Position> idle = new LinkedHashMap<>();
     /** The budget for the large records that cursors have loaded, or are loading. */
     private final MemoryBudget largeMemory = new MemoryBudget();
+    private final Function<LogInfo, Optional<LocalJournal>> journals;
     private int openCount;
+
+    /** {@code journals} finds the journal of this member's replica of a log. */
+    Cursors(final Function<LogInfo, Optional<LocalJournal>> journals)
+    {
+        this.journals = journals;
+    }
 
     /** Returns a cursor at the offset, which the caller must give back or discard. */
     Cursor take(final Partition partition, final long offset)
@@ -53,7 +64,7 @@ final class Cursors implements AutoCloseable
             }
             discard(remove(oldest()));
         }
-        final Cursor cursor = new Cursor(partition, offset, largeMemory);
+        final Cursor cursor = new Cursor(partition, offset, largeMemory, journals.apply(partition.info()));
         openCount++;
         return cursor;
     }
@@ -72,8 +83,8 @@ final class Cursors implements AutoCloseable
         cursor.close();
     }
 
-    /** Closes the cursors that no fetch has used for {@link #IDLE_NS}. */
-    void expire(final long nowNs)
+    /** Closes the cursors that no fetch has used for {@link #IDLE_NS}, and returns the time until the next is due. */
+    long expire(final long nowNs)
     {
         while (!idle.isEmpty() && nowNs - oldest().usedNs() >= IDLE_NS)
         {
@@ -84,6 +95,7 @@ final class Cursors implements AutoCloseable
             idle.keySet().stream().filter(each -> each.hasLargeRecord() && nowNs - each.usedNs() >= LARGE_IDLE_NS)
                 .toList().forEach(each -> discard(remove(each)));
         }
+        return idle.isEmpty() ? IDLE_NS : IDLE_NS - (nowNs - oldest().usedNs());
     }
 
     private Cursor oldest()

@@ -31,11 +31,13 @@ final class Fetch
      * even if the client's maximum wait is shorter.
      */
     private static final long GRACE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How often a request is polled while a partition has no subscription to wait for, as when memory is lacking. */
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /**
      * What the fetches of a gateway share.
      *
-     * @param wake makes the fetch thread poll its waiting requests again.
+     * @param wake makes the fetch thread look at its waiting requests again.
      * @param onCorrupt receives the description of a command that is not a record.
      */
     record Context(
@@ -49,10 +51,16 @@ final class Fetch
     private final CompletableFuture<FetchResponseData> response = new CompletableFuture<>();
     private final long startNs = System.nanoTime();
     private final long waitNs;
+    private final Signal signal;
     private int bytes;
+    /** Whether all partitions signal their records, so that no poll is needed before a signal or {@link #dueNs}. */
+    private boolean isWatched;
+    private long dueNs;
 
-    Fetch(final Request<FetchRequestData> request, final List<PartitionFetch> parts)
+    /** {@code wake} wakes the fetch thread. */
+    Fetch(final Request<FetchRequestData> request, final List<PartitionFetch> parts, final Runnable wake)
     {
+        signal = new Signal(wake);
         this.request = request;
         this.parts = parts;
         waitNs = TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_WAIT_MS, request.data().maxWaitMs()));
@@ -65,12 +73,20 @@ final class Fetch
 
     void begin(final Context context)
     {
-        parts.forEach(part -> part.begin(context));
+        final Context own =
+            new Context(context.leaders, context.topics, context.cursors, context.memory, signal, context.onCorrupt);
+        parts.forEach(part -> part.begin(own));
     }
 
     /** Reads what has arrived, and responds if that is enough. Returns whether the request has ended. */
     boolean poll(final Context context, final long nowNs)
     {
+        if (isWatched && !signal.isSet() && nowNs - dueNs < 0)
+        {
+            return false;
+        }
+        isWatched = false;
+        signal.clear();
         final double load = context.memory.load();
         if (load < 2)
         {
@@ -113,19 +129,36 @@ final class Fetch
             (bytes > 0 || parts.stream().noneMatch(part -> part.isBehind(context))));
     }
 
-    /** Adds the subscriptions that this request waits for to the list, and returns how long it can wait for them. */
+    /** Adds the subscriptions that cannot signal this request to the list, and returns how long it can wait. */
     long await(final List<Subscription> subscriptions, final long nowNs)
     {
-        for (final PartitionFetch part : parts)
+        if (!isWatched)
         {
-            final Subscription awaited = part.awaited();
-            if (awaited != null)
+            final long elapsedNs = nowNs - startNs;
+            long leftNs = (elapsedNs < waitNs ? waitNs : GRACE_NS) - elapsedNs;
+            isWatched = true;
+            for (final PartitionFetch part : parts)
             {
-                subscriptions.add(awaited);
+                leftNs = Math.min(leftNs, await(part.awaited(), subscriptions));
             }
+            dueNs = nowNs + leftNs;
         }
-        final long elapsedNs = nowNs - startNs;
-        return (elapsedNs < waitNs ? waitNs : GRACE_NS) - elapsedNs;
+        return signal.isSet() ? 0 : dueNs - nowNs;
+    }
+
+    private long await(final Subscription awaited, final List<Subscription> subscriptions)
+    {
+        if (awaited instanceof PartitionSubscription partition && partition.isLocal())
+        {
+            return partition.watch(signal);
+        }
+        if (awaited == null)
+        {
+            return RETRY_NS;
+        }
+        isWatched = false;
+        subscriptions.add(awaited);
+        return Long.MAX_VALUE;
     }
 
     void abort(final Context context, final Throwable cause)
@@ -137,6 +170,7 @@ final class Fetch
 
     private void release(final Context context)
     {
+        signal.mute();
         context.memory.release(bytes);
         bytes = 0;
     }

@@ -55,8 +55,8 @@ public final class FetchApi implements AutoCloseable
     /** {@code memory} is the budget for responses. */
     public FetchApi(final TopicCache topics, final Leaders leaders, final MemoryBudget memory)
     {
-        context = new Fetch.Context(
-            leaders, topics, new Cursors(), memory, () -> LockSupport.unpark(thread), this::onCorrupt);
+        context = new Fetch.Context(leaders, topics, new Cursors(leaders::localJournal), memory,
+            () -> LockSupport.unpark(thread), this::onCorrupt);
     }
 
     /** Registers the handler, and starts the fetch thread. */
@@ -87,7 +87,7 @@ public final class FetchApi implements AutoCloseable
                 }
             }
         }
-        final Fetch fetch = new Fetch(request, parts);
+        final Fetch fetch = new Fetch(request, parts, context.wake());
         return CompletableFuture.allOf(parts.stream().map(PartitionFetch::found).toArray(CompletableFuture[]::new))
             .exceptionally(ex -> null).thenCompose(found ->
             {
@@ -115,8 +115,9 @@ public final class FetchApi implements AutoCloseable
             {
                 step();
             }
-            catch (final RuntimeException | OutOfMemoryError ex)
+            catch (final RuntimeException | OutOfMemoryError | InternalError ex)
             {
+                // The JVM throws InternalError if a mapped file cannot be read.
                 abortAll(ex);
             }
         }
@@ -133,8 +134,7 @@ public final class FetchApi implements AutoCloseable
         }
         final long nowNs = System.nanoTime();
         waiting.removeIf(fetch -> fetch.poll(context, nowNs));
-        context.cursors().expire(nowNs);
-        long waitNs = Cursors.IDLE_NS;
+        long waitNs = context.cursors().expire(nowNs);
         awaited.clear();
         for (final Fetch fetch : waiting)
         {
@@ -145,9 +145,9 @@ public final class FetchApi implements AutoCloseable
         {
             return;
         }
-        if (awaited.isEmpty() || context.memory().load() >= 2)
+        if (!waiting.isEmpty() && context.memory().load() >= 2)
         {
-            LockSupport.parkNanos(awaited.isEmpty() ? waitNs : MEMORY_RETRY_NS);
+            LockSupport.parkNanos(MEMORY_RETRY_NS);
         }
         else
         {

@@ -2,6 +2,7 @@
 package io.synod.kafka.records;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,7 +46,8 @@ class PartitionFetchTest
     @Test
     void anOffsetThatTheCursorHasReachedIsInRangeWhileTheLocalReplicaIsBehind() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().start(); Cursors cursors = new Cursors())
+        try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().start();
+            Cursors cursors = new Cursors(log -> Optional.empty()))
         {
             final SynodNode node = cluster.node(0);
             final Topic topic = Topics.on(node.logs()).create("t", 2).get();
