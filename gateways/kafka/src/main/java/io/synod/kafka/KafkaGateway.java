@@ -34,6 +34,7 @@ import io.synod.kafka.records.EpochEndsApi;
 import io.synod.kafka.records.FetchApi;
 import io.synod.kafka.records.ListOffsetsApi;
 import io.synod.kafka.records.ProduceApi;
+import io.synod.kafka.records.TimeIndexes;
 import io.synod.kafka.security.Authenticator;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
@@ -80,10 +81,11 @@ public final class KafkaGateway implements AutoCloseable
                 name -> Topics.on(logs).create(
                     name, config.defaultPartitions(), brokers.withTopicId(LogOptions.defaults())) : null).addTo(apis);
             final int maxRecordBytes = node.config().limits().maxCommandLength();
+            final TimeIndexes times = new TimeIndexes(leaders);
             own(new ProduceApi(topics, leaders, node.config().limits(), config.producerExpiry(), recordMemory,
-                server.traffic())).addTo(apis);
+                server.traffic(), times)).addTo(apis);
             own(new FetchApi(topics, leaders, responseMemory)).addTo(apis);
-            own(new ListOffsetsApi(logs, topics, leaders)).addTo(apis);
+            own(new ListOffsetsApi(logs, topics, leaders, times)).addTo(apis);
             new EpochEndsApi(topics).addTo(apis);
             final TopicPolicy policy = new TopicPolicy(
                 config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);

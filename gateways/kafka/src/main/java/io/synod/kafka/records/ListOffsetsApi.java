@@ -3,7 +3,6 @@ package io.synod.kafka.records;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 import org.apache.kafka.common.message.ListOffsetsRequestData;
 import org.apache.kafka.common.message.ListOffsetsRequestData.ListOffsetsPartition;
@@ -19,13 +18,13 @@ import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Leaders;
-import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.cluster.TopicNames;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
+import io.synod.kafka.records.TimeLookup.Found;
 
 /** Serves ListOffsets on any gateway: a partition's start or end, or a record that is chosen by its timestamp. */
 public final class ListOffsetsApi implements AutoCloseable
@@ -40,12 +39,13 @@ public final class ListOffsetsApi implements AutoCloseable
     private final Leaders leaders;
     private final TimeSearch search;
 
-    public ListOffsetsApi(final NamedLogs logs, final TopicCache topics, final Leaders leaders)
+    public ListOffsetsApi(
+        final NamedLogs logs, final TopicCache topics, final Leaders leaders, final TimeIndexes indexes)
     {
         this.logs = logs;
         this.topics = topics;
         this.leaders = leaders;
-        search = new TimeSearch(leaders::currentTimeMs);
+        search = new TimeSearch(leaders, indexes);
     }
 
     public void addTo(final Apis apis)
@@ -78,7 +78,9 @@ public final class ListOffsetsApi implements AutoCloseable
         }).thenCompose(partition ->
         {
             final History history = topics.histories().of(partition.info()).check(asked.currentLeaderEpoch());
-            return find(request, partition, asked.timestamp(), history.startOffset() + 1)
+            final TimeSearch.Query query = new TimeSearch.Query(
+                partition, history.epochs().current(), asked.timestamp(), request.session().closed()::isDone);
+            return find(query, history.startOffset() + 1)
                 .whenComplete((found, ex) -> topics.onFailure(partition, ex)).thenApply(found ->
                 response.setOffset(found.offset()).setTimestamp(found.timestampMs()).setLeaderEpoch(
                 found.offset() < 0 || request.version() < FIRST_WITH_EPOCH ? -1 :
@@ -104,33 +106,27 @@ public final class ListOffsetsApi implements AutoCloseable
     }
 
     /** Finds the offset for a timestamp. Always asks for the partition's end first, to detect a dropped partition. */
-    private CompletableFuture<TimeSearch.Found> find(
-        final Request<?> request, final Partition partition, final long timestampMs, final long startSequence)
+    private CompletableFuture<Found> find(final TimeSearch.Query query, final long startSequence)
     {
-        return Futures.attempt(partition.log()::endSequence).orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .thenCompose(end -> find(partition, timestampMs, startSequence, end, request.session().closed()::isDone));
+        return Futures.attempt(query.partition().log()::endSequence).orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
+            .thenCompose(end -> find(query, startSequence, end));
     }
 
-    private CompletableFuture<TimeSearch.Found> find(
-        final Partition partition, final long timestampMs, final long startSequence, final long endSequence,
-        final BooleanSupplier isAbandoned)
+    private CompletableFuture<Found> find(
+        final TimeSearch.Query query, final long startSequence, final long endSequence)
     {
-        if (timestampMs >= 0)
-        {
-            return search.find(partition.log(), timestampMs, startSequence, endSequence, isAbandoned);
-        }
+        final long timestampMs = query.timestampMs();
         if (timestampMs == ListOffsetsRequest.LATEST_TIMESTAMP)
         {
-            return CompletableFuture.completedFuture(new TimeSearch.Found(endSequence - 1, -1));
+            return CompletableFuture.completedFuture(new Found(endSequence - 1, -1));
         }
         if (timestampMs == ListOffsetsRequest.LATEST_TIERED_TIMESTAMP)
         {
-            return CompletableFuture.completedFuture(TimeSearch.NOTHING);
+            return CompletableFuture.completedFuture(TimeLookup.NOTHING);
         }
-        return firstSequenceOf(partition.info()).thenApply(first -> Math.max(first, startSequence))
-            .thenCompose(first -> timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
-            search.findHighest(partition.log(), first, endSequence, isAbandoned) :
-            CompletableFuture.completedFuture(new TimeSearch.Found(first - 1, -1)));
+        return firstSequenceOf(query.partition().info()).thenApply(first -> Math.max(first, startSequence))
+            .thenCompose(first -> timestampMs >= 0 || timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
+            search.find(query, first, endSequence) : CompletableFuture.completedFuture(new Found(first - 1, -1)));
     }
 
     private CompletableFuture<Long> firstSequenceOf(final LogInfo log)

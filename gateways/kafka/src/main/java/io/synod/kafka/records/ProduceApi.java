@@ -73,6 +73,7 @@ public final class ProduceApi implements AutoCloseable
     private final TopicCache topics;
     private final Leaders leaders;
     private final Traffic traffic;
+    private final TimeIndexes times;
     private final BatchParser parser;
     private final BatchWriters writers;
     private final MemoryBudget memory;
@@ -82,8 +83,9 @@ public final class ProduceApi implements AutoCloseable
     /** {@code memory} is the budget for records that are not acknowledged yet. */
     public ProduceApi(
         final TopicCache topics, final Leaders leaders, final Limits limits, final Duration producerExpiry,
-        final MemoryBudget memory, final Traffic traffic)
+        final MemoryBudget memory, final Traffic traffic, final TimeIndexes times)
     {
+        this.times = times;
         this.memory = memory;
         this.traffic = traffic;
         this.topics = topics;
@@ -224,6 +226,7 @@ public final class ProduceApi implements AutoCloseable
                 if (ex == null)
                 {
                     traffic.onProduced(count);
+                    times.onStored(partition, epoch, batch, offset);
                     partition.onAcknowledged(offset == BatchWriter.UNKNOWN_OFFSET ? 0 : offset + count);
                 }
             });

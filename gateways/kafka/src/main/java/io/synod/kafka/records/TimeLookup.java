@@ -1,0 +1,262 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.apache.kafka.common.protocol.Errors;
+
+import io.synod.CommandHandler;
+import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
+import io.synod.Subscription;
+import io.synod.kafka.records.TimeIndex.Range;
+import io.synod.topics.format.BatchRecords;
+import io.synod.topics.format.StoredBatch;
+
+/**
+ * One search by timestamp in a partition. It reads only those ranges of a {@link TimeIndex} that may contain the
+ * answer, and indexes the gaps that it reads. So a search that has timed out is not repeated from the start. It blocks.
+ */
+final class TimeLookup implements CommandHandler
+{
+    /** The result if no record matches. */
+    static final Found NOTHING = new Found(-1, -1);
+
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
+    private static final int POLL_LIMIT = 4096;
+    /** It is cheaper to pass this many commands than to open another subscription. */
+    private static final int MAX_PASSED = 256;
+
+    record Found(long offset, long timestampMs)
+    {
+        boolean isBetterThan(final Found other)
+        {
+            return timestampMs > other.timestampMs || (timestampMs == other.timestampMs && offset < other.offset);
+        }
+    }
+
+    private final TimeIndex index;
+    private final BiFunction<Long, CommandHandler, Subscription> subscribe;
+    private final long endSequence;
+    private final BooleanSupplier isOver;
+    private long startSequence;
+    private Subscription subscription;
+
+    // The range that is being read. A record matches if its timestamp exceeds floorMs.
+    private Range range;
+    private long floorMs;
+    private boolean wantsHighest;
+    private Found found;
+
+    // The part of a gap that has been read, and is not in the index yet.
+    private long partFrom;
+    private long partHighestMs;
+    private long partBytes;
+    private long maxPartBytes;
+
+    /**
+     * Prepares a search of the records from {@code startSequence} to before {@code endSequence}.
+     *
+     * @param isOver whether the search must give up, with {@code REQUEST_TIMED_OUT}.
+     */
+    TimeLookup(
+        final TimeIndex index, final BiFunction<Long, CommandHandler, Subscription> subscribe,
+        final long startSequence, final long endSequence, final BooleanSupplier isOver)
+    {
+        this.index = index;
+        this.subscribe = subscribe;
+        this.startSequence = startSequence;
+        this.endSequence = endSequence;
+        this.isOver = isOver;
+    }
+
+    /** Finds the first record whose timestamp is at least the given one, which must not be negative. */
+    Found findFirst(final long timestampMs)
+    {
+        return run(() ->
+        {
+            for (final Range each : index.cover(startSequence, endSequence))
+            {
+                if (each.highestMs() >= timestampMs && !read(each, timestampMs - 1).equals(NOTHING))
+                {
+                    return found;
+                }
+            }
+            return NOTHING;
+        });
+    }
+
+    /** Finds the first record with the highest timestamp. */
+    Found findHighest()
+    {
+        wantsHighest = true;
+        return run(() ->
+        {
+            // Index the gaps first, which needs no decompression.
+            index.cover(startSequence, endSequence).stream().filter(Range::isGap)
+                .forEach(gap -> read(gap, Long.MAX_VALUE));
+            final List<Range> ranges = index.cover(startSequence, endSequence);
+            ranges.sort(Comparator.comparingLong(Range::highestMs).reversed());
+            Found best = NOTHING;
+            for (final Range each : ranges)
+            {
+                if (new Found(each.from() - 1, each.highestMs()).isBetterThan(best))
+                {
+                    final Found inRange = read(each, Math.max(0, best.timestampMs) - 1);
+                    best = inRange.isBetterThan(best) ? inRange : best;
+                }
+            }
+            return best;
+        });
+    }
+
+    private Found run(final Supplier<Found> search)
+    {
+        while (true)
+        {
+            try
+            {
+                index.dropBefore(startSequence);
+                return search.get();
+            }
+            catch (final LogTruncatedException ex)
+            {
+                startSequence = Math.max(startSequence + 1, ex.firstSequence());
+            }
+            finally
+            {
+                unsubscribe();
+            }
+        }
+    }
+
+    private Found read(final Range next, final long nextFloorMs)
+    {
+        range = next;
+        floorMs = nextFloorMs;
+        found = NOTHING;
+        beginPart(range.from());
+        if (subscription == null || subscription.nextSequence() > range.from() ||
+            subscription.nextSequence() < range.from() - MAX_PASSED)
+        {
+            unsubscribe();
+            subscription = subscribe.apply(range.from(), this);
+        }
+        while (subscription.nextSequence() < range.limit() && !isFinished())
+        {
+            if (isOver.getAsBoolean())
+            {
+                throw Errors.REQUEST_TIMED_OUT.exception();
+            }
+            if (subscription.poll((int)Math.min(POLL_LIMIT, range.limit() - subscription.nextSequence())) == 0)
+            {
+                await();
+            }
+        }
+        endPart(subscription.nextSequence());
+        return found;
+    }
+
+    private boolean isFinished()
+    {
+        return !wantsHighest && !found.equals(NOTHING);
+    }
+
+    private void await()
+    {
+        if (subscription.isClosed() || Thread.currentThread().isInterrupted())
+        {
+            throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the member is stopping");
+        }
+        Subscription.awaitAny(List.of(subscription), POLL_TIMEOUT);
+    }
+
+    private void unsubscribe()
+    {
+        CloseHelper.close(subscription);
+        subscription = null;
+    }
+
+    @Override
+    public void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        if (sequence < range.from())
+        {
+            return;
+        }
+        final long highestMs = RecordMapping.timestampOf(sequence, timeNs, buffer, offset, length);
+        if (highestMs > floorMs && StoredBatch.isPayload(buffer, offset, length))
+        {
+            searchBatch(sequence, timeNs, buffer, offset, length);
+        }
+        else
+        {
+            onRecord(sequence, highestMs);
+        }
+        partHighestMs = Math.max(partHighestMs, highestMs);
+        partBytes += length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
+        if (partBytes >= maxPartBytes)
+        {
+            endPart(sequence + 1);
+        }
+        if (isFinished())
+        {
+            // This ends the poll after the current command.
+            subscription.close();
+        }
+    }
+
+    private void searchBatch(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long first = sequence - StoredBatch.count(buffer, offset) + 1;
+        try
+        {
+            final BatchRecords records = StoredBatch.records(buffer, offset, length, timeNs);
+            while (!isFinished() && records.next())
+            {
+                onRecord(first + records.index(), records.timestampMs());
+            }
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            throw Errors.CORRUPT_MESSAGE.exception("offset " + (sequence - 1) + " cannot be read: " + ex.getMessage());
+        }
+    }
+
+    private void onRecord(final long sequence, final long timestampMs)
+    {
+        if (timestampMs > floorMs && sequence >= startSequence)
+        {
+            found = new Found(sequence - 1, timestampMs);
+            floorMs = timestampMs;
+        }
+    }
+
+    private void beginPart(final long from)
+    {
+        partFrom = from;
+        partHighestMs = NOTHING.timestampMs;
+        partBytes = 0;
+        maxPartBytes = index.rangeBytes();
+    }
+
+    private void endPart(final long limit)
+    {
+        if (range.isGap() && partFrom < limit)
+        {
+            // The commands that an atomic appender's reader hides have no bytes.
+            index.add(new Range(partFrom, limit, partHighestMs, Math.max(1, partBytes)));
+        }
+        beginPart(limit);
+    }
+}
