@@ -140,6 +140,18 @@ public final class Members
         return isReplaced;
     }
 
+    /** The formation id that members have last reported; 0 if there is none. */
+    public long formation()
+    {
+        return formation;
+    }
+
+    /** Makes a cluster with another formation id count as a replacement. Call this before any member has answered. */
+    public void expectFormation(final long expected)
+    {
+        formation = expected;
+    }
+
     /** Whether the first cluster that this client saw was ever replaced. The new log may diverge from the old one. */
     public boolean wasReplaced()
     {

@@ -120,6 +120,11 @@ final class ManualPlacement implements AutoCloseable
         return nodes[0].replicaManager().log(id).metrics().control().membership().epoch();
     }
 
+    long mainMetric(final int node, final Metric metric)
+    {
+        return nodes[node].member().metrics().get(metric);
+    }
+
     long metric(final int node, final int id, final Metric metric)
     {
         return nodes[node].replicaManager().log(id).metrics().get(metric);

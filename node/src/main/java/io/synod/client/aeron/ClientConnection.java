@@ -74,6 +74,7 @@ public final class ClientConnection implements AutoCloseable
     private volatile boolean sharesCommands;
     /** The thread that waits for commands from the shared stream; null if there is none. */
     private volatile Thread waiter;
+    private volatile Runnable onArrival = () -> {};
     /** When the application last polled, or the time by which it will poll again. Read by the background poller. */
     private final AtomicLong polledUntilNs = new AtomicLong(System.nanoTime());
     /** Null until the first blocking poll. */
@@ -169,6 +170,12 @@ public final class ClientConnection implements AutoCloseable
     void unparkOnArrival(final Thread thread)
     {
         waiter = thread;
+    }
+
+    /** Sets an action that also runs when commands arrive on the shared stream. */
+    void runOnArrival(final Runnable action)
+    {
+        onArrival = action;
     }
 
     /** Rebuilds the encoders and adapters for the current connection id and channels. */
@@ -438,6 +445,7 @@ public final class ClientConnection implements AutoCloseable
         if (sharesCommands && commands != null && commands.add(buffer, offset, length))
         {
             LockSupport.unpark(waiter);
+            onArrival.run();
         }
     }
 

@@ -2,7 +2,6 @@
 package io.synod.client.aeron;
 
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -12,10 +11,9 @@ import io.synod.SynodException;
 import io.synod.client.ClientTimes;
 import io.synod.client.Members;
 import io.synod.client.SubscriberCore;
+import io.synod.client.sharing.CommandSource;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
-import io.synod.handle.Handle;
-import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
@@ -23,7 +21,7 @@ import io.synod.transport.aeron.Sleeper;
  * A subscription over Aeron. The thread that polls it does all its work; the {@link BackgroundPoller} takes over if the
  * application polls rarely. Any thread may close it.
  */
-public final class RemoteSubscription extends WaitingSubscription
+public final class RemoteSubscription extends CommandSource
 {
     /**
      * The first sleep of a waiting thread. Each further sleep is twice as long. Sleeps stay short, because nothing
@@ -46,7 +44,9 @@ public final class RemoteSubscription extends WaitingSubscription
 
     private final ClientConnection connection;
     private final SubscriberCore core;
-    private final Consumer<Handle> onClose;
+    private volatile long formation;
+    private volatile boolean hasEnded;
+    private volatile boolean isServed;
     private long napNs = FIRST_NAP_NS;
     private boolean wasPolledInBackground;
 
@@ -55,22 +55,22 @@ public final class RemoteSubscription extends WaitingSubscription
     private long steppedNs;
     /** Whether the last iteration has left a command or a failure for a poll to report. */
     private volatile boolean hasNews;
-    private volatile boolean isServed;
 
-    /** {@code fromSequence} is at least 1, and {@code onClose} is called when the subscription has closed. */
+    /** {@code fromSequence} is at least 1, and {@code formation} is as for {@link CommandSource.Opener}. */
     public RemoteSubscription(
         final ClientConnection connection,
         final ClientTimes times,
         final long fromSequence,
-        final CommandHandler handler,
-        final Consumer<Handle> onClose)
+        final long formation,
+        final CommandHandler handler)
     {
         this.connection = connection;
-        this.onClose = onClose;
+        this.formation = formation;
         final int[] memberIds = connection.links().memberIds();
         final int preferred = memberIds.length == 0 ? Members.NOBODY :
             memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
+        core.members().expectFormation(formation);
         connection.subscribe(core);
         connection.pollInBackgroundWith(use, this::pollInBackground);
     }
@@ -133,6 +133,23 @@ public final class RemoteSubscription extends WaitingSubscription
         return connection.sharesCommands() ? stepShared(nowNs, limit) : stepAlone(nowNs, limit);
     }
 
+    private void publishState()
+    {
+        if (formation == 0 && !core.isReplaced())
+        {
+            formation = core.members().formation();
+        }
+        if (isServed != core.isServed())
+        {
+            isServed = core.isServed();
+        }
+        final boolean isUnavailable = core.isTruncated() || core.isDamaged() || core.isReplaced();
+        if (hasEnded != isUnavailable)
+        {
+            hasEnded = isUnavailable;
+        }
+    }
+
     /**
      * Polls a subscription on the shared stream. This must be cheap when there are no new frames, because a thread may
      * poll hundreds of subscriptions.
@@ -154,11 +171,8 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.flush();
         }
-        hasNews = connection.hasBlockedCommands() || core.isTruncated() || core.isDamaged() || core.isReplaced();
-        if (isServed != core.isServed())
-        {
-            isServed = core.isServed();
-        }
+        publishState();
+        hasNews = connection.hasBlockedCommands() || hasEnded;
         watchWait(nowNs);
         return received + sent;
     }
@@ -170,6 +184,7 @@ public final class RemoteSubscription extends WaitingSubscription
         // An idle thread is woken for every heartbeat. Do not count that as work, so that it sleeps again at once.
         final boolean isHeartbeat = napNs == IDLE_NAP_NS && received <= HEARTBEAT_WORK;
         final int workCount = (isHeartbeat ? 0 : received) + connection.pollCommands() + core.work();
+        publishState();
         watchWait(nowNs);
         return workCount;
     }
@@ -268,9 +283,7 @@ public final class RemoteSubscription extends WaitingSubscription
         {
             connection.markPolledUntil(nowNs);
             final int workCount = step(nowNs, 0);
-            final boolean hasEnded =
-                core.isTruncated() || core.isDamaged() || core.isReplaced() || connection.hasFailed();
-            return connection.hasBlockedCommands() || hasEnded ? -1 :
+            return connection.hasBlockedCommands() || hasEnded() ? -1 :
                 workCount + (connection.hasNewCommands() ? 1 : 0);
         }
         finally
@@ -303,7 +316,38 @@ public final class RemoteSubscription extends WaitingSubscription
     @Override
     public boolean isServed()
     {
-        return core.isServed();
+        return isServed;
+    }
+
+    @Override
+    public long formation()
+    {
+        return formation;
+    }
+
+    @Override
+    public boolean hasEnded()
+    {
+        return hasEnded || connection.hasFailed();
+    }
+
+    @Override
+    public void refuseIfFailed()
+    {
+        connection.refuseIfFailed();
+    }
+
+    @Override
+    public void pause()
+    {
+        core.pause();
+    }
+
+    @Override
+    public boolean onArrival(final Runnable action)
+    {
+        connection.runOnArrival(action);
+        return connection.sharesCommands();
     }
 
     @Override
@@ -313,19 +357,8 @@ public final class RemoteSubscription extends WaitingSubscription
     }
 
     @Override
-    public void close()
-    {
-        if (use.isMine())
-        {
-            core.pause();
-        }
-        super.close();
-    }
-
-    @Override
     protected void releaseResources()
     {
-        Closing.closeAll(
-            () -> connection.disconnect(core.members(), () -> {}), connection, () -> onClose.accept(this));
+        Closing.closeAll(() -> connection.disconnect(core.members(), () -> {}), connection);
     }
 }

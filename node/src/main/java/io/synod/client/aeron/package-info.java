@@ -14,7 +14,7 @@
  *
  * A connection to a named log follows a LogRoute: see docs/internals/many-logs-clients.md.
  * <p>
- * May import: client, handle, and the modules below this one.
+ * May import: client, client.sharing, handle, and the modules below this one.
  */
 @Internal
 package io.synod.client.aeron;

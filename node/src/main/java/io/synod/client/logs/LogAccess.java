@@ -2,7 +2,6 @@
 package io.synod.client.logs;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 
 import io.synod.Appender;
 import io.synod.CommandHandler;
@@ -19,7 +18,7 @@ import io.synod.client.aeron.RemoteClient;
 import io.synod.client.aeron.RemoteSubscription;
 import io.synod.client.futures.FutureProducer;
 import io.synod.client.futures.LogFutures;
-import io.synod.handle.Handle;
+import io.synod.client.sharing.SharedSources;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -30,6 +29,7 @@ import io.synod.transport.keys.Party.Right;
 public sealed class LogAccess permits NamedLogAccess
 {
     final LogConnector connector;
+    private final SharedSources sources = new SharedSources(this::openSource);
 
     LogAccess(final LogConnector connector)
     {
@@ -57,9 +57,15 @@ public sealed class LogAccess permits NamedLogAccess
         party().require(right);
     }
 
-    ClientConnection connect()
+    /** Throws if the client or node has ended, or the log no longer exists. */
+    void refuseIfGone()
     {
         connector.refuseIfEnded();
+    }
+
+    ClientConnection connect()
+    {
+        refuseIfGone();
         return connector.channels.newConnection();
     }
 
@@ -112,8 +118,9 @@ public sealed class LogAccess permits NamedLogAccess
     {
         SubscriptionNames.check(fromSequence);
         party().requireLog(Right.READ);
+        refuseIfGone();
         final CommandHandler reader = readerOf(log, handler);
-        return connector.register(stream(fromSequence, reader, connector::remove));
+        return connector.register(sources.subscribe(fromSequence, reader, connector::remove));
     }
 
     /** Returns the handler that receives the stored commands, and passes them on to the application's handler. */
@@ -131,13 +138,13 @@ public sealed class LogAccess permits NamedLogAccess
         party().requireLog(Right.READ);
         return connector.register(new NamedSubscription(connectHandle(), connector.owner.times(), name,
             fromSequence, from -> log.subscribe(from, handler),
-            localMember() == AdminRequests.ALL ? null : from -> stream(from, handler, closed -> {}),
+            localMember() == AdminRequests.ALL ? null : from -> sources.subscribe(from, handler, closed -> {}),
             connector::remove, connector.owner.fault()));
     }
 
-    private RemoteSubscription stream(final long from, final CommandHandler handler, final Consumer<Handle> onClose)
+    private RemoteSubscription openSource(final long from, final long formation, final CommandHandler handler)
     {
-        return new RemoteSubscription(connectHandle(), connector.owner.times(), from, handler, onClose);
+        return new RemoteSubscription(connectHandle(), connector.owner.times(), from, formation, handler);
     }
 
     /** Runs a request on the client's I/O thread, and does not wait. Cancelling the future ends the request. */

@@ -75,11 +75,17 @@ public final class NamedLogAccess extends LogAccess
     }
 
     @Override
-    ClientConnection connect()
+    void refuseIfGone()
     {
-        connector.refuseIfEnded();
+        super.refuseIfGone();
         party();
         route.refuseIfFailed();
+    }
+
+    @Override
+    ClientConnection connect()
+    {
+        refuseIfGone();
         return connector.channels.newConnection(route);
     }
 

@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.sharing;
+
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.CommandHandler;
+
+/**
+ * The most recent commands of a log. One thread at a time adds commands, overwriting the oldest, and never waits for a
+ * reader. So a reader copies a command, and then checks that it has not been overwritten meanwhile.
+ * <p>
+ * Adding commands until they take a quarter of the capacity overwrites none of those commands. So the reader that adds
+ * them makes progress, whatever their lengths.
+ */
+final class CommandRing
+{
+    private static final int TIME_OFFSET = 0;
+    private static final int SESSION_OFFSET = 8;
+    private static final int LENGTH_OFFSET = 16;
+    private static final int HEADER_LENGTH = 24;
+    /** The ring has one index slot for this many bytes. */
+    private static final int BYTES_PER_SLOT = 64;
+
+    private final UnsafeBuffer records;
+    /** The position of each command's record, by sequence. Positions only grow, and wrap around the buffer. */
+    private final long[] positions;
+    private final AtomicLong first;
+    private final AtomicLong end;
+    private long tail;
+    /** The ring's only large command, whose record has just the header; null if there is none. */
+    private volatile Large large;
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Large(long sequence, byte[] bytes)
+    {
+    }
+
+    /** A reader's copy of one command. */
+    static final class Copy
+    {
+        private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+        private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
+        private long timeNs;
+        private long sessionId;
+        private int length;
+
+        /** As for other subscriptions, the handler's buffer ends with the command, and is emptied after the call. */
+        void handTo(final CommandHandler handler, final long sequence)
+        {
+            command.wrap(bytes.byteArray(), 0, length);
+            handler.onCommand(sequence, timeNs, sessionId, command, 0, length);
+            command.wrap(bytes.byteArray(), 0, 0);
+        }
+    }
+
+    /** The capacity is in bytes, and is a power of two. */
+    CommandRing(final int capacity, final long firstSequence)
+    {
+        records = new UnsafeBuffer(new byte[capacity]);
+        positions = new long[capacity / BYTES_PER_SLOT];
+        first = new AtomicLong(firstSequence);
+        end = new AtomicLong(firstSequence);
+    }
+
+    int capacity()
+    {
+        return records.capacity();
+    }
+
+    /** The sequence of the oldest command; {@link #end} if the ring is empty. */
+    long first()
+    {
+        return first.get();
+    }
+
+    /** The sequence of the command that is added next. */
+    long end()
+    {
+        return end.get();
+    }
+
+    /** Adds the next command, and returns how much of the capacity it takes; all of it if the command is large. */
+    int add(final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final long sequence = end.getPlain();
+        final Large added = isLarge(length) ? new Large(sequence, new byte[length]) : null;
+        final int recordLength = BitUtil.align(HEADER_LENGTH + (added == null ? length : 0), Long.BYTES);
+        final int lapLeft = capacity() - offsetOf(tail);
+        final long position = recordLength <= lapLeft ? tail : tail + lapLeft;
+        tail = position + recordLength;
+        evict(sequence, added != null);
+
+        final int at = offsetOf(position);
+        records.putLong(at + TIME_OFFSET, timeNs);
+        records.putLong(at + SESSION_OFFSET, sessionId);
+        records.putInt(at + LENGTH_OFFSET, length);
+        if (added == null)
+        {
+            records.putBytes(at + HEADER_LENGTH, buffer, offset, length);
+        }
+        else
+        {
+            buffer.getBytes(offset, added.bytes);
+            large = added;
+        }
+        positions[slotOf(sequence)] = position;
+        end.setRelease(sequence + 1);
+        return added == null ? Math.max(recordLength, BYTES_PER_SLOT) : capacity();
+    }
+
+    private boolean isLarge(final int length)
+    {
+        return length > capacity() / 4;
+    }
+
+    private void evict(final long added, final boolean isLarge)
+    {
+        final Large kept = large;
+        long oldest = Math.max(first.getPlain(), added + 1 - positions.length);
+        oldest = isLarge && kept != null ? Math.max(oldest, kept.sequence + 1) : oldest;
+        while (oldest < added && tail - positions[slotOf(oldest)] > capacity())
+        {
+            oldest++;
+        }
+        first.setOpaque(oldest);
+        // A reader that sees overwritten bytes must also see that their command is gone.
+        VarHandle.storeStoreFence();
+        if (kept != null && kept.sequence < oldest)
+        {
+            large = null;
+        }
+    }
+
+    /** Copies a command below {@link #end}. Returns false if the ring no longer has it. */
+    boolean read(final long sequence, final Copy into)
+    {
+        final int at = offsetOf(positions[slotOf(sequence)]);
+        into.timeNs = records.getLong(at + TIME_OFFSET);
+        into.sessionId = records.getLong(at + SESSION_OFFSET);
+        into.length = records.getInt(at + LENGTH_OFFSET);
+        final Large kept = large;
+        if (!stillHas(sequence))
+        {
+            return false;
+        }
+        if (isLarge(into.length))
+        {
+            into.bytes.putBytes(0, kept.bytes);
+            return true;
+        }
+        into.bytes.putBytes(0, records.byteArray(), at + HEADER_LENGTH, into.length);
+        return stillHas(sequence);
+    }
+
+    private boolean stillHas(final long sequence)
+    {
+        VarHandle.loadLoadFence();
+        return first.get() <= sequence;
+    }
+
+    private int offsetOf(final long position)
+    {
+        return (int)position & (capacity() - 1);
+    }
+
+    private int slotOf(final long sequence)
+    {
+        return (int)sequence & (positions.length - 1);
+    }
+}

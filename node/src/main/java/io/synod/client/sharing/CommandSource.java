@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.sharing;
+
+import io.synod.CommandHandler;
+import io.synod.handle.WaitingSubscription;
+
+/**
+ * A subscription that reads a log from its members. One thread at a time polls it, or waits for it. Any thread may call
+ * the methods that this class adds, except {@link #pause}.
+ */
+public abstract class CommandSource extends WaitingSubscription
+{
+    /** Opens sources of one log. */
+    @FunctionalInterface
+    public interface Opener
+    {
+        /** The source fails unless the members belong to the cluster with this formation id; 0 accepts any cluster. */
+        CommandSource open(long fromSequence, long formation, CommandHandler handler);
+    }
+
+    /** The formation id of the cluster whose commands this source delivers; 0 while that is unknown. */
+    public abstract long formation();
+
+    /** Whether the next command is known to be unavailable, so that a poll would throw. */
+    public abstract boolean hasEnded();
+
+    /** Throws if the log no longer exists. */
+    public abstract void refuseIfFailed();
+
+    /** Ends the current poll after the current command. Only the handler may call this. */
+    public abstract void pause();
+
+    /**
+     * Makes the thread that receives commands run an action, which must neither block nor throw. Returns false if
+     * commands are received only by a thread that polls this source, or waits for it.
+     */
+    public abstract boolean onArrival(Runnable action);
+}

@@ -1,0 +1,259 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.sharing;
+
+import java.lang.invoke.VarHandle;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+
+import org.agrona.DirectBuffer;
+import org.agrona.collections.ArrayUtil;
+
+import io.synod.CommandHandler;
+
+/**
+ * A {@link CommandSource} and the subscriptions that read it. At first it has one reader, and delivers directly to its
+ * handler. Once it is shared, a reader that has nothing left to read <i>fills</i> the ring for all. No application code
+ * runs while a thread has taken the source, so a slow handler delays no other reader.
+ */
+final class SharedSource implements CommandHandler
+{
+    /** A reader does not fill the ring if another has done so since its last poll, and within this time. */
+    private static final long TURN_NS = 200_000L;
+    /** The longest wait. The thread that waits in the source notices only then that its subscription was closed. */
+    private static final long MAX_WAIT_NS = 64_000_000L;
+    private static final int BACKLOG_BYTES = RingBudget.MIN_CAPACITY / 4;
+
+    final CommandSource source;
+    private final CommandHandler direct;
+    private final AtomicBoolean isTaken = new AtomicBoolean();
+    /** Null until the source is shared. */
+    private volatile CommandRing ring;
+    private volatile Reader[] readers = {};
+    /** What the last poll of the source threw; null if it succeeded. */
+    private volatile RuntimeException failure;
+    private volatile long filledNs;
+    private boolean notifiesArrivals;
+    private int filledBytes;
+
+    SharedSource(
+        final CommandSource.Opener opener, final long fromSequence, final long formation, final CommandHandler direct)
+    {
+        this.direct = direct;
+        source = opener.open(fromSequence, formation, this);
+    }
+
+    /** Null while the source has one reader, which polls it directly. */
+    CommandRing ring()
+    {
+        return ring;
+    }
+
+    /** Makes the source deliver to a ring. Its only reader calls this, between two polls. */
+    void share(final RingBudget budget)
+    {
+        final CommandRing allocated = budget.allocate(source.nextSequence());
+        notifiesArrivals = source.onArrival(this::wakeAll);
+        ring = allocated;
+    }
+
+    /**
+     * Whether a reader at this position can join. It may be ahead of the ring by a quarter of the ring's commands,
+     * because the readers of two streams are rarely at the same command.
+     */
+    boolean accepts(final long sequence)
+    {
+        final CommandRing recent = ring;
+        if (recent == null || failure != null || source.hasEnded())
+        {
+            return false;
+        }
+        final long first = recent.first();
+        final long end = recent.end();
+        return sequence >= first && sequence - end <= (end - first) / 4;
+    }
+
+    Reader[] readers()
+    {
+        return readers;
+    }
+
+    synchronized void add(final Reader reader)
+    {
+        readers = ArrayUtil.add(readers, reader);
+    }
+
+    synchronized void remove(final Reader reader)
+    {
+        readers = ArrayUtil.remove(readers, reader);
+    }
+
+    @Override
+    public void onCommand(
+        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        final CommandRing recent = ring;
+        if (recent == null)
+        {
+            direct.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
+            return;
+        }
+        filledBytes += recent.add(timeNs, sessionId, buffer, offset, length);
+        if (filledBytes >= recent.capacity() / 4)
+        {
+            // Leave most of the ring to the readers that are a little behind.
+            source.pause();
+        }
+    }
+
+    /**
+     * Polls the source, unless another reader is doing so or has just done so. Returns whether it has received so much
+     * that more is probably waiting.
+     */
+    boolean fill(final Reader reader, final long nowNs)
+    {
+        final long lastNs = filledNs;
+        if (lastNs != reader.seenFilledNs && nowNs - lastNs < TURN_NS)
+        {
+            // A thread that polls many subscriptions in a loop thus polls the transport once per pass.
+            reader.seenFilledNs = lastNs;
+            return false;
+        }
+        if (!isTaken.compareAndSet(false, true))
+        {
+            return false;
+        }
+        filledNs = nowNs;
+        reader.seenFilledNs = nowNs;
+        return fillAndRelease() >= BACKLOG_BYTES;
+    }
+
+    /** Returns the bytes added to the ring. */
+    private int fillAndRelease()
+    {
+        final long before = ring.end();
+        filledBytes = 0;
+        try
+        {
+            source.poll(Integer.MAX_VALUE);
+            failure = null;
+            return filledBytes;
+        }
+        catch (final RuntimeException ex)
+        {
+            failure = ex;
+            return 0;
+        }
+        finally
+        {
+            isTaken.set(false);
+            if (ring.end() != before || failure != null)
+            {
+                wakeAll();
+            }
+            else
+            {
+                handOver();
+            }
+        }
+    }
+
+    /** Why the command at the ring's end cannot be read; null if nothing is known to prevent it. */
+    RuntimeException failure()
+    {
+        return failure;
+    }
+
+    private boolean hasNews(final Reader reader)
+    {
+        return ring.end() > reader.position.getOpaque() || failure != null || reader.isClosed;
+    }
+
+    /** Prepares a thread for parking, and returns how long it may park. */
+    long beginWait(final Reader reader, final long nowNs)
+    {
+        if (notifiesArrivals)
+        {
+            reader.waiter = Thread.currentThread();
+        }
+        // Ask the source first: commands leave its inbox before they reach the ring.
+        final long waitNs = source.beginWait(nowNs);
+        return hasNews(reader) ? 0 : waitNs;
+    }
+
+    /** Waits until a poll may have something to report. May return early. */
+    void await(final Reader reader, final long maxNs)
+    {
+        if (notifiesArrivals)
+        {
+            LockSupport.parkNanos(this, Math.min(maxNs, beginWait(reader, System.nanoTime())));
+            reader.waiter = null;
+            source.endWait();
+            return;
+        }
+
+        reader.waiter = Thread.currentThread();
+        try
+        {
+            awaitTurn(reader, System.nanoTime() + Math.min(maxNs, MAX_WAIT_NS));
+        }
+        finally
+        {
+            reader.waiter = null;
+            if (!isTaken.get() && ring.end() <= reader.position.getOpaque())
+            {
+                // This thread may have been woken to take over.
+                handOver();
+            }
+        }
+    }
+
+    /** One of the waiting threads waits in the source, and the others wait for that thread. */
+    private void awaitTurn(final Reader reader, final long deadlineNs)
+    {
+        long leftNs = deadlineNs - System.nanoTime();
+        while (leftNs > 0 && !hasNews(reader) && !Thread.currentThread().isInterrupted())
+        {
+            if (isTaken.compareAndSet(false, true))
+            {
+                try
+                {
+                    source.await(hasNews(reader) ? 0 : leftNs);
+                }
+                finally
+                {
+                    fillAndRelease();
+                }
+                return;
+            }
+            LockSupport.parkNanos(this, leftNs);
+            leftNs = deadlineNs - System.nanoTime();
+        }
+    }
+
+    /** Wakes one waiting thread, which then waits in the source. */
+    private void handOver()
+    {
+        if (notifiesArrivals)
+        {
+            return;
+        }
+        for (final Reader reader : readers)
+        {
+            if (reader.wake())
+            {
+                return;
+            }
+        }
+    }
+
+    private void wakeAll()
+    {
+        // A thread that is beginning to wait either sees the new commands, or is seen here.
+        VarHandle.fullFence();
+        for (final Reader reader : readers)
+        {
+            reader.wake();
+        }
+    }
+}
