@@ -21,7 +21,7 @@ public enum Metric
     COMMANDS("commands: Commands received from clients.", Unit.TOTAL),
     CONNECTIONS("connections: Connected clients."),
     SESSIONS("sessions: Open sessions of appending clients."),
-    SUBSCRIPTIONS("subscriptions: Subscriptions served to remote clients."),
+    SUBSCRIPTIONS("subscriptions: Subscriptions served to remote clients; those that share a stream count once."),
     JOURNAL_FULL("journalFull: 1 while commands are rejected because the journal is full."),
     REFUSED_CLIENTS("refusedClients: Clients rejected because of maxConnections or the limit of open files.",
         Unit.TOTAL),
