@@ -3,6 +3,7 @@ package io.synod.logs;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -424,6 +425,14 @@ public final class NamedReplica
     boolean isRunning()
     {
         return takesPart() && !ended.isDone();
+    }
+
+    /** See {@link io.synod.MachineContext#localEndSequence}. */
+    public OptionalLong currentEndSequence()
+    {
+        final boolean isCurrent = isRunning() && metrics.get(Metric.LEADER_BALLOT) != Ballot.NONE &&
+            metrics.get(Metric.LEADER_DECIDED_THROUGH) <= metrics.get(Metric.DECIDED_THROUGH);
+        return isCurrent ? OptionalLong.of(metrics.get(Metric.DECIDED_SEQUENCE) + 1) : OptionalLong.empty();
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +21,7 @@ import io.synod.NamedLogs;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.logs.NamedReplica;
+import io.synod.logs.ReplicaManager;
 import io.synod.machine.TrialRestore;
 import io.synod.protocol.ConfigException;
 import io.synod.transport.client.AlarmKind;
@@ -29,14 +31,17 @@ final class NamedMachines
 {
     private final int memberId;
     private final NamedLogs logs;
+    private final ReplicaManager replicas;
     private final Map<String, MachineKind> kinds = new TreeMap<>();
     /** The names of Synod's own kinds, which run no code of the application. */
     private final Set<String> builtIn;
     private final Set<Limited> limited = ConcurrentHashMap.newKeySet();
 
     /** Loads the kinds registered as service providers. A kind in {@code given} replaces one of the same name. */
-    NamedMachines(final int memberId, final NamedLogs logs, final Collection<MachineKind> given)
+    NamedMachines(
+        final int memberId, final NamedLogs logs, final ReplicaManager replicas, final Collection<MachineKind> given)
     {
+        this.replicas = replicas;
         this.memberId = memberId;
         this.logs = logs;
         ServiceLoader.load(MachineKind.class).forEach(kind -> kinds.putIfAbsent(kind.name(), kind));
@@ -60,7 +65,7 @@ final class NamedMachines
             throw new ConfigException("there is no state machine of the kind '" + name + "', only " + kinds.keySet() +
                 ": register it on every member, with NodeBuilder.machineKind or as a service provider");
         }
-        final Context context = new Context(log, memberId, logs);
+        final Context context = new Context(log, memberId, logs, replicas);
         final ReplicatedStateMachine machine = Objects.requireNonNull(
             builtIn.contains(name) ? kind.create(context) : createWithSpare(kind, context),
             () -> "the kind '" + name + "' returned no state machine");
@@ -151,7 +156,8 @@ final class NamedMachines
         }
     }
 
-    private record Context(NamedReplica log, int memberId, NamedLogs logs) implements MachineContext
+    private record Context(NamedReplica log, int memberId, NamedLogs logs, ReplicaManager replicas)
+        implements MachineContext
     {
         @Override
         public String logName()
@@ -199,6 +205,13 @@ final class NamedMachines
         public void reportStoppedPartitions(final String reader, final int partitions)
         {
             log.stoppedPartitions().compute(reader, (key, old) -> partitions > 0 ? partitions : null);
+        }
+
+        @Override
+        public OptionalLong localEndSequence(final int otherLogId)
+        {
+            final NamedReplica other = replicas.log(otherLogId);
+            return other == null ? OptionalLong.empty() : other.currentEndSequence();
         }
 
         @Override

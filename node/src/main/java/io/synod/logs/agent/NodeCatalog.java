@@ -49,7 +49,7 @@ public final class NodeCatalog implements AutoCloseable
     {
         this.memberId = memberId;
         this.manager = manager;
-        machines = new NamedMachines(memberId, logs, kinds);
+        machines = new NamedMachines(memberId, logs, manager, kinds);
         final Thread runner = new Daemon("synod-catalog-" + memberId).newThread(this::run);
         final Runnable wake = () -> LockSupport.unpark(runner);
         thread = runner;

@@ -139,12 +139,28 @@ final class LagReporter
     private CompletableFuture<Map<String, OptionalLong>> findLags(final List<StoredGroups.Entry> offsets)
     {
         final Map<Integer, CompletableFuture<Optional<PartitionEnd>>> ends = new HashMap<>();
-        offsets.forEach(entry -> ends.computeIfAbsent(
-            entry.partition(), partition -> PartitionEnd.find(context.logs(), topic.partition(partition), TIMEOUT)));
+        final Map<Integer, Long> furthest = new HashMap<>();
+        offsets.forEach(entry -> furthest.merge(entry.partition(), entry.offset().sequence(), Math::max));
+        furthest.forEach((partition, sequence) -> ends.put(partition, findEnd(partition, sequence)));
         return CompletableFuture.allOf(ends.values().toArray(CompletableFuture[]::new)).thenApply(found ->
             offsets.stream().collect(Collectors.toMap(entry -> readerOf(entry.keys()),
             entry -> ends.get(entry.partition()).join().map(end -> end.lagOf(entry.offset()))
             .orElse(OptionalLong.empty()), LagReporter::sum)));
+    }
+
+    /**
+     * Takes a partition's end from this member's replica if that is current, and has reached the furthest offset.
+     * Asking the leader every few seconds would keep a connection to each partition open, and wake it.
+     */
+    private CompletableFuture<Optional<PartitionEnd>> findEnd(final int partition, final long furthestSequence)
+    {
+        return context.logs().logAsync(topic.partition(partition)).thenCompose(log ->
+        {
+            final OptionalLong local = context.localEndSequence(log.logId());
+            return local.isPresent() && local.getAsLong() >= furthestSequence ?
+                CompletableFuture.completedFuture(new PartitionEnd(log.logId(), local.getAsLong())) :
+                PartitionEnd.of(log, TIMEOUT);
+        }).handle((end, ex) -> Optional.ofNullable(end));
     }
 
     private static OptionalLong sum(final OptionalLong one, final OptionalLong other)
