@@ -170,7 +170,15 @@ final class Connection extends ChannelInboundHandlerAdapter
         {
             final Exchange exchange = inFlight.remove();
             requestMemory.release(exchange.requestLength());
-            final ByteBuf response = hasFailed ? null : exchange.serialize();
+            final ByteBuf response;
+            try
+            {
+                response = hasFailed ? null : exchange.serialize(channel.alloc());
+            }
+            finally
+            {
+                exchange.release();
+            }
             if (response != null)
             {
                 write(response);

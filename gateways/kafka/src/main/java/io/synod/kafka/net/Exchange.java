@@ -8,9 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.message.ResponseHeaderData;
 import org.apache.kafka.common.message.SaslAuthenticateRequestData;
 import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -20,7 +20,6 @@ import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
 import org.apache.kafka.common.requests.RequestHeader;
-import org.apache.kafka.common.requests.RequestUtils;
 
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Disconnect;
@@ -149,21 +148,38 @@ final class Exchange
     }
 
     /** Returns the response with its length and header; null if no response is to be sent. */
-    ByteBuf serialize()
+    ByteBuf serialize(final ByteBufAllocator allocator)
     {
         final ApiMessage body = response.join();
         if (body == null)
         {
             return null;
         }
-        final ByteBuffer bytes = isBareToken ? ByteBuffer.wrap(((SaslAuthenticateResponseData)body).authBytes()) :
-            RequestUtils.serialize(new ResponseHeaderData().setCorrelationId(correlationId),
-            api.key().responseHeaderVersion(version), body, version);
-        traffic.onResponse(api.key(), bytes.remaining());
-        if (!isBareToken)
+        if (isBareToken)
         {
-            ResponseCounts.add(traffic, api.key(), version, body, bytes);
+            final byte[] token = ((SaslAuthenticateResponseData)body).authBytes();
+            traffic.onResponse(api.key(), token.length);
+            return Unpooled.buffer(Integer.BYTES + token.length).writeInt(token.length).writeBytes(token);
         }
-        return Unpooled.wrappedBuffer(ByteBuffer.allocate(Integer.BYTES).putInt(0, bytes.remaining()), bytes);
+        final ByteBuf bytes = ResponseWriter.write(allocator, correlationId, body, version);
+        try
+        {
+            traffic.onResponse(api.key(), bytes.readableBytes() - Integer.BYTES);
+            ResponseCounts.add(traffic, api.key(), version, body, bytes);
+            return bytes.retain();
+        }
+        finally
+        {
+            bytes.release();
+        }
+    }
+
+    /** Frees the memory of the response. Call this once, when the request is done, and after any serialization. */
+    void release()
+    {
+        if (!response.isCompletedExceptionally())
+        {
+            ResponseWriter.release(response.join());
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.synod.kafka.net;
 
 import java.nio.ByteBuffer;
 
+import io.netty.buffer.ByteBuf;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponseTopic;
@@ -25,9 +26,9 @@ final class ResponseCounts
     {
     }
 
-    /** {@code bytes} is the serialized response with its header, and is not changed. */
+    /** {@code bytes} is the serialized response with its length and header, and is not changed. */
     static void add(
-        final Traffic traffic, final ApiKeys key, final short version, final ApiMessage body, final ByteBuffer bytes)
+        final Traffic traffic, final ApiKeys key, final short version, final ApiMessage body, final ByteBuf bytes)
     {
         if (body instanceof ProduceResponseData produce)
         {
@@ -51,7 +52,7 @@ final class ResponseCounts
         {
             // Parse the response again to get an AbstractResponse, which can count the error codes of any response
             // type. Only Kafka's parser can create one.
-            final ByteBuffer copy = bytes.duplicate();
+            final ByteBuffer copy = bytes.nioBuffer(Integer.BYTES, bytes.readableBytes() - Integer.BYTES).slice();
             ResponseHeader.parse(copy, key.responseHeaderVersion(version));
             AbstractResponse.parseResponse(key, new ByteBufferAccessor(copy), version).errorCounts()
                 .forEach((error, count) -> traffic.onErrors(key, error, count));
