@@ -23,6 +23,12 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final int MANY_PROCESSORS = 4;
     private static final int FEW_YIELDS = 16;
     private static final int MANY_YIELDS = 70;
+    /**
+     * After a wait this long, the thread sleeps without polling until {@link #SHORT_WAITS} waits in a row were shorter.
+     * One command causes fewer short waits than that, so a thread does not poll between commands that are far apart.
+     */
+    static final long LONG_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    static final int SHORT_WAITS = 16;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     /**
@@ -43,6 +49,10 @@ public final class NapIdleStrategy implements IdleStrategy
     private final NanoClock clock;
     private long noYieldUntilNs;
     private int yields;
+    private boolean isIdle;
+    private long idleSinceNs;
+    /** How many waits in a row were short, up to {@link #SHORT_WAITS}. */
+    private int shortWaits = SHORT_WAITS;
     private long sleepNs;
     private IntPredicate activity = workCount -> true;
     private long restNs;
@@ -87,10 +97,13 @@ public final class NapIdleStrategy implements IdleStrategy
         wasActive |= activity.test(workCount);
         if (workCount > 0)
         {
+            onWork();
             reset();
             return;
         }
         final long nowNs = clock.nanoTime();
+        idleSinceNs = isIdle ? idleSinceNs : nowNs;
+        isIdle = true;
         activeNs = wasActive ? nowNs : activeNs;
         wasActive = false;
         final boolean isResting = nowNs - activeNs >= QUIET_NS;
@@ -99,7 +112,7 @@ public final class NapIdleStrategy implements IdleStrategy
             sleeper.sleep(isResting ? restNs : sleepNs);
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
         }
-        else if (isResting || yields >= maxYields || !tryYield(nowNs))
+        else if (isResting || yields >= maxYields || shortWaits < SHORT_WAITS || !tryYield(nowNs))
         {
             sleeper.prepare();
         }
@@ -109,6 +122,15 @@ public final class NapIdleStrategy implements IdleStrategy
     public void idle()
     {
         idle(0);
+    }
+
+    private void onWork()
+    {
+        if (isIdle)
+        {
+            isIdle = false;
+            shortWaits = clock.nanoTime() - idleSinceNs >= LONG_WAIT_NS ? 0 : Math.min(shortWaits + 1, SHORT_WAITS);
+        }
     }
 
     private boolean tryYield(final long startNs)

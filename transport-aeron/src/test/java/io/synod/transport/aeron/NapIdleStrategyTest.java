@@ -77,14 +77,46 @@ final class NapIdleStrategyTest
         strategy.idle(0);
         stepNs = 0;
         strategy.idle(1);
+        waitShortly();
         strategy.idle(0);
         assertTrue(sleeper.isPrepared());
 
         nowNs += TimeUnit.MILLISECONDS.toNanos(50);
         strategy.idle(1);
+        waitShortly();
         strategy.idle(0);
         strategy.idle(0);
         assertFalse(sleeper.isPrepared());
+    }
+
+    /** Waits for work that arrives after a time, and returns whether the thread has polled for it. */
+    private boolean pollsDuring(final long waitNs)
+    {
+        strategy.idle(0);
+        final boolean hasPolled = !sleeper.isPrepared();
+        nowNs += waitNs;
+        strategy.idle(1);
+        return hasPolled;
+    }
+
+    @Test
+    void pollsOnlyWhileItsRecentWaitsWereShort()
+    {
+        assertTrue(pollsDuring(NapIdleStrategy.LONG_WAIT_NS - 1));
+        assertTrue(pollsDuring(NapIdleStrategy.LONG_WAIT_NS));
+        for (int waits = 1; waits <= 2 * NapIdleStrategy.SHORT_WAITS; waits++)
+        {
+            assertFalse(pollsDuring(waits == NapIdleStrategy.SHORT_WAITS ? NapIdleStrategy.LONG_WAIT_NS : 1));
+        }
+        assertTrue(pollsDuring(1));
+    }
+
+    private void waitShortly()
+    {
+        for (int waits = 0; waits < NapIdleStrategy.SHORT_WAITS; waits++)
+        {
+            pollsDuring(0);
+        }
     }
 
     @Test
@@ -109,6 +141,8 @@ final class NapIdleStrategyTest
         strategy.resting(restNs, workCount -> workCount > 1);
         strategy.idle(0);
         nowNs += TimeUnit.MILLISECONDS.toNanos(250);
+        strategy.idle(1);
+        waitShortly();
 
         strategy.idle(1);
         strategy.idle(0);
