@@ -189,6 +189,13 @@ public interface NamedLogs
         return CompletableFuture.completedFuture(false);
     }
 
+    /** Like {@link #isUpgraded}, for a version of the protocol between members that is above 4. */
+    @Internal
+    default CompletableFuture<Boolean> isUpgradedTo(final int version)
+    {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Returns the virtual time if these are the logs of a simulation, where no call may block; otherwise empty. */
     @Internal
     default Optional<NanoClock> simulatedClock()

@@ -5,9 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.protocol.Entry;
 
 /** Reads and verifies a backup from start to end. */
 public final class BackupReader
@@ -43,6 +46,19 @@ public final class BackupReader
     public static BackupSummary verify(final DirectBuffer backup) throws IOException
     {
         return read(backup, BackupCheck.DISCARD);
+    }
+
+    /** Verifies a backup, and passes each entry to an action. An entry is valid only during that call. */
+    public static void forEachEntry(final BackupInput input, final Consumer<Entry> action) throws IOException
+    {
+        read(input, new BackupCheck.Contents()
+        {
+            @Override
+            public void onEntry(final BackupHead head, final Entry entry)
+            {
+                action.accept(entry);
+            }
+        });
     }
 
     static BackupSummary read(final DirectBuffer backup, final BackupCheck.Contents contents) throws IOException

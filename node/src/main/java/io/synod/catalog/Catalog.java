@@ -127,6 +127,12 @@ public final class Catalog
         return isExtended || clusterVersion >= UPGRADED_VERSION;
     }
 
+    /** The lowest protocol version among the members, as this one knows it; 0 until it has heard from all. */
+    public int clusterVersion()
+    {
+        return clusterVersion;
+    }
+
     void onClusterVersion(final int version)
     {
         clusterVersion = version;

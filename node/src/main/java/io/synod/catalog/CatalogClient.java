@@ -241,6 +241,12 @@ public final class CatalogClient
         return ask(new Request.Upgraded()).thenApply(answer -> answer.status() == Status.OK);
     }
 
+    /** Finds out whether all members are known to have this version of their protocol. It is false before 0.3.0. */
+    public CompletableFuture<Boolean> isUpgradedTo(final int version)
+    {
+        return ask(new Request.UpgradedTo(version)).thenApply(answer -> answer.status() == Status.OK);
+    }
+
     /**
      * Submits a command. If release 0.1.0 does not know the command, first checks that all members are upgraded.
      * Without the check, a leader of release 0.1.0 would append the command, and only the newer members would apply it.

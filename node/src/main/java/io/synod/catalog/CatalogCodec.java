@@ -34,6 +34,7 @@ final class CatalogCodec
     private static final int UPGRADED = 8;
     private static final int ALTER = 9;
     private static final int RECOVERY = 24;
+    private static final int UPGRADED_TO = 25;
 
     private static final int PLACE = 1;
     private static final int REPORT = 2;
@@ -174,6 +175,11 @@ final class CatalogCodec
         {
             out.writeByte(UPGRADED);
         }
+        else if (request instanceof Request.UpgradedTo upgraded)
+        {
+            out.writeByte(UPGRADED_TO);
+            out.writeInt(upgraded.version());
+        }
         else if (request instanceof Request.Find find)
         {
             out.writeByte(FIND);
@@ -215,6 +221,7 @@ final class CatalogCodec
             case ALTER -> new Request.Alter(
                 LogNames.check(in.readUTF()), in.readLong(), in.readLong(), LogOptions.parse(in.readUTF()));
             case UPGRADED -> new Request.Upgraded();
+            case UPGRADED_TO -> new Request.UpgradedTo(in.readInt());
             case RECOVERY -> RecoveryCodec.readRequest(in);
             case UPDATES -> new Request.Updates(readList(in, CatalogCodec::readUpdate));
             case FIND -> new Request.Find(LogNames.check(in.readUTF()), in.readBoolean());

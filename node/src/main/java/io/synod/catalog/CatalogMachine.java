@@ -83,6 +83,10 @@ public final class CatalogMachine implements ReplicatedStateMachine
         {
             return answer(catalog.isUpgraded() ? Status.OK : Status.MALFORMED, "", List.of());
         }
+        if (request instanceof Request.UpgradedTo upgraded)
+        {
+            return answer(catalog.clusterVersion() >= upgraded.version() ? Status.OK : Status.MALFORMED, "", List.of());
+        }
         if (request instanceof Request.Dropped dropped)
         {
             return new Answer(Status.OK, catalog.revision(), "", List.of(),

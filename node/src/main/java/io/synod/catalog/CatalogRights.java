@@ -69,7 +69,7 @@ record CatalogRights(IntConsumer clusterVersions) implements StateLimit
                 new Request.Dropped(List.of());
         }
         return request instanceof Request.Page || request instanceof Request.Dropped ||
-            request instanceof Request.Upgraded ? request :
+            request instanceof Request.Upgraded || request instanceof Request.UpgradedTo ? request :
             new Request.Refused("'" + caller.name() + "' may not send this request to the catalog");
     }
 

@@ -63,6 +63,11 @@ sealed interface Request
     {
     }
 
+    /** A query that succeeds if all members are known to have this version of their protocol, or a later one. */
+    record UpgradedTo(int version) implements Request
+    {
+    }
+
     /** A query for one entry. It may ask to be deferred while the log is being created. */
     record Find(String name, boolean awaitsCreation) implements Request
     {

@@ -31,6 +31,8 @@ import io.synod.topics.format.FragmentReader;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.LargeRecord;
+import io.synod.topics.format.Placeholders;
+import io.synod.topics.format.StoredBatch;
 
 /**
  * Reads the commands of one assigned partition for its {@link PartitionReader}, starting at the assignment's offset.
@@ -44,9 +46,14 @@ final class PartitionFeed implements CommandHandler
     private static final long MAX_FETCH_BYTES = 4 << 20;
     private static final int FETCH_STEP = 16;
 
+    /** For the payload of a {@link StoredBatch}, {@code batchRecords} is how many of its last records are wanted. */
     @SuppressWarnings("ArrayRecordComponent")
-    record Command(long sequence, long timeNs, byte[] bytes)
+    record Command(long sequence, long timeNs, byte[] bytes, int batchRecords)
     {
+        Command(final long sequence, final long timeNs, final byte[] bytes)
+        {
+            this(sequence, timeNs, bytes, 0);
+        }
     }
 
     private final Topic topic;
@@ -55,10 +62,16 @@ final class PartitionFeed implements CommandHandler
     private final ErrorReports reports;
     private final Runnable wake;
     private final Queue<Command> commands = new ArrayDeque<>();
-    /** The commands from the stub of a {@link LargeRecord} on, which wait until its fragments are read. */
+    /**
+     * The commands from the stub of a {@link LargeRecord} on, which wait until its fragments are read; or from the
+     * payload of a {@link StoredBatch} on, which wait until there is memory for its records.
+     */
     private final Queue<Command> waiting = new ArrayDeque<>();
     private Subscription subscription;
-    /** Not null while commands are waiting. */
+    private Placeholders placeholders = new Placeholders();
+    /** The lookup of the partition's end that shows whether the payload of the placeholders exists, or null. */
+    private CompletableFuture<Long> cutCheck;
+    /** Not null while commands are waiting for fragments. */
     private FragmentReader fragments;
     /**
      * The pending lookup of the partition's end, or null. It is started when retention has deleted the next record and
@@ -66,6 +79,7 @@ final class PartitionFeed implements CommandHandler
      */
     private CompletableFuture<Long> end;
     private long fetchedBytes;
+    private long expandedBytes;
     /** The sequence after the last fragment that was skipped. */
     private long afterFragment;
     /** The oldest retained sequence, if the feed has started there. */
@@ -98,6 +112,12 @@ final class PartitionFeed implements CommandHandler
         return fragments == null ? subscription : fragments.subscription();
     }
 
+    /** Whether a fetch would buffer commands even if nothing more arrives. */
+    boolean isReady()
+    {
+        return commands.isEmpty() && !waiting.isEmpty() && fragments == null && end == null;
+    }
+
     void restart()
     {
         commands.clear();
@@ -108,6 +128,7 @@ final class PartitionFeed implements CommandHandler
     /** Throws {@link PartitionException} if the next command cannot be read. */
     void fetch(final int limit)
     {
+        expandedBytes = 0;
         try
         {
             admitWaiting();
@@ -119,9 +140,9 @@ final class PartitionFeed implements CommandHandler
             {
                 readLargeRecord();
             }
-            else if (read(limit) == 0 && subscription.isClosed())
+            else if (waiting.isEmpty() && read(limit) == 0)
             {
-                throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
+                onIdle();
             }
             admitWaiting();
             if (commands.isEmpty() && waiting.isEmpty() && afterFragment > assignment.nextSequence())
@@ -145,13 +166,42 @@ final class PartitionFeed implements CommandHandler
     {
         fetchedBytes = 0;
         int total = 0;
-        int count = FETCH_STEP;
-        while (count == FETCH_STEP && total < limit && fetchedBytes < MAX_FETCH_BYTES)
+        int step = FETCH_STEP;
+        int count = step;
+        while (count == step && (total < limit || hasOnlyPlaceholders()) && fetchedBytes < MAX_FETCH_BYTES)
         {
-            count = subscription.poll(Math.min(FETCH_STEP, limit - total));
+            step = total < limit ? Math.min(FETCH_STEP, limit - total) : FETCH_STEP;
+            count = subscription.poll(step);
             total += count;
         }
         return total;
+    }
+
+    private boolean hasOnlyPlaceholders()
+    {
+        return placeholders.count() > 0 && commands.isEmpty() && waiting.isEmpty();
+    }
+
+    private void onIdle()
+    {
+        if (subscription.isClosed())
+        {
+            throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
+        }
+        if (placeholders.count() == 0 || (cutCheck != null && !cutCheck.isDone()))
+        {
+            return;
+        }
+        if (cutCheck == null || cutCheck.isCompletedExceptionally() ||
+            cutCheck.join() < placeholders.first() + placeholders.count())
+        {
+            cutCheck = log().endSequence();
+            final Future<?> unused = cutCheck.thenRun(wake);
+        }
+        else if (placeholders.areCutOffBy(cutCheck.join()))
+        {
+            addOrphans(placeholders.count());
+        }
     }
 
     @Override
@@ -160,6 +210,12 @@ final class PartitionFeed implements CommandHandler
         final int length)
     {
         fetchedBytes += length;
+        addOrphans(placeholders.orphansBefore(sequence, timeNs, buffer, offset, length));
+        if (StoredBatch.isPlaceholder(length))
+        {
+            placeholders.add(sequence, timeNs);
+            return;
+        }
         if (LargeRecord.isFragment(buffer, offset, length))
         {
             afterFragment = sequence + 1;
@@ -168,20 +224,39 @@ final class PartitionFeed implements CommandHandler
         {
             final byte[] bytes = new byte[length];
             buffer.getBytes(offset, bytes);
-            final boolean isReady = waiting.isEmpty() && LargeRecord.ofStub(sequence, buffer, offset, length) == null;
-            (isReady ? commands : waiting).add(new Command(sequence, timeNs, bytes));
+            final int batchRecords =
+                placeholders.isCompletedBy(sequence, buffer, offset, length) ? placeholders.count() + 1 : 0;
+            final boolean isReady =
+                waiting.isEmpty() && batchRecords == 0 && LargeRecord.ofStub(sequence, buffer, offset, length) == null;
+            (isReady ? commands : waiting).add(new Command(sequence, timeNs, bytes, batchRecords));
+        }
+        placeholders.onTaken(sequence);
+    }
+
+    /** Passes empty commands on as they are, so that the reader reports them as undecodable. */
+    private void addOrphans(final int count)
+    {
+        for (int index = 0; index < count; index++)
+        {
+            (waiting.isEmpty() ? commands : waiting)
+                .add(new Command(placeholders.removeOrphan(), placeholders.timeNs(), new byte[0]));
         }
     }
 
     /** Buffers the waiting commands up to the next stub, and subscribes to that stub's fragments. */
     private void admitWaiting()
     {
-        while (fragments == null && !waiting.isEmpty())
+        while (fragments == null && !waiting.isEmpty() && expandedBytes < MAX_FETCH_BYTES)
         {
             final Command next = waiting.peek();
             final LargeRecord large =
                 LargeRecord.ofStub(next.sequence, new UnsafeBuffer(next.bytes), 0, next.bytes.length);
-            if (large == null)
+            if (next.batchRecords > 0)
+            {
+                expand(next);
+                waiting.remove();
+            }
+            else if (large == null)
             {
                 commands.add(waiting.remove());
             }
@@ -194,6 +269,16 @@ final class PartitionFeed implements CommandHandler
             {
                 fragments = new FragmentReader(log(), large, next.sequence);
             }
+        }
+    }
+
+    private void expand(final Command payload)
+    {
+        long sequence = payload.sequence - payload.batchRecords;
+        for (final byte[] record : StoredBatch.singleCommands(payload.bytes, payload.batchRecords))
+        {
+            commands.add(new Command(++sequence, payload.timeNs, record));
+            expandedBytes += record.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
         }
     }
 
@@ -233,6 +318,7 @@ final class PartitionFeed implements CommandHandler
 
     private void onTruncated(final LogTruncatedException truncation)
     {
+        admitWaiting();
         if (!commands.isEmpty())
         {
             // The next fetch reports the truncation again, after the buffered commands are delivered.
@@ -246,7 +332,9 @@ final class PartitionFeed implements CommandHandler
         }
         else if (whenOvertaken.isEmpty())
         {
-            throw PartitionException.truncated(topic, assignment.partition(), truncation);
+            throw PartitionException.truncated(topic, assignment.partition(),
+                placeholders.count() == 0 || !waiting.isEmpty() ? truncation :
+                new LogTruncatedException(placeholders.first(), truncation.firstSequence()));
         }
         else if (whenOvertaken.get().kind() == Start.Kind.NOW)
         {
@@ -325,6 +413,8 @@ final class PartitionFeed implements CommandHandler
         subscription = null;
         fragments = null;
         waiting.clear();
+        placeholders = new Placeholders();
+        cutCheck = null;
         afterFragment = 0;
         oldestSequence = 0;
         CloseHelper.closeAll(ended);

@@ -273,7 +273,7 @@ final class PartitionReader<T>
     /** How long the consumer may sleep, unless it is woken or the subscription has a record. */
     long waitNs()
     {
-        if (assignment.isMoved())
+        if (assignment.isMoved() || (feed.isReady() && mayDeliver() && !attempts.isStopped()))
         {
             return 0;
         }

@@ -14,6 +14,7 @@ import io.synod.Codec;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.support.Causes;
+import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
 
 /**
@@ -33,12 +34,38 @@ public final class Producer<T>
 {
     private final Topic topic;
     private final Codec<T> codec;
+    /** Null unless this producer compresses. */
+    private final CompressedSends compressed;
     private final AtomicInteger nextUnkeyed = new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     Producer(final Topic topic, final Codec<T> codec)
     {
+        this(topic, codec, null);
+    }
+
+    private Producer(final Topic topic, final Codec<T> codec, final CompressedSends compressed)
+    {
         this.topic = topic;
         this.codec = codec;
+        this.compressed = compressed;
+    }
+
+    /**
+     * Returns a new producer that stores its records in compressed batches. Keep it, and send many records before you
+     * wait: while one batch is in flight, the next records of its partition form the next batch. Its records are
+     * ordered among themselves, but not with those of another {@code Producer}. A callback must not wait for another
+     * of its records.
+     * <p>
+     * The topic must {@linkplain Topics#withBatches store batches}. Otherwise the producer logs a warning, and sends
+     * single, uncompressed records.
+     *
+     * @param compression {@code lz4}, {@code zstd}, {@code snappy} or {@code gzip}; or {@code none} for uncompressed
+     *                    batches.
+     * @throws IllegalArgumentException if the name is unknown.
+     */
+    public Producer<T> withCompression(final String compression)
+    {
+        return new Producer<>(topic, codec, new CompressedSends(topic, BatchCodec.named(compression)));
     }
 
     /**
@@ -104,7 +131,9 @@ public final class Producer<T>
         final int partition = record.partition();
         try
         {
-            return topic.partitionLog(partition).append(record.command())
+            final CompletableFuture<Long> queued =
+                compressed == null ? null : compressed.add(partition, List.of(record.command()));
+            return (queued != null ? queued : topic.partitionLog(partition).append(record.command()))
                 .handle((sequence, ex) -> idOf(partition, sequence, ex));
         }
         catch (final SynodException ex)
@@ -130,7 +159,8 @@ public final class Producer<T>
             final List<byte[]> commands = records.stream().map(this::commandOf).toList();
             final int partition = partitionOf(records.get(0));
             topic.known().requireComplete();
-            return topic.partitionLog(partition).appendAll(commands)
+            final CompletableFuture<Long> queued = compressed == null ? null : compressed.add(partition, commands);
+            return (queued != null ? queued : topic.partitionLog(partition).appendAll(commands))
                 .handle((sequence, ex) -> idOf(partition, sequence, ex));
         }
         catch (final IllegalArgumentException ex)

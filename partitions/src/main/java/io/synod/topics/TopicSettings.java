@@ -9,7 +9,10 @@ import java.util.function.UnaryOperator;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.PartitionMarks;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.messaging.TargetRetention;
+import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -23,17 +26,47 @@ record TopicSettings(TopicAssembly assembly)
     /** Changes all existing logs of the topic, even if others are missing. Returns the logs after the change. */
     CompletableFuture<TopicParts> alter(final UnaryOperator<LogOptions> change)
     {
-        return assembly.list().thenCompose(parts -> alter(templateOf(parts), options ->
+        return assembly.list().thenCompose(parts ->
         {
-            final LogOptions shared = PartitionMarks.removeFrom(options);
-            final LogOptions changed = PartitionMarks.removeFrom(TargetRetention.apply(change, shared));
-            if (!changed.equals(TopicLogs.withSharedSettings(shared, changed)))
+            final LogInfo template = templateOf(parts);
+            final boolean startsBatches = !TopicLogs.storesBatches(template.options()) &&
+                TopicLogs.storesBatches(apply(change, template.options()));
+            return (startsBatches ? requireBatchSupport() : CompletableFuture.completedFuture(null))
+                .thenCompose(checked -> alter(template, options -> apply(change, options)));
+        }).thenCompose(altered -> align());
+    }
+
+    private static LogOptions apply(final UnaryOperator<LogOptions> change, final LogOptions options)
+    {
+        final LogOptions shared = PartitionMarks.removeFrom(options);
+        final LogOptions changed = PartitionMarks.removeFrom(TargetRetention.apply(change, shared));
+        if (!changed.equals(TopicLogs.withSharedSettings(shared, changed)))
+        {
+            throw new IllegalArgumentException("only the retention, the snapshot interval and the replicas of " +
+                "a topic can be altered, and whether it stores batches: change the options that are passed in, and " +
+                "leave the others as they are");
+        }
+        return TopicLogs.withSharedSettings(options, changed);
+    }
+
+    /** Passes on the listing of a topic's logs, unless it is empty and the cluster cannot have these options yet. */
+    CompletableFuture<List<LogInfo>> checkNew(final LogOptions options, final CompletableFuture<List<LogInfo>> listing)
+    {
+        // A gateway gives a topic its default only if all gateways can serve batches.
+        return !TopicLogs.storesBatches(options) || TopicLogs.storesBatchesByDefault(options) ? listing :
+            listing.thenCompose(logs -> logs.isEmpty() ? requireBatchSupport().thenCompose(done -> listing) : listing);
+    }
+
+    private CompletableFuture<Void> requireBatchSupport()
+    {
+        return assembly.logs().isUpgradedTo(StoredBatch.SINCE_VERSION).thenAccept(isUpgraded ->
+        {
+            if (!isUpgraded)
             {
-                throw new IllegalArgumentException("only the retention, the snapshot interval and the replicas of " +
-                    "a topic can be altered: change the options that are passed in, and leave the others as they are");
+                throw new SynodException(Reason.UNSUPPORTED, "a topic can store batches only if all members run " +
+                    "release 0.3.0 or later: upgrade them, and start or remove any member that is down");
             }
-            return TopicLogs.withSharedSettings(options, changed);
-        })).thenCompose(altered -> align());
+        });
     }
 
     private LogInfo templateOf(final TopicParts parts)

@@ -60,6 +60,20 @@ public final class Topics
         return new Topics(Objects.requireNonNull(logs, "logs must not be null"));
     }
 
+    /**
+     * Returns options for {@link #create} or {@link #alter} that decide whether a topic stores batches of records, as
+     * Kafka clients and {@linkplain Producer#withCompression compressing producers} send them. This is off unless a
+     * Kafka gateway has created the topic, and has no effect on the target of an atomic appender. Turning it off leaves
+     * the stored batches as they are.
+     * <p>
+     * <b>Consumers before release 0.3.0 cannot read batches.</b> Turning this on fails with {@link Reason#UNSUPPORTED}
+     * unless all members run 0.3.0 or later.
+     */
+    public static LogOptions withBatches(final LogOptions options, final boolean storesBatches)
+    {
+        return TopicLogs.withBatches(options, storesBatches);
+    }
+
     /** Like {@link #create(String, int, LogOptions)}, with three replicas and unlimited retention. */
     public CompletableFuture<Topic> create(final String name, final int partitions)
     {
@@ -90,7 +104,7 @@ public final class Topics
         }
         final LogOptions firstOptions = TopicLogs.firstOptions(TopicLogs.withoutCounts(options), partitions);
         final TopicAssembly assembly = new TopicAssembly(logs, names);
-        return logs.list(names.prefix()).thenCompose(existing ->
+        return new TopicSettings(assembly).checkNew(options, logs.list(names.prefix())).thenCompose(existing ->
         {
             final boolean isNew = existing.stream().noneMatch(log -> log.name().equals(names.partition(0)));
             if (isNew)
@@ -182,8 +196,8 @@ public final class Topics
     }
 
     /**
-     * Changes the retention, the snapshot interval or the number of replicas of all partitions. For the log that stores
-     * the consumer groups, only the number of replicas changes.
+     * Changes the retention, the snapshot interval, the number of replicas or the {@linkplain #withBatches batches} of
+     * all partitions. For the log that stores the consumer groups, only the number of replicas changes.
      * <pre>{@code
      * topics.alter("orders", options -> options.withRetentionMaxBytes(1L << 30)).get();
      * }</pre>

@@ -150,6 +150,12 @@ abstract class VirtualProcess implements SimExecutor.Owner, NamedLogs
     }
 
     @Override
+    public CompletableFuture<Boolean> isUpgradedTo(final int version)
+    {
+        return isUpgraded();
+    }
+
+    @Override
     public CompletableFuture<Boolean> isUpgraded()
     {
         return CompletableFuture.completedFuture(true);

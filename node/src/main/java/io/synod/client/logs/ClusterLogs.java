@@ -178,6 +178,12 @@ public final class ClusterLogs implements NamedLogs
     }
 
     @Override
+    public CompletableFuture<Boolean> isUpgradedTo(final int version)
+    {
+        return catalog.isUpgradedTo(version);
+    }
+
+    @Override
     public CompletableFuture<LogSurvivors> findSurvivors(final String name)
     {
         return catalog.recoveries().findSurvivors(name);

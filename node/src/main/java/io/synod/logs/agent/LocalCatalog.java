@@ -33,6 +33,14 @@ public final class LocalCatalog
         return catalog == null ? 0 : catalog.revision();
     }
 
+    /** Whether this member knows of one whose version of the protocol between members is lower. */
+    public boolean hasMemberBefore(final int version)
+    {
+        final Catalog catalog = copy.get();
+        final int lowest = catalog == null ? 0 : catalog.clusterVersion();
+        return lowest > 0 && lowest < version;
+    }
+
     /** Asks the catalog's leader which revision includes every change that completed before this call. */
     public CompletableFuture<Long> latestRevision()
     {

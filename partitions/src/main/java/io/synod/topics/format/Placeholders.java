@@ -42,7 +42,7 @@ public final class Placeholders
             return count;
         }
         final int owned = StoredBatch.isPlaceholder(length) ? StoredBatch.MAX_RECORDS - 2 :
-            StoredBatch.isPayload(buffer, offset, length) ? StoredBatch.count(buffer, offset) - 1 : 0;
+            isCompletedBy(sequence, buffer, offset, length) ? StoredBatch.count(buffer, offset) - 1 : 0;
         return Math.max(0, count - owned);
     }
 

@@ -35,6 +35,10 @@ import io.synod.support.BoundedReader;
 @SuppressWarnings("ArrayRecordComponent")
 public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timestampMs, byte[] value)
 {
+    /** Why an empty command that belongs to no {@link StoredBatch} cannot be read. */
+    public static final String EMPTY_COMMAND = "the command is not a record, but empty: it was appended without a " +
+        "producer, or belongs to a batch that is damaged or cut off";
+
     private static final byte PLAIN = 1;
     private static final byte EXTENDED = 2;
     private static final int HAS_TIMESTAMP = 1;
@@ -131,6 +135,11 @@ public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timesta
         if (LargeRecord.ofStub(Long.MAX_VALUE, buffer, offset, length) != null)
         {
             throw new IllegalArgumentException("the command refers to fragments that the partition does not have");
+        }
+        if (StoredBatch.isPlaceholder(length) || StoredBatch.isPayload(buffer, offset, length))
+        {
+            throw new IllegalArgumentException(
+                length == 0 ? EMPTY_COMMAND : "the command is a batch of records that is damaged or incomplete");
         }
         if (version != PLAIN && version != EXTENDED)
         {

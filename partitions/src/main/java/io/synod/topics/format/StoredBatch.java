@@ -3,12 +3,14 @@ package io.synod.topics.format;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.OrderedLog;
 
@@ -26,6 +28,8 @@ import io.synod.OrderedLog;
  */
 public final class StoredBatch
 {
+    /** The version of the members' protocol in release 0.3.0, whose gateways are the first to serve batches. */
+    public static final int SINCE_VERSION = 5;
     /** The most bytes that the records of a batch may have after decompression. */
     public static final int MAX_EXPANDED_LENGTH = 16 << 20;
     public static final int MAX_RECORDS = OrderedLog.MAX_ATOMIC_COMMANDS;
@@ -130,6 +134,39 @@ public final class StoredBatch
         final byte[] data = new byte[length - HEADER_LENGTH];
         buffer.getBytes(offset + HEADER_LENGTH, data);
         return Decompression.expand(codec(buffer, offset), ByteBuffer.wrap(data), MAX_EXPANDED_LENGTH);
+    }
+
+    /**
+     * Returns the last {@code wanted} records of a payload as {@link RecordFormat} stores them. If the payload is
+     * damaged, this returns the last commands of the batch as they are, which {@link RecordFormat#decode} rejects.
+     */
+    public static List<byte[]> singleCommands(final byte[] payload, final int wanted)
+    {
+        final DirectBuffer buffer = new UnsafeBuffer(payload);
+        final int first = count(buffer, 0) - wanted;
+        final List<byte[]> commands = new ArrayList<>(wanted);
+        try
+        {
+            final BatchRecords records = records(buffer, 0, payload.length, 0);
+            long length = 0;
+            while (records.next())
+            {
+                length += records.commandLength();
+                if (length > LargeRecord.MAX_LENGTH || !records.isInPlace())
+                {
+                    return commands(payload, wanted);
+                }
+                if (records.index() >= first)
+                {
+                    commands.add(records.record().encode());
+                }
+            }
+            return commands;
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            return commands(payload, wanted);
+        }
     }
 
     /** Returns a payload with the same records, not compressed. Throws as {@link #records} does. */

@@ -29,6 +29,8 @@ public record TopicLogs(String topic)
     public static final String GROUPS_KIND = "consumer-groups";
     /** The property with the random half of the id that Kafka clients see. Each creator of a topic has another. */
     public static final String KAFKA_ID = "topic.kafkaId";
+    /** The name of the config that decides whether a topic stores {@linkplain StoredBatch batches}. */
+    public static final String BATCHES = "synod.batches";
 
     /** The key prefix of the properties that store a gateway's settings. All partitions have the same values. */
     private static final String CONFIG = "topic.config.";
@@ -188,6 +190,24 @@ public record TopicLogs(String topic)
             changed = changed.withProperty(CONFIG + config.getKey(), config.getValue());
         }
         return changed;
+    }
+
+    /** Whether producers may append batches to a partition with these options. */
+    public static boolean storesBatches(final LogOptions options)
+    {
+        return options.machine().isEmpty() &&
+            options.property(CONFIG + BATCHES).map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
+    }
+
+    /** True for the topics of gateways since release 0.3.0, which alone have a random id. */
+    public static boolean storesBatchesByDefault(final LogOptions options)
+    {
+        return options.machine().isEmpty() && options.property(KAFKA_ID).isPresent();
+    }
+
+    public static LogOptions withBatches(final LogOptions options, final boolean isOn)
+    {
+        return options.withProperty(CONFIG + BATCHES, Boolean.toString(isOn));
     }
 
     public static LogOptions withTopicId(final LogOptions options, final int topicId)

@@ -118,6 +118,7 @@ public record RestorePoints(StoredBackup backup)
             throw new ConfigException(option + " must be from " + lowest + " to " + last(log) +
                 ": this backup can be restored only up to a command in that range");
         }
+        BatchBoundaries.check(backup.input(log), log.options(), sequence, option);
     }
 
     public static String consequenceOf(final BackupSet.Log log)

@@ -1,9 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.cli;
 
+import java.util.Optional;
+
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Option;
 
+import io.synod.LogInfo;
 import io.synod.OrderedLog;
 import io.synod.node.ClientConfig;
 import io.synod.node.ClusterAdmin;
@@ -37,6 +40,13 @@ public final class LogChoice
         throws InterruptedException
     {
         return name == null ? client : CommandFailure.await(client.logs().logAsync(name), config, timeoutNs);
+    }
+
+    /** Looks the chosen log up in the catalog. The result is empty for the main log. */
+    public Optional<LogInfo> find(final SynodClient client, final ClientConfig config, final long timeoutNs)
+        throws InterruptedException
+    {
+        return name == null ? Optional.empty() : CommandFailure.await(client.logs().find(name), config, timeoutNs);
     }
 
     public Admin openAdmin(final ClientConfig config, final long timeoutNs) throws InterruptedException

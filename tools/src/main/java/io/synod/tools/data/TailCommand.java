@@ -25,6 +25,7 @@ import io.synod.tools.cli.StandardOutput;
 import io.synod.tools.cli.StopSignal;
 import io.synod.tools.cli.TimeOption;
 import io.synod.tools.cli.TimeoutDiagnosis;
+import io.synod.topics.format.TopicLogs;
 
 /** Prints the commands of the log. */
 @Command(
@@ -174,6 +175,10 @@ public final class TailCommand extends ClientCommand
                 new TailRun(
                 log.of(client, config, timeoutNs), printer, out, this::printError, stop::isRequested, timeoutNs,
                 isFollowing);
+            if (log.find(client, config, timeoutNs).filter(info -> TopicLogs.partitionsOf(info) > 0).isPresent())
+            {
+                run.expandBatches();
+            }
             if (name != null)
             {
                 return run.runNamed(name, since == null ? null : Start.time(since), fromSequence, limit, endSequence);

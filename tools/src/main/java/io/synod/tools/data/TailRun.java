@@ -37,12 +37,14 @@ final class TailRun
     private static final long MAX_ITERATION_NS = 200_000_000L;
 
     private final OrderedLog log;
-    private final CommandHandler printer;
     private final PrintWriter out;
     private final Consumer<String> complaints;
     private final BooleanSupplier isStopped;
     private final long timeoutNs;
     private final boolean isFollowing;
+    private CommandHandler printer;
+    /** Null unless the log is a partition of a topic. */
+    private BatchLookahead batches;
     /**
      * The number of commands printed. The result of {@code poll} cannot be used for this, because it also counts the
      * duplicates that are skipped on a log that an {@code AtomicAppender} writes to.
@@ -66,6 +68,13 @@ final class TailRun
         this.isFollowing = isFollowing;
     }
 
+    /** Makes this run print the records of a topic's batches, as if they were stored singly. */
+    void expandBatches()
+    {
+        batches = new BatchLookahead(log, printer);
+        printer = batches;
+    }
+
     /**
      * Prints at most {@code limit} commands, starting at {@code fromSequence}, which may be {@link #FIRST_KEPT}.
      * Without {@code --follow}, it stops at {@code endSequence}, the last decided command.
@@ -87,6 +96,10 @@ final class TailRun
                     return reportGap(ex);
                 }
                 from = ex.firstSequence();
+                if (batches != null)
+                {
+                    batches.reset();
+                }
                 complaints.accept("the log begins with command " + from + ": earlier commands were truncated");
             }
         }
@@ -208,6 +221,19 @@ final class TailRun
         return Exit.FINDING;
     }
 
+    private void poll(final Subscription subscription, final int limit, final long lastDecided)
+        throws InterruptedException
+    {
+        if (batches == null)
+        {
+            subscription.poll(limit, POLL_TIMEOUT);
+        }
+        else
+        {
+            batches.poll(subscription, limit, POLL_TIMEOUT, lastDecided + 1);
+        }
+    }
+
     private int print(final Subscription subscription, final long limit, final long endSequence)
         throws InterruptedException
     {
@@ -223,7 +249,7 @@ final class TailRun
             servedNs += Math.max(0, nowNs - beforeNs - MAX_ITERATION_NS);
             final long next = subscription.nextSequence();
             final long rest = Math.min(limit - printed, throughSequence - next + 1);
-            subscription.poll((int)Math.min(MAX_BATCH, rest), POLL_TIMEOUT);
+            poll(subscription, (int)Math.min(MAX_BATCH, rest), endSequence);
             // Stop if the reader has closed the pipe, as head and less do.
             if (out.checkError())
             {

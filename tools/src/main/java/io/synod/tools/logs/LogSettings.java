@@ -18,6 +18,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.TargetRetention;
 import io.synod.node.Options;
+import io.synod.topics.format.TopicLogs;
 
 /** The command-line options that are common to creating and altering a log or a topic. */
 public final class LogSettings
@@ -141,6 +142,8 @@ public final class LogSettings
             new Value(options.retentionAge(), options.retentionAge().map(LogSettings::textOf).orElse(NONE)));
         values.put("retention-max-bytes", Value.ofSize(options.retentionMaxBytes(), NONE));
         values.put("snapshot-interval", Value.ofSize(options.snapshotInterval(), "default"));
+        final boolean storesBatches = TopicLogs.storesBatches(stored);
+        values.put("batches", new Value(storesBatches, Boolean.toString(storesBatches)));
         values.put("leader", new Value(
             options.leader(), options.leader().isPresent() ? "member " + options.leader().getAsInt() : "auto"));
         return values;

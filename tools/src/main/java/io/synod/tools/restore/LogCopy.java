@@ -14,6 +14,7 @@ import io.synod.messaging.Messaging;
 import io.synod.messaging.TargetCopies;
 import io.synod.protocol.ConfigException;
 import io.synod.tools.backup.BackupSet;
+import io.synod.tools.backup.BatchBoundaries;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
 
@@ -51,7 +52,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
     }
 
     /** Returns a copy that is restored only up to {@code sequence}, unless that is {@link Restore#ALL}. */
-    LogCopy endingAt(final long sequence)
+    LogCopy endingAt(final long sequence) throws IOException
     {
         if (sequence == Restore.ALL)
         {
@@ -63,6 +64,7 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
                 "--through " + sequence + " must be from " + summary.lowestThrough() + " to " + through +
                 ": this backup can be restored only up to a command in that range");
         }
+        BatchBoundaries.check(input, options, sequence, "--through " + sequence);
         return new LogCopy(name, options, input, summary, sequence);
     }
 

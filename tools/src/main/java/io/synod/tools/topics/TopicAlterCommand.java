@@ -34,10 +34,13 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
     @Mixin
     private final LogSettings settings = new LogSettings();
 
+    @Mixin
+    private final BatchesOption batches = new BatchesOption();
+
     @Override
     int run(final Topics topics) throws InterruptedException
     {
-        if (settings.isEmpty() && partitions == null)
+        if (settings.isEmpty() && batches.isEmpty() && partitions == null)
         {
             throw mistake("give an option to change, such as --retention-age, --replicas or --partitions");
         }
@@ -56,9 +59,9 @@ final class TopicAlterCommand extends TopicCommand.OneTopic
         }
         // Change the options first: that needs only the catalog of logs to be available, while adding partitions also
         // needs the topic's own logs.
-        if (!settings.isEmpty())
+        if (!settings.isEmpty() || !batches.isEmpty())
         {
-            await(topics.alter(name, settings::applyTo));
+            await(topics.alter(name, options -> batches.applyTo(settings.applyTo(options))));
             report(before);
         }
         if (partitions != null)

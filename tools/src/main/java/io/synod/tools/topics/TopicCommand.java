@@ -54,13 +54,16 @@ public final class TopicCommand extends CommandGroup
         @Mixin
         private final LogSettings settings = new LogSettings();
 
+        @Mixin
+        private final BatchesOption batches = new BatchesOption();
+
         @Override
         int run(final Topics topics) throws InterruptedException
         {
-            final LogOptions options = settings.applyTo(LogOptions.defaults());
+            final LogOptions options = batches.applyTo(settings.applyTo(LogOptions.defaults()));
             final String first = new TopicLogs(name).partition(0);
             final List<String> unmet = await(logs().find(first)).filter(log -> TopicLogs.partitionsOf(log) > 0)
-                .map(log -> settings.unmetBy(options, log.options())).orElse(List.of());
+                .map(log -> unmetBy(log.options())).orElse(List.of());
             if (!unmet.isEmpty())
             {
                 return printError("the topic '" + name + "' exists with other options: " + String.join("; ", unmet) +
@@ -69,6 +72,13 @@ public final class TopicCommand extends CommandGroup
             printTable(List.of(ListAll.HEADER, ListAll.rowOf(await(topics.create(name, partitions, options)).info())));
             await(logs().find(first)).flatMap(settings::missingReplicas).ifPresent(this::printError);
             return Exit.OK;
+        }
+
+        private List<String> unmetBy(final LogOptions actual)
+        {
+            return Stream.concat(settings.unmetBy(settings.applyTo(LogOptions.defaults()), actual).stream(),
+                batches.isMetBy(actual) ? Stream.empty() : Stream.of("batches is " + TopicLogs.storesBatches(actual)))
+                .toList();
         }
     }
 

@@ -44,6 +44,7 @@ public final class TopicDescribeCommand extends DescribeTool
         final int exitCode = print(List.of(
             "topic    " + name + ", " + parts.partitions() + (parts.partitions() == 1 ? " partition" : " partitions"),
             "options  " + parts.template().map(log -> log.options().toString()).orElse("unknown"),
+            "batches  " + parts.template().filter(log -> TopicLogs.storesBatches(log.options())).isPresent(),
             "leaders  " + leadersOf(own),
             "files    " + StatusFormat.bytes(bytes) + " for one replica of each log"), own, true);
         return parts.missing().isEmpty() ? exitCode : printError(new TopicGap(name, parts.missing()).toString());

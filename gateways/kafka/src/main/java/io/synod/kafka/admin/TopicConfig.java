@@ -50,6 +50,7 @@ enum TopicConfig
     SEGMENT_INDEX_BYTES(ConfigDef.Type.INT, 10 << 20, 4),
     SEGMENT_JITTER_MS(ConfigDef.Type.LONG, 0, 0),
     SEGMENT_MS(ConfigDef.Type.LONG, 604_800_000, 1),
+    SYNOD_BATCHES(ConfigDef.Type.BOOLEAN, "false"),
     UNCLEAN_LEADER_ELECTION_ENABLE(ConfigDef.Type.BOOLEAN, "false");
 
     private static final Map<String, TopicConfig> BY_KEY =

@@ -132,8 +132,12 @@ final class TopicConfigs
 
     String defaultOf(final TopicConfig config)
     {
-        return config == TopicConfig.MAX_MESSAGE_BYTES ?
-            Integer.toString(policy.maxRecordBytes()) : config.defaultValue;
+        return switch (config)
+        {
+            case MAX_MESSAGE_BYTES -> Integer.toString(policy.maxRecordBytes());
+            case SYNOD_BATCHES -> Boolean.toString(TopicLogs.storesBatchesByDefault(options));
+            default -> config.defaultValue;
+        };
     }
 
     /** Sets a config. Throws Kafka's {@code INVALID_CONFIG} error if the gateway cannot honor the value. */

@@ -24,6 +24,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.logs.agent.LocalCatalog;
 import io.synod.topics.Topics;
+import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TopicParts;
 
@@ -233,9 +234,18 @@ public final class TopicCache
     /** Returns the current value of a topic config, if it is set. The partition's own copy may be out of date. */
     public Optional<String> config(final Partition partition, final String key)
     {
-        final LogOptions options =
-            catalog.entry(partition.info().id()).map(CatalogEntry::options).orElse(partition.info().options());
-        return Optional.ofNullable(TopicLogs.configsOf(options).get(key));
+        return Optional.ofNullable(TopicLogs.configsOf(optionsOf(partition)).get(key));
+    }
+
+    /** Whether the partition's topic stores batches now, and no member is known to be too old for that. */
+    public boolean storesBatches(final Partition partition)
+    {
+        return TopicLogs.storesBatches(optionsOf(partition)) && !catalog.hasMemberBefore(StoredBatch.SINCE_VERSION);
+    }
+
+    private LogOptions optionsOf(final Partition partition)
+    {
+        return catalog.entry(partition.info().id()).map(CatalogEntry::options).orElse(partition.info().options());
     }
 
     /** Makes the next use of a topic look it up again. */

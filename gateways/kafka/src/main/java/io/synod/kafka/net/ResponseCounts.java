@@ -12,7 +12,6 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ResponseHeader;
@@ -59,14 +58,13 @@ final class ResponseCounts
         }
     }
 
-    /** Counts one partition of a Fetch response. The gateway sends at most one batch per partition. */
+    /** Counts one partition of a Fetch response. */
     private static void add(final Traffic traffic, final FetchResponseData.PartitionData partition)
     {
         addError(traffic, ApiKeys.FETCH, partition.errorCode());
-        if (partition.records() instanceof MemoryRecords records && records.sizeInBytes() > 0)
+        if (partition.records() instanceof MemoryRecords records)
         {
-            final ByteBuffer batch = records.buffer();
-            traffic.onFetched(batch.getInt(batch.position() + DefaultRecordBatch.RECORDS_COUNT_OFFSET));
+            records.batches().forEach(batch -> traffic.onFetched(batch.countOrNull()));
         }
     }
 

@@ -4,7 +4,6 @@ package io.synod.kafka.records;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.Predicate;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -18,6 +17,9 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.logs.LocalJournal;
 import io.synod.topics.format.LargeRecord;
+import io.synod.topics.format.Placeholders;
+import io.synod.topics.format.RecordFormat;
+import io.synod.topics.format.StoredBatch;
 
 /** A subscription to one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
 final class Cursor implements CommandHandler, AutoCloseable
@@ -45,6 +47,16 @@ final class Cursor implements CommandHandler, AutoCloseable
         }
     }
 
+    /** Takes what a cursor reads, at its {@link #currentOffset}. Each method returns false to decline. */
+    interface Sink
+    {
+        boolean add(SimpleRecord record);
+
+        /** Takes the payload of a {@link StoredBatch}, whose last record has the current offset. */
+        boolean addBatch(long timeNs, DirectBuffer buffer, int offset, int length);
+    }
+
+    private final Placeholders placeholders = new Placeholders();
     private final Partition partition;
     private final Subscription subscription;
     private final long startOffset;
@@ -52,7 +64,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     /** Not null while the subscription's next command is the stub of a large record. */
     private LargeRead large;
     private CompletableFuture<Long> endSequence;
-    private Predicate<SimpleRecord> sink;
+    private Sink sink;
     private long currentOffset;
     private long usedNs;
 
@@ -82,10 +94,10 @@ final class Cursor implements CommandHandler, AutoCloseable
         return large != null && large.hasMemory();
     }
 
-    /** The offset at which the next read starts. */
+    /** The offset at which the next read starts. It stays before a batch until the sink has taken its payload. */
     long nextOffset()
     {
-        return subscription.nextSequence() - 1;
+        return (placeholders.count() > 0 ? placeholders.first() : subscription.nextSequence()) - 1;
     }
 
     /**
@@ -121,7 +133,7 @@ final class Cursor implements CommandHandler, AutoCloseable
      *
      * @return false if the sink has declined a record.
      */
-    boolean read(final Predicate<SimpleRecord> to)
+    boolean read(final Sink to)
     {
         sink = to;
         try
@@ -165,6 +177,43 @@ final class Cursor implements CommandHandler, AutoCloseable
         final int length)
     {
         currentOffset = sequence - 1;
+        if (placeholders.orphansBefore(sequence, timeNs, buffer, offset, length) > 0)
+        {
+            throw orphan();
+        }
+        if (StoredBatch.isPlaceholder(length))
+        {
+            placeholders.add(sequence, timeNs);
+            return;
+        }
+        if (!placeholders.isCompletedBy(sequence, buffer, offset, length))
+        {
+            onSingle(sequence, timeNs, buffer, offset, length);
+        }
+        else if (!sink.addBatch(timeNs, buffer, offset, length))
+        {
+            throw Full.INSTANCE;
+        }
+        placeholders.onTaken(sequence);
+    }
+
+    /** Throws if the partition has had this end, and the cursor waits there for a payload, which cannot come. */
+    void checkEnd(final long endOffset)
+    {
+        if (placeholders.areCutOffBy(endOffset + 1))
+        {
+            throw orphan();
+        }
+    }
+
+    private RuntimeException orphan()
+    {
+        return RecordMapping.unreadable(placeholders.first(), RecordFormat.EMPTY_COMMAND);
+    }
+
+    private void onSingle(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
         final LargeRecord stub = LargeRecord.ofStub(sequence, buffer, offset, length);
         if (stub != null && large == null)
         {
@@ -185,7 +234,7 @@ final class Cursor implements CommandHandler, AutoCloseable
 
     private void pass(final SimpleRecord record)
     {
-        if (!sink.test(record))
+        if (!sink.add(record))
         {
             throw Full.INSTANCE;
         }

@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import org.apache.kafka.common.compress.Compression;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
-import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -22,11 +21,15 @@ import io.synod.Subscription;
 import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Partition;
 import io.synod.logs.LocalReplica;
+import io.synod.topics.format.BatchCodec;
+import io.synod.topics.format.StoredBatch;
 
-/** The part of a {@link Fetch} for one partition: collects its records in a batch, or an error. */
+/** The part of a {@link Fetch} for one partition: collects its records, or an error. */
 final class PartitionFetch
 {
-    private static final int INITIAL_CAPACITY = 512;
+    private static final int FIRST_VERSION_WITH_ZSTD = 10;
+    /** Later records may be longer than those from which the size of a response is estimated. */
+    private static final double SIZE_MARGIN = 1.125;
 
     private final String topic;
     private final FetchPartition request;
@@ -35,9 +38,9 @@ final class PartitionFetch
     private Partition partition;
     private History history = History.NONE;
     private Cursor cursor;
-    /** The offset at which the batch must end, because another leader epoch begins there. */
+    /** The offset at which the records must end, because another leader epoch begins there. */
     private long epochEnd = Long.MAX_VALUE;
-    private MemoryRecordsBuilder batch;
+    private FetchedRecords records;
     private int bytes;
     private boolean isFull;
     private Errors error = Errors.NONE;
@@ -95,7 +98,7 @@ final class PartitionFetch
      * Adds the records that have arrived.
      *
      * @param remaining    how many bytes the response can still take.
-     * @param isFirst whether the response is empty, so that one record is accepted whatever its size.
+     * @param isFirst whether the response is empty, so that one record or batch is accepted whatever its size.
      * @return the number of bytes added.
      */
     int read(final Fetch.Context context, final int remaining, final boolean isFirst)
@@ -106,8 +109,8 @@ final class PartitionFetch
         {
             if (isWaiting())
             {
-                isFull = !cursor.read(
-                    record -> add(context, record, isFirst && bytes == 0 ? Integer.MAX_VALUE : limit));
+                isFull = !cursor.read(new Collector(context, limit, isFirst));
+                cursor.checkEnd(decidedEnd(context));
             }
             if (cursor != null && knowsEnd() && highWatermark(context) < request.fetchOffset())
             {
@@ -121,40 +124,87 @@ final class PartitionFetch
         return bytes - before;
     }
 
-    private boolean add(final Fetch.Context context, final SimpleRecord record, final int limit)
+    /** Adds to the response until that has {@code limit} bytes. It serves one call of {@link #read}. */
+    private final class Collector implements Cursor.Sink
     {
-        final int length = (bytes == 0 ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0) +
-            DefaultRecord.sizeInBytes(0, 0, record.key(), record.value(), record.headers());
-        if ((long)bytes + length > limit || cursor.currentOffset() >= epochEnd)
+        private final Fetch.Context context;
+        private final int limit;
+        private final boolean isFirst;
+
+        Collector(final Fetch.Context context, final int limit, final boolean isFirst)
         {
-            return false;
+            this.context = context;
+            this.limit = limit;
+            this.isFirst = isFirst;
         }
-        if (batch == null)
+
+        @Override
+        public boolean add(final SimpleRecord record)
         {
-            final int epoch = history.epochs().epochAt(cursor.currentOffset());
-            epochEnd = history.epochs().endOf(epoch);
-            final int capacity = Math.max(INITIAL_CAPACITY,
-                DefaultRecordBatch.RECORD_BATCH_OVERHEAD + length + DefaultRecord.MAX_RECORD_OVERHEAD);
-            batch = MemoryRecords.builder(ByteBuffer.allocate(capacity),
-                RecordBatch.MAGIC_VALUE_V2, Compression.NONE, TimestampType.CREATE_TIME, cursor.currentOffset(),
-                RecordBatch.NO_TIMESTAMP, context.leaders().reported(epoch));
+            final int length = FetchedRecords.lengthOf(records, record);
+            if (!admits(length))
+            {
+                return false;
+            }
+            records.add(cursor.currentOffset(), record, length);
+            bytes = records.bytes();
+            return true;
         }
-        final ByteBuffer buffer = batch.buffer();
-        if (buffer.remaining() < length + DefaultRecord.MAX_RECORD_OVERHEAD)
+
+        @Override
+        public boolean addBatch(final long timeNs, final DirectBuffer buffer, final int offset, final int length)
         {
-            // Double the buffer, because the builder itself grows it too slowly for megabyte responses.
-            batch.bufferStream().ensureRemaining(Math.max(buffer.position(), 2 * length));
+            if (version < FIRST_VERSION_WITH_ZSTD && StoredBatch.codec(buffer, offset) == BatchCodec.ZSTD)
+            {
+                final byte[] plain = uncompressed(buffer, offset, length);
+                return addBatch(timeNs, new UnsafeBuffer(plain), 0, plain.length);
+            }
+            if (!admits(StoredBatch.kafkaLength(length)))
+            {
+                return false;
+            }
+            final int count = StoredBatch.count(buffer, offset);
+            final long laterRecords = Math.max(0, decidedEnd(context) - cursor.currentOffset() - 1);
+            final long expected = length + (long)(laterRecords * SIZE_MARGIN * length / count);
+            records.addBatch(cursor.currentOffset() + 1 - count, timeNs, buffer, offset, length,
+                (int)Math.min(limit, bytes + Math.max(bytes, Math.min(limit, expected))));
+            bytes = records.bytes();
+            return true;
         }
-        batch.appendWithOffset(cursor.currentOffset(), record);
-        bytes = batch.estimatedSizeInBytes();
-        return true;
+
+        private byte[] uncompressed(final DirectBuffer buffer, final int offset, final int length)
+        {
+            try
+            {
+                return StoredBatch.uncompressed(buffer, offset, length);
+            }
+            catch (final IllegalArgumentException ex)
+            {
+                throw RecordMapping.unreadable(cursor.currentOffset() + 1, ex.getMessage());
+            }
+        }
+
+        private boolean admits(final int length)
+        {
+            if (((long)bytes + length > limit && !(isFirst && bytes == 0)) || cursor.currentOffset() >= epochEnd)
+            {
+                return false;
+            }
+            if (records == null)
+            {
+                final int epoch = history.epochs().epochAt(cursor.currentOffset());
+                epochEnd = history.epochs().endOf(epoch);
+                records = new FetchedRecords(context.leaders().reported(epoch));
+            }
+            return true;
+        }
     }
 
     /** Handles a failure. Any records already read are sent without an error; the next fetch reports the failure. */
     private void fail(final Fetch.Context context, final RuntimeException failure)
     {
         final Errors code = context.topics().onFailure(partition, failure);
-        if (batch == null)
+        if (records == null)
         {
             // Replace these two transient codes, because consumers treat them as fatal in a fetch.
             error = code == Errors.REQUEST_TIMED_OUT || code == Errors.LEADER_NOT_AVAILABLE ?
@@ -215,11 +265,17 @@ final class PartitionFetch
         return context.leaders().localReplica(partition.info());
     }
 
+    /** An offset at which the partition has ended recently, and which is therefore not inside a batch; or 0. */
+    private long decidedEnd(final Fetch.Context context)
+    {
+        return Math.max(hasEnd() ? cursor.endSequence().join() - 1 : 0,
+            localReplica(context).map(LocalReplica::decidedSequence).orElse(0L));
+    }
+
     private long highWatermark(final Fetch.Context context)
     {
         return Math.max(Math.max(cursor.deliveredEnd(), cursor.endSequence().join() - 1),
-            Math.max(partition.acknowledgedEnd().get(),
-            localReplica(context).map(LocalReplica::decidedSequence).orElse(0L)));
+            Math.max(partition.acknowledgedEnd().get(), decidedEnd(context)));
     }
 
     /** Gives the cursor back, and returns this partition's part of the response. */
@@ -243,16 +299,15 @@ final class PartitionFetch
     }
 
     /**
-     * Builds the batch. Its offset range includes commands that readers skip, such as an atomic appender's duplicates.
+     * Builds the batches. Their offsets include commands that readers skip, such as an atomic appender's duplicates.
      * Consumers see these as gaps, like those in a compacted topic.
      */
     private MemoryRecords records()
     {
         final long lastOffset = cursor.nextOffset() - 1;
-        if (batch != null)
+        if (records != null)
         {
-            batch.overrideLastOffset(Math.min(lastOffset, epochEnd - 1));
-            return batch.build();
+            return records.build(Math.min(lastOffset, epochEnd - 1));
         }
         if (lastOffset < request.fetchOffset())
         {

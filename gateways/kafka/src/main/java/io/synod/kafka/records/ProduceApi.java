@@ -212,7 +212,8 @@ public final class ProduceApi implements AutoCloseable
                 "the topic is the target of an atomic appender, so Kafka clients can only read it");
         }
         final int epoch = topics.histories().of(partition.info()).check(-1).epochs().current();
-        final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs(), false);
+        final Batch batch = parser.parse(part.data.records(), request.version(), leaders.currentTimeMs(),
+            leaders.areGatewaysUpgraded() && topics.storesBatches(partition));
         checkSize(partition, part.data.records().sizeInBytes(), !batch.large().isEmpty());
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();

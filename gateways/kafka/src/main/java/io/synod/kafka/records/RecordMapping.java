@@ -49,6 +49,11 @@ final class RecordMapping
         return Math.max(RecordBatch.NO_TIMESTAMP, producersMs.orElse(TimeUnit.NANOSECONDS.toMillis(timeNs)));
     }
 
+    static RuntimeException unreadable(final long sequence, final String cause)
+    {
+        return Errors.CORRUPT_MESSAGE.exception("offset " + (sequence - 1) + " cannot be read: " + cause);
+    }
+
     /** Throws an exception with the code {@code CORRUPT_MESSAGE} if the command is not a record. */
     static SimpleRecord toRecord(
         final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
@@ -60,7 +65,7 @@ final class RecordMapping
         }
         catch (final IllegalArgumentException ex)
         {
-            throw Errors.CORRUPT_MESSAGE.exception("offset " + (sequence - 1) + " cannot be read: " + ex.getMessage());
+            throw unreadable(sequence, ex.getMessage());
         }
         final Header[] headers = new Header[parts.headers().size()];
         Arrays.setAll(headers,

@@ -3,6 +3,7 @@ package io.synod.kafka.records;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -15,9 +16,12 @@ import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Test;
@@ -26,6 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.xerial.snappy.Snappy;
 
 import io.synod.OrderedLog;
+import io.synod.topics.format.BatchCodec;
+import io.synod.topics.format.StoredBatch;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -102,6 +108,91 @@ class BatchParserTest
                     .sum() <= MAX_COMMAND_LENGTH, "seed " + seed);
             }
         }
+    }
+
+    /** Reads a parsed batch as Kafka's consumer would get it. Any stored batch must fit an entry. */
+    private static List<SimpleRecord> served(final Batch batch)
+    {
+        final List<SimpleRecord> records = new ArrayList<>();
+        for (final List<byte[]> entry : batch.entries())
+        {
+            final UnsafeBuffer last = new UnsafeBuffer(entry.get(entry.size() - 1));
+            if (!StoredBatch.isPayload(last, 0, last.capacity()))
+            {
+                entry.forEach(command ->
+                    records.add(RecordMapping.toRecord(1, 0, new UnsafeBuffer(command), 0, command.length)));
+                continue;
+            }
+            final ByteBuffer out = ByteBuffer.allocate(StoredBatch.kafkaLength(last.capacity()));
+            StoredBatch.copyForKafka(last, 0, last.capacity(), 0, records.size(), 3, out);
+            final RecordBatch read = MemoryRecords.readableRecords(out.flip()).firstBatch();
+            read.ensureValid();
+            long highestMs = -1;
+            for (final Record record : read)
+            {
+                assertEquals(records.size(), record.offset());
+                records.add(new SimpleRecord(record));
+                highestMs = Math.max(highestMs, record.timestamp());
+            }
+            assertEquals(List.of(entry.size(), highestMs, TimestampType.CREATE_TIME),
+                List.of(read.countOrNull(), read.maxTimestamp(), read.timestampType()));
+            assertTrue(last.capacity() + entry.size() * OrderedLog.ATOMIC_COMMAND_OVERHEAD <= MAX_COMMAND_LENGTH);
+        }
+        return records;
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void kafkaReadsTheSameRecordsFromStoredBatches(final CompressionType type)
+    {
+        int split = 0;
+        for (int seed = 0; seed < 50; seed++)
+        {
+            final SimpleRecord[] records = randomRecords(new Random(seed));
+            final Batch batch = parser.parse(batchOf(type, records), VERSION, NOW_MS, true);
+            assertEquals(List.of(records), served(batch), "seed " + seed);
+            split += batch.isSplit() && batch.entries().get(0).get(0).length == 0 ? 1 : 0;
+        }
+        assertTrue(split > 10, "only " + split + " were split");
+    }
+
+    @ParameterizedTest
+    @EnumSource(CompressionType.class)
+    void kafkaCanReadEveryDamagedBatchThatIsStored(final CompressionType type)
+    {
+        int stored = 0;
+        for (int seed = 0; seed < 400; seed++)
+        {
+            final Random random = new Random(seed);
+            final SimpleRecord[] records = new SimpleRecord[20];
+            Arrays.setAll(records, index -> new SimpleRecord(index, new byte[]{(byte)index}, new byte[20]));
+            final ByteBuffer bytes = batchOf(type, records).buffer();
+            bytes.put(random.nextInt(Math.min(bytes.limit(), 120)), (byte)random.nextInt());
+            final Batch singles;
+            try
+            {
+                singles = parser.parse(sealed(bytes), VERSION, NOW_MS, false);
+            }
+            catch (final ApiException ex)
+            {
+                continue;
+            }
+            assertEquals(served(singles), served(parser.parse(sealed(bytes), VERSION, NOW_MS, true)), "seed " + seed);
+            stored++;
+        }
+        assertTrue(stored > 50, "only " + stored + " were stored");
+    }
+
+    @Test
+    void aBatchWithMoreRecordsThanAnEntryStaysCompressed()
+    {
+        final SimpleRecord[] records = new SimpleRecord[10_000];
+        Arrays.fill(records, new SimpleRecord(1, new byte[50]));
+        final Batch batch =
+            new BatchParser(1 << 20).parse(batchOf(CompressionType.ZSTD, records), VERSION, NOW_MS, true);
+
+        assertEquals(List.of(8000, 2000), batch.entries().stream().map(List::size).toList());
+        assertEquals(BatchCodec.ZSTD, StoredBatch.codec(new UnsafeBuffer(batch.entries().get(1).get(1999)), 0));
     }
 
     @ParameterizedTest
