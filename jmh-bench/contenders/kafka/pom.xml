@@ -10,7 +10,7 @@
     </parent>
     <artifactId>synod-contender-kafka</artifactId>
     <name>Synod: contender kafka</name>
-    <description>Kafka under the load of synod bench topic</description>
+    <description>Kafka and its tools, for synod bench compare, kafka and topic</description>
 
     <properties>
         <!-- classfile: its classes have annotations of a library that it does not bring. -->
@@ -28,6 +28,18 @@
             <groupId>org.apache.kafka</groupId>
             <artifactId>kafka-server</artifactId>
             <version>${kafka.version}</version>
+        </dependency>
+        <dependency>
+            <!-- For ProducerPerformance and ConsumerPerformance, which need only what the broker brings. -->
+            <groupId>org.apache.kafka</groupId>
+            <artifactId>kafka-tools</artifactId>
+            <version>${kafka.version}</version>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
         </dependency>
         <dependency>
             <!-- It logs nothing: what it has to say goes to nobody. -->

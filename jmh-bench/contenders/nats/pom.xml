@@ -10,7 +10,7 @@
     </parent>
     <artifactId>synod-contender-nats</artifactId>
     <name>Synod: contender nats</name>
-    <description>NATS JetStream under the load of synod bench topic; nats-server must be installed</description>
+    <description>NATS JetStream for synod bench compare and topic; nats-server must be installed</description>
 
     <properties>
         <!-- classfile: its classes have annotations of a library that it does not bring. -->

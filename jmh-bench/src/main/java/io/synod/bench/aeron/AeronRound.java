@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.aeron;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntSupplier;
 
@@ -13,6 +14,7 @@ import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.Subscribers;
 import io.synod.support.Daemon;
 
 /**
@@ -30,9 +32,13 @@ public final class AeronRound implements Contender
     static final int RECEIPTS_STREAM_ID = 3;
     /** From the leader to the client: how many of the client's commands a majority has received. */
     static final int ACKS_STREAM_ID = 4;
+    /** From a process with subscribers to the {@link RoundFeed}: its id, and the stream that it reads, or 0. */
+    static final int JOINS_STREAM_ID = 5;
 
     static final int NUMBER_LENGTH = Long.BYTES;
     static final int LEADER_ID = 0;
+    /** The follower that forwards commands to subscribers. */
+    static final int FEED_ID = 1;
     private static final int TERM_LENGTH = 8 << 20;
 
     @Override
@@ -86,6 +92,26 @@ public final class AeronRound implements Contender
     public Client connect(final ClusterSetup setup)
     {
         return new RoundClient(setup);
+    }
+
+    @Override
+    public boolean hasSubscribers()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean canReplay()
+    {
+        return false;
+    }
+
+    @Override
+    public Subscribers subscribe(
+        final ClusterSetup setup, final int processId, final long firstNumber,
+        final List<? extends Subscribers.Handler> handlers)
+    {
+        return new RoundSubscribers(setup, processId, firstNumber, handlers);
     }
 
     static String channel(final ClusterSetup setup, final int processId)

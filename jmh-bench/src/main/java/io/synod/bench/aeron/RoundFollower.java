@@ -6,6 +6,8 @@ import io.aeron.ExclusivePublication;
 import io.aeron.FragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.logbuffer.BufferClaim;
+import io.aeron.logbuffer.Header;
+import org.agrona.DirectBuffer;
 
 import io.synod.bench.system.ClusterSetup;
 
@@ -16,10 +18,10 @@ final class RoundFollower
     private static final int FRAGMENT_LIMIT = 64;
 
     private final int memberId;
+    private final RoundFeed feed;
     private final Subscription copies;
     private final ExclusivePublication receipts;
-    private final FragmentAssembler handler =
-        new FragmentAssembler((buffer, offset, length, header) -> this.receivedThrough = buffer.getLong(offset));
+    private final FragmentAssembler handler = new FragmentAssembler(this::onCopy);
     private final BufferClaim claim = new BufferClaim();
     private long receivedThrough;
     private long reportedThrough;
@@ -27,6 +29,7 @@ final class RoundFollower
     RoundFollower(final Aeron aeron, final ClusterSetup setup, final int memberId)
     {
         this.memberId = memberId;
+        feed = new RoundFeed(aeron, setup, memberId);
         copies = aeron.addSubscription(AeronRound.channel(setup, memberId), AeronRound.COPIES_STREAM_ID);
         receipts = aeron.addExclusivePublication(
             AeronRound.channel(setup, AeronRound.LEADER_ID), AeronRound.RECEIPTS_STREAM_ID);
@@ -34,7 +37,7 @@ final class RoundFollower
 
     int doWork()
     {
-        int work = copies.poll(handler, FRAGMENT_LIMIT);
+        int work = feed.doWork() + (feed.isConnecting() ? 0 : copies.poll(handler, FRAGMENT_LIMIT));
         if (reportedThrough < receivedThrough &&
             AeronRound.isAccepted(receipts.tryClaim(2 * AeronRound.NUMBER_LENGTH, claim)))
         {
@@ -45,5 +48,11 @@ final class RoundFollower
             work++;
         }
         return work;
+    }
+
+    private void onCopy(final DirectBuffer buffer, final int offset, final int length, final Header header)
+    {
+        receivedThrough = buffer.getLong(offset);
+        feed.forward(buffer, offset + AeronRound.NUMBER_LENGTH, length - AeronRound.NUMBER_LENGTH);
     }
 }

@@ -10,9 +10,11 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.sun.management.OperatingSystemMXBean;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.Client;
+import io.synod.bench.system.Subscribers;
 
 /**
  * The main class of a benchmark's client process. The parent process sends it requests on standard input. The client
@@ -35,6 +37,9 @@ public final class ClientMain
     public static final String RECOVERED = "RECOVERED ";
     /** The request to end the load early, and to exit after it. */
     public static final String STOP = "STOP";
+    /** Asks, between loads, how many commands have been acknowledged in all. Also the prefix of the response. */
+    public static final String APPENDED = "APPENDED ";
+    /** Followed by the {@link System#nanoTime} at which the measured time begins. */
     public static final String BEGIN = "BEGIN";
     public static final String END = "END";
     /** The prefix of the line that reports a load's {@link ClientResult}. */
@@ -44,12 +49,13 @@ public final class ClientMain
     private static final long BETWEEN_LOADS_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final OperatingSystemMXBean system = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
-    private final IdleStrategy idle = new YieldingIdleStrategy();
     private final Queue<Load> loads = new ConcurrentLinkedQueue<>();
     private final Queue<String> warmUpRequests = new ConcurrentLinkedQueue<>();
     private final AtomicLong killedNs = new AtomicLong(Long.MAX_VALUE);
     private final Client client;
     private volatile boolean isStopping;
+    private volatile long appended;
+    private IdleStrategy idle;
     private Load load;
 
     private ClientMain(final Client client)
@@ -82,6 +88,10 @@ public final class ClientMain
         {
             killedNs.set(Long.parseLong(request.substring(KILLED.length())));
         }
+        else if (APPENDED.equals(request))
+        {
+            System.out.println(APPENDED + appended);
+        }
         else if (STOP.equals(request))
         {
             isStopping = true;
@@ -103,6 +113,8 @@ public final class ClientMain
         while (awaitLoad(pump))
         {
             client.onLoad(load.window());
+            idle = load.kind() == Load.Kind.PACED ?
+                new SleepingIdleStrategy(Subscribers.NAP_NS) : YieldingIdleStrategy.INSTANCE;
             pump = new Pump(client, load, System.nanoTime(), pump == null ? 0 : pump.acks());
             warmUp(pump);
             measure(pump);
@@ -158,7 +170,8 @@ public final class ClientMain
 
     private void measure(final Pump pump)
     {
-        System.out.println(BEGIN);
+        // The first use of + would take milliseconds of the measured time.
+        System.out.println(BEGIN.concat(Long.toString(pump.fromNs())));
         final long cpuNs = system.getProcessCpuTime();
         // Count the allocations of all threads, because the client library may have threads of its own. The call of
         // byAllOthers() itself allocates, so it comes before byThisThread() here, and after it below.
@@ -173,6 +186,7 @@ public final class ClientMain
         {
             idle.idle(pump.drain());
         }
+        appended = pump.acks();
         System.out.println(DONE + pump.result(usedNs, allocated).toLine());
     }
 

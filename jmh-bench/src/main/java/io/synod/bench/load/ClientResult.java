@@ -1,14 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.load;
 
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Scanner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.DataFormatException;
 
 import org.HdrHistogram.Histogram;
 
@@ -42,9 +38,7 @@ public record ClientResult(
 
     String toLine()
     {
-        final ByteBuffer bytes = ByteBuffer.allocate(latencies.getNeededByteBufferCapacity());
-        final int length = latencies.encodeIntoCompressedByteBuffer(bytes);
-        final String histogram = Base64.getEncoder().encodeToString(Arrays.copyOf(bytes.array(), length));
+        final String histogram = Histograms.toWord(latencies);
         return Stream.concat(
             Stream.of(acks, neverAcked, longestGapNs, rateSpread, cpuNs, allocated, histogram), gapsNs.stream())
             .map(Object::toString).collect(Collectors.joining(" "));
@@ -54,17 +48,8 @@ public record ClientResult(
     public static ClientResult parse(final String line)
     {
         final Scanner words = new Scanner(line);
-        try
-        {
-            return new ClientResult(
-                words.nextLong(), words.nextLong(), words.nextLong(), Double.parseDouble(words.next()),
-                words.nextLong(), words.nextLong(),
-                Histogram.decodeFromCompressedByteBuffer(ByteBuffer.wrap(Base64.getDecoder().decode(words.next())), 0),
-                words.tokens().map(Long::valueOf).toList());
-        }
-        catch (final DataFormatException ex)
-        {
-            throw new RunFailure("a client's latencies cannot be read: " + ex.getMessage());
-        }
+        return new ClientResult(
+            words.nextLong(), words.nextLong(), words.nextLong(), Double.parseDouble(words.next()), words.nextLong(),
+            words.nextLong(), Histograms.parse(words.next()), words.tokens().map(Long::valueOf).toList());
     }
 }

@@ -28,6 +28,9 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
      */
     public static final int WARM_WINDOW = 100;
 
+    /** Limits the backlog that a cold cluster can carry from the warm-up into the measurement. */
+    private static final int PACED_WINDOW = 4096;
+
     /** How a client paces itself. */
     public enum Kind
     {
@@ -35,6 +38,11 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         WINDOW,
         /** At a fixed rate, whatever the cluster does. Latency is measured from the scheduled time. */
         OPEN,
+        /**
+         * Like {@link #OPEN}, but the client sleeps between polls, to leave the CPU to members and subscribers. Each
+         * command carries its scheduled time.
+         */
+        PACED,
         /** At a fixed rate, while the leader is killed. */
         FAIL_OVER
     }
@@ -43,6 +51,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
     {
         require(payload >= BitUtil.SIZE_OF_LONG && payload <= 1 << 20,
             "payload=" + payload + " must be in [8, 1048576]");
+        require(kind != Kind.PACED || payload >= 2 * BitUtil.SIZE_OF_LONG, "payload=" + payload + " must be >= 16");
         require(window >= 1 && window <= MAX_WINDOW, "window=" + window + " must be in [1, " + MAX_WINDOW + "]");
         require(kind == Kind.WINDOW || rate >= 1 && rate <= 1e8, "rate=" + rate + " must be in [1, 100000000]");
         require(seconds >= 1 && warmUpSeconds >= 0,
@@ -80,6 +89,17 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return new Load(Kind.OPEN, payload, MAX_WINDOW, rate, warmUpSeconds, seconds, 0);
     }
 
+    public static Load paced(final int payload, final double rate, final int warmUpSeconds, final int seconds)
+    {
+        return new Load(Kind.PACED, payload, PACED_WINDOW, rate, warmUpSeconds, seconds, 0);
+    }
+
+    /** Whether every command that is due during the measurement must be sent, however late. */
+    boolean isOpenLoop()
+    {
+        return kind == Kind.OPEN || kind == Kind.PACED;
+    }
+
     /** Commands at a fixed rate, until the last leader has been killed, or for ten minutes. */
     public static Load failOver(final int payload, final double rate, final int warmUpSeconds)
     {
@@ -107,7 +127,7 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return commands + switch (kind)
         {
             case WINDOW -> window == 1 ? "one in flight" : window + " in flight";
-            case OPEN -> String.format("%,.0f/s", rate);
+            case OPEN, PACED -> String.format("%,.0f/s", rate);
             case FAIL_OVER -> String.format("leader killed at %,.0f/s", rate);
         } + without;
     }

@@ -10,6 +10,7 @@ import org.agrona.collections.LongArrayList;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.bench.system.Client;
+import io.synod.bench.system.Subscribers;
 
 /** Offers commands at a load's pace, and measures their latencies. It runs on one thread, without allocating. */
 final class Pump implements Client.Acks
@@ -83,9 +84,16 @@ final class Pump implements Client.Acks
         warmNs = atNs;
     }
 
-    /** Discards what was measured so far, and measures from now on. */
+    /**
+     * Discards what was measured so far, and measures from now on. A paced load also skips its overdue commands, or a
+     * system that was slow only while it was cold would seem to fall behind.
+     */
     void measureFrom(final long atNs)
     {
+        if (load.kind() == Load.Kind.PACED)
+        {
+            scheduled = Math.max(scheduled, (long)Math.ceil((atNs - startNs) / intervalNs));
+        }
         fromNs = atNs;
         toNs = atNs + PARTS * partNs;
         latencies.reset();
@@ -107,7 +115,7 @@ final class Pump implements Client.Acks
         // Stay awake if a command is about to become due. If one is already due, sleeping is harmless: that command is
         // delayed by back pressure, and must wait for an acknowledgement anyway.
         final boolean isDueSoon = !isDue(atNs) && isDue(atNs + AWAKE_AGAIN_NS);
-        if (work > 0 || isDueSoon || !client.awaitAck(SLEEP_NS))
+        if (work > 0 || isDueSoon || load.kind() == Load.Kind.PACED || !client.awaitAck(SLEEP_NS))
         {
             return work;
         }
@@ -131,6 +139,10 @@ final class Pump implements Client.Acks
         while (work < BURST && offered - ackedThrough < window && isDue(atNs))
         {
             command.putLong(0, offered);
+            if (load.kind() == Load.Kind.PACED)
+            {
+                command.putLong(Subscribers.DUE_OFFSET, dueNs());
+            }
             if (!client.offer(offered, command, load.payload()))
             {
                 break;
@@ -151,13 +163,13 @@ final class Pump implements Client.Acks
      */
     int drain()
     {
-        return poll(load.kind() == Load.Kind.OPEN ? offerDue(toNs - 1) : 0, toNs - 1);
+        return poll(load.isOpenLoop() ? offerDue(toNs - 1) : 0, toNs - 1);
     }
 
     /** Whether no command is in flight, and all that were due have been offered. */
     boolean isDrained()
     {
-        return inFlight() == 0 && (load.kind() != Load.Kind.OPEN || !isDue(toNs - 1));
+        return inFlight() == 0 && (!load.isOpenLoop() || !isDue(toNs - 1));
     }
 
     @Override
@@ -244,7 +256,7 @@ final class Pump implements Client.Acks
     ClientResult result(final long cpuNs, final long allocated)
     {
         long neverOffered = 0;
-        while (load.kind() == Load.Kind.OPEN && isDue(toNs - 1))
+        while (load.isOpenLoop() && isDue(toNs - 1))
         {
             scheduled++;
             neverOffered++;

@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,6 +20,8 @@ final class BenchOptions extends ClusterOptions
 {
     /** The default warm-up time if the operating system does not report the CPU time of the JIT compilers. */
     private static final int FIXED_WARM_UP_SECONDS = 10;
+    /** The warm-up limit is divided by this after the first load, because the JIT has then compiled most code. */
+    private static final int LATER_LOAD_DIVISOR = 3;
     private static final Set<String> SYNOD_BASED =
         Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
 
@@ -25,8 +30,14 @@ final class BenchOptions extends ClusterOptions
         description = "Systems to compare with, in alternating runs: aeron (a plain Aeron round trip, without " +
             "consensus), floor (only datagrams and fsyncs; one command in flight) and store (Synod's key-value " +
             "store). After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
-            "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway).")
+            "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway), and for topics and " +
+            "broadcasts kafka and nats.")
     List<String> against = List.of();
+
+    @Option(
+        names = "--older", paramLabel = "DIR",
+        description = "A built checkout of another release. Its members and clients run as one more system.")
+    Path older;
 
     @Option(names = "--without-synod", description = "Run only the systems named by --against.")
     boolean isWithoutSynod;
@@ -45,9 +56,14 @@ final class BenchOptions extends ClusterOptions
 
     @Option(
         names = "--warm-up-limit", paramLabel = "SECONDS",
-        description = "Longest wait for the JIT on a new cluster; further loads on it wait a third as long " +
+        description = "Longest wait for the JIT on a new cluster, or in new processes with subscribers " +
             "(default: ${DEFAULT-VALUE}).")
     int warmUpLimitSeconds = 60;
+
+    @Option(
+        names = "--later-warm-up-limit", paramLabel = "SECONDS",
+        description = "Longest wait for the JIT before further loads (default: a third of --warm-up-limit).")
+    private Integer laterWarmUpLimitSeconds;
 
     @Option(
         names = "--defaults",
@@ -65,7 +81,14 @@ final class BenchOptions extends ClusterOptions
         Scenario.requirePositive("--rounds", rounds);
         Scenario.requireRange("--clients", clients, 1, 64);
         Scenario.requirePositive("--warm-up-limit", warmUpLimitSeconds);
+        Scenario.requirePositive("--later-warm-up-limit", Objects.requireNonNullElse(laterWarmUpLimitSeconds, 1));
         Scenario.require(!isWithoutSynod || !against.isEmpty(), "--without-synod: name other systems with --against");
+    }
+
+    Duration laterWarmUpLimit()
+    {
+        return laterWarmUpLimitSeconds == null ? Duration.ofSeconds(warmUpLimitSeconds).dividedBy(LATER_LOAD_DIVISOR) :
+            Duration.ofSeconds(laterWarmUpLimitSeconds);
     }
 
     List<String> contenders()
@@ -115,7 +138,7 @@ final class BenchOptions extends ClusterOptions
         final Map<String, String> applicable = settings();
         applicable.keySet().removeIf(name ->
         {
-            final String owner = Stream.concat(against.stream(), Stream.of(Targets.RIVAL))
+            final String owner = Stream.concat(against.stream(), Stream.of(Targets.RIVAL, "kafka", "nats"))
                 .filter(each -> name.startsWith(each + ".")).findFirst().orElse("synod");
             return !name.startsWith("bench.") &&
                 !("synod".equals(owner) ? isSynod(contender) : owner.equals(contender));

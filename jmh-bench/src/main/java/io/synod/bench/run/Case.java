@@ -9,8 +9,24 @@ import io.synod.bench.system.Contender;
  * A load and the cluster settings under which every compared system runs it. Each case is one row of the report. The
  * settings have the same meaning as in {@link io.synod.bench.system.ClusterSetup}.
  */
-record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile)
+record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profile profile, Audience audience)
 {
+    Case(final Load load, final boolean isForced, final int mtuLength, final FailOver failOver, final Profile profile)
+    {
+        this(load, isForced, mtuLength, failOver, profile, Audience.NONE);
+    }
+
+    Case with(final Audience subscribers)
+    {
+        return new Case(load, isForced, mtuLength, failOver, profile, subscribers);
+    }
+
+    /** Whether this case belongs to the comparison of broadcasts. One of those has no subscribers. */
+    boolean isBroadcast()
+    {
+        return load.kind() == Load.Kind.PACED || audience.isReplay();
+    }
+
     /** Whether this case can run on the cluster that has just run the previous one. */
     boolean canFollow(final Case previous)
     {
@@ -29,11 +45,16 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
         return (!disturbsMembers() || contender.survivesItsLeader()) &&
             (!contender.takesOneAtATime() || load.window() == 1) &&
             (failOver != FailOver.EQUAL || contender.hasEqualTimeouts()) &&
+            (!isBroadcast() || contender.hasSubscribers()) && (!audience.isReplay() || contender.canReplay()) &&
             (!profile.hasCredentials() || "synod".equals(contender.name()));
     }
 
     String describe()
     {
+        if (isBroadcast())
+        {
+            return profile.label + ", " + (audience.isReplay() ? "" : load.describe() + ", ") + audience.describe();
+        }
         final String timeouts = switch (failOver)
         {
             case DEFAULT -> "";

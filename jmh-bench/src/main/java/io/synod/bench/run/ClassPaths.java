@@ -6,8 +6,13 @@ import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.synod.bench.system.Contender;
@@ -19,11 +24,56 @@ import io.synod.protocol.ConfigException;
  */
 record ClassPaths(Path contenders)
 {
+    private static final Pattern NODE_JAR = Pattern.compile("synod-node-(\\d.*?)(-SNAPSHOT)?\\.jar");
+    /** The modules whose libraries a contender needs from an older checkout, if not those of {@code tools}. */
+    private static final Map<String, String> MODULES = Map.of(
+        "gateway", "gateways/etcd", "zookeeper-gateway", "gateways/zookeeper", "kafka-gateway", "gateways/kafka");
+
+    /** Returns contenders in the order of a table's columns. Unless {@code checkout} is null, the second is older. */
+    List<Build> builds(final List<String> names, final Path checkout)
+    {
+        final List<Build> builds = new ArrayList<>(names.stream().map(this::build).toList());
+        if (checkout != null)
+        {
+            builds.add(1, older(names.get(0), checkout));
+        }
+        return builds;
+    }
+
+    /** Returns a contender with the classes of this checkout. */
+    Build build(final String name)
+    {
+        // The synod script sets this property to the file with the flags that it gives to every member.
+        return new Build(
+            name, load(name), of(name), BenchOptions.isSynod(name) ? System.getProperty("synod.bench.flags") : null);
+    }
+
+    /**
+     * Returns a contender whose members and clients run the Synod of another built checkout, with the JVM flags of that
+     * checkout. Only the benchmark's own classes come from this one.
+     */
+    private Build older(final String name, final Path checkout)
+    {
+        Scenario.require(BenchOptions.isSynod(name), "--older: the first system must be Synod, but is " + name);
+        final String module = MODULES.getOrDefault(name, "tools");
+        final List<File> jars = jarsIn(checkout.toAbsolutePath().resolve(module).resolve("target/lib"));
+        final String version = jars.stream().map(jar -> NODE_JAR.matcher(jar.getName())).filter(Matcher::matches)
+            .map(match -> match.group(1)).findFirst().orElseThrow(() -> new ConfigException("--older: " + checkout +
+                " is not a built checkout of Synod; run ./mvnw -DskipTests package -pl " + module + " -am there"));
+        final Path flags = checkout.toAbsolutePath().resolve("config/jvm.flags");
+        return new Build(
+            name + "-" + version, load(name), join(jars) + of(name), Files.exists(flags) ? flags.toString() : null);
+    }
+
     /** The class path of a contender's processes. Its own libraries take precedence over this program's. */
     String of(final String contender)
     {
-        return jars(contender).stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining()) +
-            System.getProperty("java.class.path");
+        return join(jars(contender)) + System.getProperty("java.class.path");
+    }
+
+    private static String join(final List<File> jars)
+    {
+        return jars.stream().map(jar -> jar + File.pathSeparator).collect(Collectors.joining());
     }
 
     /** Whether a contender with separate libraries has been built. */
@@ -45,8 +95,12 @@ record ClassPaths(Path contenders)
 
     private List<File> jars(final String contender)
     {
-        final File directory = contenders.resolve(contender).resolve("target/contender").toFile();
-        final File[] jars = directory.listFiles((parent, name) -> name.endsWith(".jar"));
+        return jarsIn(contenders.resolve(contender).resolve("target/contender"));
+    }
+
+    private static List<File> jarsIn(final Path directory)
+    {
+        final File[] jars = directory.toFile().listFiles((parent, name) -> name.endsWith(".jar"));
         return jars == null ? List.of() : List.of(jars);
     }
 

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -26,9 +25,9 @@ import io.synod.bench.load.Child;
 import io.synod.bench.load.ClientMain;
 import io.synod.bench.load.MemberMain;
 import io.synod.bench.load.RunSpec;
+import io.synod.bench.load.SubscriberMain;
 import io.synod.bench.synod.SynodContender;
 import io.synod.bench.system.ClusterSetup;
-import io.synod.bench.system.Contender;
 import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
 import io.synod.testkit.ClusterLauncher;
@@ -50,8 +49,10 @@ final class Cluster implements AutoCloseable
     final ClusterLauncher<Child> launcher;
     /** The member processes, indexed by member id. */
     final List<Child> members;
-    /** The processes that are not members. */
+    /** The processes that are neither members nor {@link #subscribers}. */
     final List<Child> others = new ArrayList<>();
+    final List<Child> subscribers = new ArrayList<>();
+    private final String contender;
     private final List<String> flags;
     private final String classPath;
     private SynodClient client;
@@ -62,12 +63,13 @@ final class Cluster implements AutoCloseable
         void run(Cluster cluster) throws Exception;
     }
 
-    private Cluster(final RunSpec spec, final List<String> flags, final String classPath)
+    private Cluster(final Build build, final ClusterSetup setup, final List<String> jvmOptions)
     {
-        this.spec = spec;
-        this.flags = flags;
-        this.classPath = classPath;
-        setup = spec.setup();
+        this.setup = setup;
+        spec = new RunSpec(build.name(), setup);
+        contender = build.contender().name();
+        flags = build.flags(jvmOptions);
+        classPath = build.classPath();
         launcher = new ClusterLauncher<>(setup.members(), setup.directory(), (id, log) -> new Child(log),
             id -> command(MemberMain.class, Integer.toString(id)));
         members = launcher.members();
@@ -79,12 +81,11 @@ final class Cluster implements AutoCloseable
      * output.
      */
     static void run(
-        final Contender contender, final ClusterSetup setup, final List<String> jvmOptions, final ClassPaths classPaths,
-        final Measurement measurement) throws Exception
+        final Build build, final ClusterSetup setup, final List<String> jvmOptions, final Measurement measurement)
+        throws Exception
     {
         requireNew(setup.directory());
-        try (Cluster cluster = new Cluster(
-            new RunSpec(contender.name(), setup), flags(jvmOptions, contender), classPaths.of(contender.name())))
+        try (Cluster cluster = new Cluster(build, setup, jvmOptions))
         {
             cluster.launcher.startAll();
             cluster.members.forEach(Child::awaitRunning);
@@ -110,26 +111,10 @@ final class Cluster implements AutoCloseable
                 "on 127.0.0.1 in [" + FIRST_PORT + ", " + LoopbackPorts.FIRST + "): stop the processes that use them"));
     }
 
-    private static List<String> flags(final List<String> jvmOptions, final Contender contender)
-    {
-        // The synod script sets this property to the file with the flags that it gives to every member.
-        final Stream<String> shipped = Stream.ofNullable(System.getProperty("synod.bench.flags"))
-            .filter(file -> BenchOptions.isSynod(contender.name())).map(file -> "-XX:Flags=" + file);
-        return Stream.of(shipped, jvmOptions.stream(), contender.jvmOptions().stream()).flatMap(each -> each).toList();
-    }
-
-    /** Lists the JVM flags of the members and clients, including flags from environment variables. */
-    static String describeFlags(final List<String> jvmOptions, final Contender contender)
-    {
-        final List<String> command = JavaProcess.command(flags(jvmOptions, contender), "", "").command();
-        return "`" + String.join(" ", command.subList(1, command.lastIndexOf("-cp"))) + "`" +
-            Stream.of("JDK_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "_JAVA_OPTIONS").filter(System.getenv()::containsKey)
-                .map(name -> ", `" + name + "=" + System.getenv(name) + "`").collect(Collectors.joining());
-    }
-
     private ProcessBuilder command(final Class<?> main, final String argument)
     {
-        return JavaProcess.command(flags, classPath, main.getName(), spec.toArguments(argument));
+        return JavaProcess.command(
+            flags, classPath, main.getName(), new RunSpec(contender, setup).toArguments(argument));
     }
 
     /** Starts a process that uses the cluster. It gets one argument, followed by the {@link RunSpec}. */
@@ -147,6 +132,18 @@ final class Cluster implements AutoCloseable
             .mapToObj(index -> start(ClientMain.class, "client-" + index, Integer.toString(index))).toList();
         clients.forEach(Child::awaitRunning);
         return clients;
+    }
+
+    /** Starts processes for subscribers until there are this many. Their ports follow those of one client. */
+    void startSubscribers(final int count)
+    {
+        final int running = subscribers.size();
+        for (int index = running; index < count; index++)
+        {
+            subscribers.add(Child.launch(command(SubscriberMain.class, Integer.toString(setup.members() + 1 + index)),
+                setup.directory().resolve("subscribers-" + index + ".log")));
+        }
+        subscribers.stream().skip(running).forEach(Child::awaitRunning);
     }
 
     /** Returns a Synod client in this process, which connects at the first call. */
@@ -200,7 +197,7 @@ final class Cluster implements AutoCloseable
     /** The CPU time of the JIT compilers of all processes. */
     long compilersNs()
     {
-        return Stream.concat(members.stream(), others.stream()).mapToLong(Child::compilersNs).sum();
+        return Stream.of(members, others, subscribers).flatMap(List::stream).mapToLong(Child::compilersNs).sum();
     }
 
     /** The largest disk usage of any member, in MiB. Runs {@code du}, as Java cannot measure sparse files. */
@@ -216,7 +213,8 @@ final class Cluster implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(client, () -> CloseHelper.closeAll(others), launcher::stopAll, launcher);
+        CloseHelper.closeAll(client, () -> CloseHelper.closeAll(subscribers), () -> CloseHelper.closeAll(others),
+            launcher::stopAll, launcher);
         OneThreadDriver.deleteLeftovers(setup);
     }
 }

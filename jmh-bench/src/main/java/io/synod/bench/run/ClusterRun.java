@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -22,41 +23,40 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
-    /** The warm-up limit is divided by this after the first load, because the JIT has then compiled most code. */
-    private static final int LATER_LOAD_DIVISOR = 3;
 
     private final Cluster cluster;
     private final List<Child> clients;
+    private final BenchOptions options;
     private final Duration warmUpLimit;
     private final int kills;
     private boolean isNew = true;
 
-    /**
-     * Starts the clients.
-     *
-     * @param warmUpLimit the longest warm-up of a load that has no fixed warm-up time ({@link Load#UNTIL_WARM}).
-     * @param kills       the number of leaders that a failover load kills.
-     */
-    ClusterRun(final Cluster cluster, final int clientCount, final Duration warmUpLimit, final int kills)
+    /** Starts the clients. {@code kills} is the number of leaders that a failover load kills. */
+    ClusterRun(final Cluster cluster, final BenchOptions options, final int kills)
     {
         this.cluster = cluster;
-        this.warmUpLimit = warmUpLimit;
+        this.options = options;
         this.kills = kills;
-        clients = cluster.startClients(clientCount);
+        warmUpLimit = Duration.ofSeconds(options.warmUpLimitSeconds);
+        clients = cluster.startClients(options.clients);
     }
 
     /** Warms up, and measures one load. Earlier loads must not have lost commands or killed members. */
     Result measure(final Case row, final int round)
     {
         final Load load = row.load();
+        final boolean startsProcesses =
+            row.audience().isLive() && row.audience().processes() > cluster.subscribers.size();
+        final SubscriberRun subscribers = new SubscriberRun(cluster, clients.get(0), row.audience());
         clients.forEach(client -> client.send(ClientMain.LOAD + load.toLine()));
         final WarmUp warmUp = isNew ? warmUpNewCluster(load) :
-            WarmUp.await(cluster, load, false, warmUpLimit.dividedBy(LATER_LOAD_DIVISOR));
+            WarmUp.await(cluster, load, false, startsProcesses ? warmUpLimit : options.laterWarmUpLimit());
         isNew = false;
         final Duration limit = Duration.ofSeconds(60 + (long)warmUp.seconds() + load.seconds());
-        clients.forEach(client -> client.await(ClientMain.BEGIN, limit));
+        final long fromNs =
+            clients.stream().map(client -> Long.valueOf(client.await(ClientMain.BEGIN, limit))).toList().get(0);
         return load.kind() == Load.Kind.FAIL_OVER ?
-            measureFailOver(row, round, warmUp, limit) : measureLoad(row, round, warmUp, limit);
+            measureFailOver(row, round, warmUp, limit) : measureLoad(row, round, warmUp, limit, subscribers, fromNs);
     }
 
     private WarmUp warmUpNewCluster(final Load load)
@@ -73,14 +73,18 @@ final class ClusterRun
             WarmUp.awaitFirst(cluster, load, warmUpLimit) : WarmUp.await(cluster, load, startsWide, warmUpLimit);
     }
 
-    private Result measureLoad(final Case row, final int round, final WarmUp warmUp, final Duration limit)
+    private Result measureLoad(
+        final Case row, final int round, final WarmUp warmUp, final Duration limit, final SubscriberRun subscribers,
+        final long fromNs)
     {
+        subscribers.onBegin(fromNs);
         final long cpuBeforeNs = cluster.membersCpuNs();
         final List<CpuTime> before = cpuTimes();
         final StolenTime machine = new StolenTime();
         final long compilersBeforeNs = cluster.compilersNs();
         final long[] allocatedBefore = membersAllocated();
         final long pauseNs = awaitEnd(row.load().stopped(), limit);
+        subscribers.onEnd(fromNs + TimeUnit.SECONDS.toNanos(row.load().seconds()));
         final List<CpuTime> after = cpuTimes();
         final double stolen = machine.share();
         final double others = machine.shareOfOthers(userNs(after) - userNs(before));
@@ -90,7 +94,7 @@ final class ClusterRun
         final List<ClientResult> measured = awaitResults(limit);
         final int leader = cluster.awaitLeader();
         final List<ProcessUse> uses = new ArrayList<>();
-        for (int i = 0; i < after.size(); i++)
+        for (int i = 0; i < allocated.length + clients.size(); i++)
         {
             final CpuTime cpu = after.get(i).minus(before.get(i));
             final ProcessUse.Role role = i == leader ? ProcessUse.Role.LEADER : ProcessUse.Role.FOLLOWER;
@@ -100,7 +104,8 @@ final class ClusterRun
         uses.sort(Comparator.comparing(ProcessUse::role));
         final ClientResult sum = measured.stream().reduce(ClientResult::plus).orElseThrow();
         final Conditions conditions = new Conditions(warmUp, pauseNs, stolen, others, compiling, sum.rateSpread());
-        return new Result(row, cluster.spec, round, sum, conditions, cpuNs, uses, List.of());
+        return new Result(row, cluster.spec, round, sum, conditions, cpuNs, uses, List.of(),
+            subscribers.finish(options.seconds));
     }
 
     /** The bytes that each member has allocated in its heap so far. */
@@ -112,7 +117,8 @@ final class ClusterRun
 
     private List<CpuTime> cpuTimes()
     {
-        return Stream.concat(cluster.members.stream(), clients.stream()).map(Child::userAndSystemTime).toList();
+        return Stream.of(cluster.members, clients, cluster.subscribers).flatMap(List::stream)
+            .map(Child::userAndSystemTime).toList();
     }
 
     private static long userNs(final List<CpuTime> times)
@@ -163,7 +169,7 @@ final class ClusterRun
             clients.forEach(each -> each.send(ClientMain.STOP));
             final Conditions conditions = new Conditions(warmUp, pauses.longestNs(), machine.share(), 0, 0, 0);
             final ClientResult sum = awaitResults(limit).stream().reduce(ClientResult::plus).orElseThrow();
-            return new Result(row, cluster.spec, round, sum, conditions, 0, List.of(), recoveriesNs);
+            return new Result(row, cluster.spec, round, sum, conditions, 0, List.of(), recoveriesNs, Deliveries.none());
         }
     }
 

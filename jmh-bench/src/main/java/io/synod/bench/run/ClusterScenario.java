@@ -8,7 +8,6 @@ import picocli.CommandLine.Mixin;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
-import io.synod.bench.system.Contender;
 
 /** A benchmark command that runs a custom measurement on a cluster configured by {@link ClusterOptions}. */
 abstract class ClusterScenario extends Scenario
@@ -28,12 +27,12 @@ abstract class ClusterScenario extends Scenario
     {
         options.check();
         reportFile = options.out().resolve("report.md");
-        final Contender contender = options.classPaths().load(system);
+        final Build build = options.classPaths().build(system);
         final ClusterSetup setup = new ClusterSetup(
             options.members, Cluster.findPorts(options.members + 1), options.out().resolve(system), options.isForced,
             options.mtuLengthOr(ClusterOptions.TUNED_MTU_LENGTH), FailOver.DEFAULT, settings);
-        Cluster.run(contender, setup, jvmOptions, options.classPaths(), measurement);
+        Cluster.run(build, setup, jvmOptions, measurement);
         output("%n%d members; %s. `%s`%n%n- %s: %s%n- JVM flags: %s", options.members, machine(), command(), system,
-            contender.settings(setup), Cluster.describeFlags(jvmOptions, contender));
+            build.contender().settings(setup), build.describeFlags(jvmOptions));
     }
 }

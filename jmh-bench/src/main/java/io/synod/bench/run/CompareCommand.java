@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -15,9 +17,10 @@ import io.synod.bench.system.ClusterSetup.FailOver;
 /** Produces the tables and plots of the README and of docs/reference/performance.md. */
 @Command(
     name = "compare",
-    description = "Compares throughput, latency, CPU time and failover, first with the default options at an " +
-        "Ethernet MTU, then tuned. Without --against, it compares Synod with aeron-cluster (if built), aeron " +
-        "and floor.")
+    description = "Compares throughput, latency, delivery to subscribers, CPU time and failover, first with the " +
+        "default options at an Ethernet MTU, then tuned. Without --against, it compares Synod with aeron and floor, " +
+        "and with aeron-cluster, kafka and nats if they are built. If the section broadcast is selected, kafka and " +
+        "nats run only that.")
 final class CompareCommand extends LoadCommand
 {
     static final int LONG_PAYLOAD = 1024;
@@ -36,10 +39,25 @@ final class CompareCommand extends LoadCommand
         description = "What to measure: ${COMPLETION-CANDIDATES} (default: all).")
     private List<Section> sections = List.of(Section.values());
 
+    @Option(
+        names = "--subscribers", split = ",", paramLabel = "COUNT[/PROCESSES]", defaultValue = "0,1,10,100,10/3,100/3",
+        description = "The subscribers of the section broadcast, in one process or spread over several. 0 runs only " +
+            "at the lowest rate (default: ${DEFAULT-VALUE}).")
+    private List<String> audiences;
+
+    @Option(
+        names = "--broadcast-rates", split = ",", paramLabel = "RATE",
+        description = "Commands per second in the section broadcast (default: 1000,20000).")
+    private List<Integer> rates = List.of(1000, 20_000);
+
+    @Option(names = "--no-replay", description = "Leave the replay out of the section broadcast.")
+    private boolean skipsReplay;
+
     /** The parts of a comparison, in the order in which they run. Adjacent parts share a cluster if possible. */
     enum Section
     {
-        DEFAULT, FAILOVER, EQUAL_FAILOVER, CREDENTIALS, WRITTEN, TUNED, OPENLOOP, TUNED_CREDENTIALS, FAST_FAILOVER;
+        DEFAULT, BROADCAST, FAILOVER, EQUAL_FAILOVER, CREDENTIALS, WRITTEN, TUNED, OPENLOOP, TUNED_CREDENTIALS,
+        FAST_FAILOVER;
 
         @Override
         public String toString()
@@ -55,13 +73,26 @@ final class CompareCommand extends LoadCommand
         {
             return options.contenders();
         }
-        if (options.classPaths().isBuilt(Targets.RIVAL))
+        final Stream<String> peers = sections.contains(Section.BROADCAST) ?
+            Stream.of(Targets.RIVAL, "kafka", "nats") : Stream.of(Targets.RIVAL);
+        return Stream.of(Stream.of("synod"), peers.filter(this::checkAvailable), Stream.of(Targets.BARE, Floor.NAME))
+            .flatMap(each -> each).toList();
+    }
+
+    private boolean checkAvailable(final String name)
+    {
+        if (!options.classPaths().isBuilt(name))
         {
-            return List.of("synod", Targets.RIVAL, Targets.BARE, Floor.NAME);
+            return leaveOut(Build.title(name), "build it with ./mvnw -Pcontenders -DskipTests package");
         }
-        spec.commandLine().getErr()
-            .println("Aeron Cluster is left out; build it with ./mvnw -Pcontenders -DskipTests package");
-        return List.of("synod", Targets.BARE, Floor.NAME);
+        return options.classPaths().load(name).isInstalled(options.settingsOf(name)) ||
+            leaveOut(Build.title(name), "install its server");
+    }
+
+    private boolean leaveOut(final String part, final String remedy)
+    {
+        spec.commandLine().getErr().println(part + " is left out; " + remedy);
+        return false;
     }
 
     /**
@@ -92,6 +123,7 @@ final class CompareCommand extends LoadCommand
         return switch (section)
         {
             case DEFAULT -> cases(Profile.DEFAULT, shortOnes, longOnes, one);
+            case BROADCAST -> broadcasts(longWarmUp);
             case FAILOVER -> cases(Profile.DEFAULT, Load.failOver(PAYLOAD, FAIL_OVER_RATE, warmUp));
             case EQUAL_FAILOVER -> Stream.of(options.caseOf(killAlone, FailOver.EQUAL, Profile.DEFAULT));
             case CREDENTIALS -> cases(Profile.CREDENTIALS, shortOnes, longOnes);
@@ -102,6 +134,31 @@ final class CompareCommand extends LoadCommand
             case TUNED_CREDENTIALS -> cases(Profile.TUNED_CREDENTIALS, shortOnes, longOnes);
             case FAST_FAILOVER -> Stream.of(options.caseOf(killAlone, FailOver.FAST, Profile.TUNED));
         };
+    }
+
+    /**
+     * The order shortens the warm-ups. The replay comes first, because its commands are appended at full rate. The
+     * highest rate and the most processes follow, so that all JVMs are warm for the other cases.
+     */
+    private Stream<Case> broadcasts(final int longWarmUp)
+    {
+        if (options.clients > 1)
+        {
+            leaveOut("The section broadcast", "it needs --clients 1");
+            return Stream.of();
+        }
+        final List<Audience> all = audiences.stream().map(Audience::parse).distinct()
+            .sorted(Comparator.comparing(Audience::processes).reversed().thenComparing(Audience::subscribers)).toList();
+        final Load backlog = new Load(Load.Kind.WINDOW, PAYLOAD, WINDOW, 0, options.warmUpSeconds, 1, 0);
+        final Stream<Case> live = rates.stream().distinct().sorted(Comparator.reverseOrder()).flatMap(rate ->
+            all.stream().filter(audience -> audience.isLive() || rate.equals(Collections.min(rates)))
+                .map(audience -> broadcast(Load.paced(PAYLOAD, rate, longWarmUp, options.seconds), audience)));
+        return skipsReplay ? live : Stream.concat(Stream.of(broadcast(backlog, Audience.REPLAY)), live);
+    }
+
+    private Case broadcast(final Load load, final Audience audience)
+    {
+        return options.caseOf(load, FailOver.DEFAULT, Profile.DEFAULT).with(audience);
     }
 
     private Stream<Case> cases(final Profile profile, final Load... loads)

@@ -4,7 +4,6 @@ package io.synod.bench.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -56,18 +55,18 @@ abstract class LoadCommand extends Scenario
     final void run() throws Exception
     {
         options.check();
-        results = new Results(contenders(), cases(), new ArrayList<>());
-        final List<Contender> contenders = results.contenders().stream().map(options.classPaths()::load).toList();
-        report = new Report(options, command(), contenders, results, new ArrayList<>());
+        final List<Build> builds = options.classPaths().builds(contenders(), options.older);
+        results = new Results(builds.stream().map(Build::name).toList(), cases(), new ArrayList<>());
+        report = new Report(options, command(), builds, results, new ArrayList<>());
         try
         {
             for (int round = 1; round <= options.rounds; round++)
             {
                 for (final List<Case> group : byCluster(results.cases()))
                 {
-                    for (final Contender contender : contenders)
+                    for (final Build build : builds)
                     {
-                        measure(contender, group, round);
+                        measure(build, group, round);
                     }
                 }
             }
@@ -107,25 +106,38 @@ abstract class LoadCommand extends Scenario
      * Runs cases on one cluster. If a case fails or loses commands, the remaining cases get a new cluster. A failed
      * case has no result in the table, and the output of its processes stays on disk.
      */
-    private void measure(final Contender contender, final List<Case> group, final int round) throws Exception
+    private void measure(final Build build, final List<Case> group, final int round) throws Exception
     {
-        final Deque<Case> left = new ArrayDeque<>(group.stream().filter(each -> each.suits(contender)).toList());
+        final Contender contender = build.contender();
+        // In a comparison of broadcasts, a broker runs only those, and does not sync, which is its default.
+        final boolean onlyBroadcasts = contender.isBroker() && results.cases().stream().anyMatch(Case::isBroadcast);
+        final Deque<Case> left = new ArrayDeque<>(
+            group.stream().filter(each -> each.suits(contender) && (each.isBroadcast() || !onlyBroadcasts)).toList());
+        final int subscriberProcesses = left.stream().mapToInt(each -> each.audience().processes()).max().orElse(0);
         while (!left.isEmpty())
         {
             final Case first = left.element();
+            final Map<String, String> settings = settings(contender.name(), first.profile());
+            if (onlyBroadcasts)
+            {
+                settings.put(Contender.BROADCAST, "true");
+            }
             final ClusterSetup setup = new ClusterSetup(
-                options.members, Cluster.findPorts(options.members + options.clients),
-                options.out().resolve("run-" + ++runs), first.isForced(), first.mtuLength(),
-                first.failOver(), settings(contender.name(), first.profile()));
+                options.members, Cluster.findPorts(options.members + options.clients + subscriberProcesses),
+                options.out().resolve("run-" + ++runs), first.isForced() && !onlyBroadcasts, first.mtuLength(),
+                first.failOver(), settings);
             try
             {
-                Cluster.run(contender, setup, options.jvmOptions(first.profile()), options.classPaths(),
+                Cluster.run(build, setup, options.jvmOptions(first.profile()),
                     cluster -> measure(cluster, left, round));
             }
             catch (final RunFailure failure)
             {
-                final String line = "round " + round + " " + contender.name() + " " + left.remove().describe() + ": " +
-                    failure.getMessage();
+                final Case failed = left.remove();
+                // A subscriber may have missed a command, and the medians of the other rounds must not hide that.
+                exitCode = failed.isBroadcast() ? 1 : exitCode;
+                final String line =
+                    "round " + round + " " + build.name() + " " + failed.describe() + ": " + failure.getMessage();
                 report.failures().add(line);
                 print(line);
             }
@@ -135,8 +147,7 @@ abstract class LoadCommand extends Scenario
     /** Runs the cases in the queue on one cluster, and removes each once it has a result. */
     private void measure(final Cluster cluster, final Queue<Case> left, final int round) throws IOException
     {
-        final ClusterRun run =
-            new ClusterRun(cluster, options.clients, Duration.ofSeconds(options.warmUpLimitSeconds), kills());
+        final ClusterRun run = new ClusterRun(cluster, options, kills());
         Result result;
         do
         {

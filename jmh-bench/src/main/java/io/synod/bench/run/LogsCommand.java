@@ -108,7 +108,7 @@ final class LogsCommand extends Scenario
             final ClusterSetup setup = new ClusterSetup(members, Cluster.findPorts(members),
                 options.out().resolve("run-" + ++clusters), true, Profile.ETHERNET_MTU_LENGTH, FailOver.DEFAULT,
                 settings);
-            Cluster.run(new SynodContender(), setup, options.plainJvmOptions(), options.classPaths(), cluster ->
+            Cluster.run(options.classPaths().build("synod"), setup, options.plainJvmOptions(), cluster ->
             {
                 cluster.awaitLeader();
                 measurement.run(cluster);

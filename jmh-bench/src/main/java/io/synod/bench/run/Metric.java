@@ -16,8 +16,15 @@ enum Metric
     RATE("commands/s", "%,.0f", Result::rate),
     CPU("CPU s a million", "%.2f", Result::cpuSecondsPerMillion),
     ALLOCATION("bytes allocated", "%.1f", Result::allocatedByMemberPerCommand),
+    DELAY_P50("delivery p50, us", "%,.0f", result -> result.deliveries().micros(50)),
+    DELAY_P99("delivery p99, us", "%,.0f", result -> result.deliveries().micros(99)),
+    MEMBERS_CPU("members' CPU, % of a core", "%.0f", Result::membersCpuPercent),
+    REPLAY("commands/s", "%,.0f", result -> result.deliveries().replayRate()),
     RECOVERY("median, ms", "%,.1f", Result::recoveryMillis),
     WORST_RECOVERY("worst, ms", "%,.1f", Result::worstRecoveryMillis);
+
+    /** Stands for the infinite delay of subscribers that do not keep up. */
+    static final String BEHIND = "falls behind";
 
     final String title;
     private final String pattern;
@@ -31,13 +38,20 @@ enum Metric
         this.pattern = pattern;
     }
 
-    /** The metrics that matter for a load, the most important first. */
-    static List<Metric> forLoad(final Load load)
+    /** The metrics that matter for a case, the most important first. */
+    static List<Metric> forCase(final Case row)
     {
+        final Load load = row.load();
+        if (row.audience().isReplay())
+        {
+            return List.of(REPLAY);
+        }
         return switch (load.kind())
         {
             case FAIL_OVER -> List.of(RECOVERY, WORST_RECOVERY);
             case OPEN -> List.of(P50, P99);
+            case PACED ->
+                row.audience().isLive() ? List.of(DELAY_P50, DELAY_P99, MEMBERS_CPU) : List.of(P50, P99, MEMBERS_CPU);
             case WINDOW -> load.window() == 1 ? List.of(P50, P99) : List.of(RATE, CPU);
         };
     }
@@ -49,7 +63,7 @@ enum Metric
 
     String toText(final double number)
     {
-        return Double.isNaN(number) ? "none" : format(pattern, number);
+        return Double.isNaN(number) ? "none" : Double.isInfinite(number) ? BEHIND : format(pattern, number);
     }
 
     /** Returns NaN if there are no samples. */

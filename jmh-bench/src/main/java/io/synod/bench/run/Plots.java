@@ -55,11 +55,13 @@ final class Plots
         for (final Profile profile : Profile.values())
         {
             writeByLength(out, results.cases().stream().filter(row -> row.load().kind() == Load.Kind.WINDOW &&
-                row.profile() == profile && (profile == Profile.CUSTOM || row.load().window() > 1)).toList(), results);
+                !row.isBroadcast() && row.profile() == profile &&
+                (profile == Profile.CUSTOM || row.load().window() > 1)).toList(), results);
         }
         for (final Case row : results.cases())
         {
-            if (row.load().kind() != Load.Kind.FAIL_OVER && !measured(List.of(row), results).isEmpty())
+            if (row.load().kind() != Load.Kind.FAIL_OVER && !row.isBroadcast() &&
+                !measured(List.of(row), results).isEmpty())
             {
                 final Path file = out.resolve("latency-" + (results.cases().indexOf(row) + 1));
                 ChartEncoder.saveChart(byPercentile(row, results), file.toString(), FORMAT);
@@ -79,7 +81,7 @@ final class Plots
         throws IOException
     {
         final List<String> lengths = cases.stream().map(row -> row.load().payload() + " bytes").toList();
-        final List<String> shown = measured(cases, results);
+        final List<String> shown = measured(cases, results).stream().filter(name -> !Build.isOlder(name)).toList();
         if (lengths.size() < 2 || lengths.stream().distinct().count() != lengths.size() || shown.isEmpty())
         {
             return;
@@ -95,7 +97,7 @@ final class Plots
         {
             final List<Double> rates = cases.stream()
                 .map(row -> (double)Math.round(results.median(Metric.RATE, row, contender) / 1000)).toList();
-            chart.addSeries(Summary.title(contender), lengths, rates);
+            chart.addSeries(Build.title(contender), lengths, rates);
             greatest = Math.max(greatest, Collections.max(rates));
         }
         // Leave space for the value labels above the bars.

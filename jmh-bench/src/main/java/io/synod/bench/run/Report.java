@@ -15,7 +15,6 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogWriter;
 
 import io.synod.bench.load.Load;
-import io.synod.bench.system.Contender;
 import io.synod.member.Release;
 
 import static io.synod.bench.run.Text.format;
@@ -24,17 +23,21 @@ import static io.synod.bench.run.Text.format;
  * Writes the files of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. The
  * list {@code failures} has one line for each load that could not be measured.
  */
-record Report(BenchOptions options, String command, List<Contender> contenders, Results results, List<String> failures)
+record Report(BenchOptions options, String command, List<Build> builds, Results results, List<String> failures)
 {
     private static final double[] PERCENTILES = { 50, 90, 99, 99.9, 99.99, 100 };
 
     /** Writes what has been measured so far, and returns the text of {@code report.md}. */
     String writeTables() throws IOException
     {
-        final Summary summary = new Summary(results);
+        final Summary summary = new Summary(results.appends());
+        final BroadcastSummary broadcasts = new BroadcastSummary(results.broadcasts());
         final String text = section("Summary", summary.medians(options.hasOverrides())) +
+            section("Broadcast", broadcasts.deliveries()) +
+            section("CPU time of broadcasts", broadcasts.cpu()) +
             section("Targets", Targets.table(results)) +
             section("Medians and ranges", summary.ranges()) +
+            section("Medians and ranges of broadcasts", new Summary(results.broadcasts()).ranges()) +
             section("CPU time and allocation per command", summary.costs()) +
             section("Disturbed runs", disturbances()) +
             section("Method", method() + "\n" + settings());
@@ -104,11 +107,11 @@ record Report(BenchOptions options, String command, List<Contender> contenders, 
     {
         return results.inTableOrder().flatMap(result ->
         {
-            final Contender contender = contenders.get(results.contenders().indexOf(result.spec().contender()));
+            final Build build = builds.get(results.contenders().indexOf(result.spec().contender()));
             final Profile profile = result.row().profile();
-            return Stream.of(contender.settings(result.spec().setup()),
-                "JVM flags " + Cluster.describeFlags(options.jvmOptions(profile), contender))
-                .map(line -> "- " + contender.name() + ", " + profile.label + ": " + line + "\n");
+            return Stream.of(build.contender().settings(result.spec().setup()),
+                "JVM flags " + build.describeFlags(options.jvmOptions(profile)))
+                .map(line -> "- " + build.name() + ", " + profile.label + ": " + line + "\n");
         }).distinct().collect(Collectors.joining());
     }
 
@@ -141,6 +144,14 @@ record Report(BenchOptions options, String command, List<Contender> contenders, 
         fields(json, "warmUpLimitReached", conditions.warmUp().isCutShort(), "otherPrograms", conditions.others());
         fields(json, "compiling", conditions.compiling(), "rateSpread", conditions.rateSpread());
         fields(json, "noisy", !conditions.noise().isEmpty());
+        if (result.row().isBroadcast())
+        {
+            final Audience audience = result.row().audience();
+            final Deliveries deliveries = result.deliveries();
+            fields(json, "subscribers", audience.subscribers(), "subscriberProcesses", audience.processes());
+            fields(json, "deliveryP50Us", deliveries.micros(50), "deliveryP99Us", deliveries.micros(99));
+            fields(json, "lagUs", deliveries.lagNs() / 1e3, "replayedPerSecond", deliveries.replayRate());
+        }
         json.writeArrayFieldStart("perCommand");
         for (final ProcessUse each : result.processes())
         {

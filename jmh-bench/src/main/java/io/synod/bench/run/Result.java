@@ -23,11 +23,18 @@ import static io.synod.bench.run.Text.format;
  * @param processes    the resource usage of each process during the measurement, leader first; empty if a leader was
  *     killed.
  * @param recoveriesNs for each killed leader, the time until a command offered after the kill was acknowledged.
+ * @param deliveries   what the case's subscribers have measured.
  */
 record Result(
     Case row, RunSpec spec, int round, ClientResult clients, Conditions conditions, long membersCpuNs,
-    List<ProcessUse> processes, List<Long> recoveriesNs)
+    List<ProcessUse> processes, List<Long> recoveriesNs, Deliveries deliveries)
 {
+    /** The CPU time of all members, in percent of one core. */
+    double membersCpuPercent()
+    {
+        return membersCpuNs / 1e7 / row.load().seconds();
+    }
+
     double rate()
     {
         return clients.acks() / (double)row.load().seconds();
@@ -87,6 +94,18 @@ record Result(
             return start + format("median %.1f ms, worst %.1f ms of %d; %s", recoveryMillis(), worstRecoveryMillis(),
                 recoveriesNs.size(), conditions.describe());
         }
+        if (row.audience().isReplay())
+        {
+            return start + format("%,.0f/s; %s", deliveries.replayRate(), conditions.describe());
+        }
+        if (row.isBroadcast())
+        {
+            final String delays = !deliveries.keepsUp() ? format("FALLS BEHIND by %.1f s", deliveries.lagNs() / 1e9) :
+                format("delivered p50 %.0f  p99 %.0f us", deliveries.micros(50), deliveries.micros(99));
+            return start + format("%sacknowledged p50 %.0f  p99 %.0f us%s; members %.0f%% of a core; %s",
+                row.audience().isLive() ? delays + "; " : "", micros(50), micros(99), losses(), membersCpuPercent(),
+                conditions.describe());
+        }
         final String cpu = processes.stream()
             .map(each -> format("%s %.2f+%.2f", each.role().name().toLowerCase(Locale.ROOT),
                 perCommand(each.cpu().userNs()) / 1e3, perCommand(each.cpu().systemNs()) / 1e3))
@@ -97,8 +116,11 @@ record Result(
             "    CPU us per command, user+system: %s; %s",
             rate(), micros(50), micros(90), micros(99), micros(99.9), micros(100), clients.longestGapNs() / 1e6,
             conditions.pauseNs() / 1e6, 100 * conditions.stolen(), cpuSecondsPerMillion(), allocatedMostPerCommand(),
-            allocatedByOthersPerCommand(),
-            clients.neverAcked() == 0 ? "" : "  " + clients.neverAcked() + " never acknowledged", cpu,
-            conditions.describe());
+            allocatedByOthersPerCommand(), losses(), cpu, conditions.describe());
+    }
+
+    private String losses()
+    {
+        return clients.neverAcked() == 0 ? "" : "  " + clients.neverAcked() + " never acknowledged";
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -26,5 +27,28 @@ record Results(List<String> contenders, List<Case> cases, List<Result> all)
     double median(final Metric metric, final Case row, final String contender)
     {
         return Metric.median(of(row, contender), metric::of);
+    }
+
+    /** The cases that only append, with the contenders that have results for them. */
+    Results appends()
+    {
+        return only(cases.stream().filter(row -> !row.isBroadcast()).toList());
+    }
+
+    /** The broadcasts by rate and subscribers, and then the replay, with the contenders that have results for them. */
+    Results broadcasts()
+    {
+        return only(cases.stream().filter(Case::isBroadcast)
+            .sorted(Comparator.comparing((Case row) -> row.audience().isReplay())
+                .thenComparing(row -> row.load().rate()).thenComparing(row -> row.audience().processes())
+                .thenComparing(row -> row.audience().subscribers())).toList());
+    }
+
+    /** The first contender is always included, because the ratios refer to it. */
+    private Results only(final List<Case> rows)
+    {
+        return new Results(contenders.stream().filter(name ->
+            name.equals(contenders.get(0)) || rows.stream().anyMatch(row -> !of(row, name).isEmpty())).toList(),
+            rows, all);
     }
 }

@@ -1,35 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.synod.bench.floor.Floor;
 import io.synod.bench.load.Load;
 import io.synod.bench.pause.CpuTime;
 
 import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.header;
+import static io.synod.bench.run.Text.rounded;
 import static io.synod.bench.run.Text.row;
 
 /** The Markdown tables of a comparison, worded so that they can be pasted into the documentation. */
 record Summary(Results results)
 {
-    private static final Map<String, String> TITLES =
-        Map.of("synod", "Synod", Targets.RIVAL, "Aeron Cluster", Targets.BARE, "Bare Aeron", Floor.NAME, "Floor");
-
-    static String title(final String contender)
-    {
-        return TITLES.getOrDefault(contender, contender);
-    }
-
     private List<String> perContender(final UnaryOperator<String> cell)
     {
         return results.contenders().stream().map(cell).toList();
@@ -49,7 +38,7 @@ record Summary(Results results)
                 rows.append(row("The same in the first " + WarmUp.FIRST_SECONDS + " s", settings, firstRates));
             }
         }
-        return rows.isEmpty() ? "" : header("Measurement", "Settings", perContender(Summary::title)) + rows;
+        return rows.isEmpty() ? "" : header("Measurement", "Settings", perContender(Build::title)) + rows;
     }
 
     /** The median rate in the first seconds after a cluster starts; NaN if the case ran only on warm clusters. */
@@ -65,7 +54,7 @@ record Summary(Results results)
         return switch (load.kind())
         {
             case FAIL_OVER -> "Failover";
-            case OPEN -> format("Median latency at %,.0f per second", load.rate());
+            case OPEN, PACED -> format("Median latency at %,.0f per second", load.rate());
             case WINDOW -> load.window() == 1 ? "Median latency, one in flight" : size + " commands per second";
         };
     }
@@ -83,7 +72,7 @@ record Summary(Results results)
 
     private String figure(final Case row, final String contender)
     {
-        final Metric metric = Metric.forLoad(row.load()).get(0);
+        final Metric metric = Metric.forCase(row).get(0);
         final double median = results.median(metric, row, contender);
         return switch (metric)
         {
@@ -91,17 +80,6 @@ record Summary(Results results)
             case RECOVERY -> rounded(median / 1000, " s");
             default -> rounded(median, "");
         };
-    }
-
-    /** Rounds to three significant digits, because further digits vary between runs. Returns "" for NaN. */
-    private static String rounded(final double number, final String unit)
-    {
-        if (Double.isNaN(number))
-        {
-            return "";
-        }
-        final BigDecimal rounded = BigDecimal.valueOf(number).round(new MathContext(3));
-        return format("%,." + Math.max(0, rounded.scale()) + "f", rounded) + unit;
     }
 
     /** Returns a table of the medians and their ranges, with the ratio of the first system to each of the others. */
@@ -112,16 +90,17 @@ record Summary(Results results)
             new StringBuilder(header("", results.contenders(), others.stream().map(name -> "of " + name).toList()));
         for (final Case row : results.cases())
         {
-            for (final Metric metric : Metric.forLoad(row.load()))
+            for (final Metric metric : Metric.forCase(row))
             {
                 final double first = results.median(metric, row, results.contenders().get(0));
-                final List<String> ratios = others.stream().map(name -> first / results.median(metric, row, name))
+                final List<String> ratios = others.stream().map(name -> results.median(metric, row, name))
+                    .map(other -> Double.isFinite(other) ? first / other : Double.NaN)
                     .map(ratio -> Double.isFinite(ratio) ? format("**%.2f**", ratio) : "").toList();
                 table.append(
                     row(row.describe() + ": " + metric.title, perContender(name -> range(metric, row, name)), ratios));
             }
         }
-        return table.toString();
+        return results.cases().isEmpty() ? "" : table.toString();
     }
 
     private String range(final Metric metric, final Case row, final String contender)

@@ -18,12 +18,19 @@ record Targets(Results results, StringBuilder rows)
     /** The name of the baseline that uses plain Aeron, without a consensus protocol or a disk. */
     static final String BARE = "aeron";
 
+    private static final Audience ONE = new Audience(1, 1, false);
+    private static final Audience MANY = new Audience(100, 1, false);
+    private static final int LOW_RATE = 1000;
+
     /** Returns the table; empty if nothing with a target was measured. */
     static String table(final Results results)
     {
         final Targets targets = new Targets(results, new StringBuilder());
-        results.cases().stream().filter(row -> row.load().kind() == Load.Kind.WINDOW && row.profile() != Profile.CUSTOM)
+        results.appends().cases().stream()
+            .filter(row -> row.load().kind() == Load.Kind.WINDOW && row.profile() != Profile.CUSTOM)
             .forEach(row -> targets.add(row, row.profile(), row.load().payload()));
+        results.broadcasts().cases().stream().filter(row -> row.audience().equals(MANY))
+            .forEach(targets::addManySubscribers);
         return targets.rows.isEmpty() ? "" : header("Synod", "Figure", "Measured", "Target") + targets.rows;
     }
 
@@ -34,6 +41,11 @@ record Targets(Results results, StringBuilder rows)
             final String other = row.isForced() ? Floor.NAME : BARE;
             atMost(row, "p50 relative to " + other, ratio(Metric.P50, row, other), 1.3);
             atMost(row, "p99 relative to " + other, row.isForced() ? ratio(Metric.P99, row, other) : Double.NaN, 2);
+            if (profile == Profile.DEFAULT)
+            {
+                atMost(row, "p50 relative to " + RIVAL, ratio(Metric.P50, row, RIVAL), 0.85);
+                atMost(row, "p99 relative to " + RIVAL, ratio(Metric.P99, row, RIVAL), 0.85);
+            }
             return;
         }
         final boolean isShort = payload == Scenario.PAYLOAD;
@@ -59,6 +71,18 @@ record Targets(Results results, StringBuilder rows)
             atMost(row, "bytes that a member allocates per command", synod(Metric.ALLOCATION, row),
                 profile.hasCredentials() ? 75 : 5);
         }
+    }
+
+    private void addManySubscribers(final Case row)
+    {
+        final double many = synod(Metric.DELAY_P50, row);
+        final double one = synod(Metric.DELAY_P50, row.with(ONE));
+        if (Double.isInfinite(many) || Double.isInfinite(one))
+        {
+            rows.append(row(row.describe(), "delivery", Metric.BEHIND, "keeps up: **missed**"));
+            return;
+        }
+        atMost(row, "delivery p50 relative to 1 subscriber", many / one, row.load().rate() <= LOW_RATE ? 1.5 : 2);
     }
 
     private double synod(final Metric metric, final Case row)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.run;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -36,6 +38,17 @@ final class Text
     {
         return Stream.of(cells).flatMap(cell -> cell instanceof List<?> list ? list.stream() : Stream.of(cell))
             .map(Object::toString);
+    }
+
+    /** Rounds to three significant digits, because further digits vary between runs. Returns "" for NaN. */
+    static String rounded(final double number, final String unit)
+    {
+        if (Double.isNaN(number))
+        {
+            return "";
+        }
+        final BigDecimal rounded = BigDecimal.valueOf(number).round(new MathContext(3));
+        return format("%,." + Math.max(0, 3 - rounded.precision() + rounded.scale()) + "f", rounded) + unit;
     }
 
     static double secondsSince(final long startNs)

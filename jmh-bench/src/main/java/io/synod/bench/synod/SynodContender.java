@@ -16,6 +16,7 @@ import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.ClusterSetup.FailOver;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.Subscribers;
 import io.synod.node.ClientConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
@@ -85,6 +86,20 @@ public final class SynodContender implements Contender
     public Client connect(final ClusterSetup setup)
     {
         return new SynodLoadClient(newClient(setup));
+    }
+
+    @Override
+    public boolean hasSubscribers()
+    {
+        return true;
+    }
+
+    @Override
+    public Subscribers subscribe(
+        final ClusterSetup setup, final int processId, final long firstNumber,
+        final List<? extends Subscribers.Handler> handlers)
+    {
+        return new SynodSubscribers(newClient(setup), firstNumber, handlers);
     }
 
     public static SynodClient newClient(final ClusterSetup setup)

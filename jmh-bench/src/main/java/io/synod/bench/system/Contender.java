@@ -2,6 +2,7 @@
 package io.synod.bench.system;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
 
@@ -17,6 +18,12 @@ public interface Contender
      * the load consists of reads.
      */
     String READS = "bench.reads";
+
+    /**
+     * The name of an option in {@link ClusterSetup#options}, whose value is ignored. With it, a {@linkplain #isBroker
+     * broker}'s client only appends, to a single partition, which {@link #subscribe} reads.
+     */
+    String BROADCAST = "bench.broadcast";
 
     /** Looks for a contender among the classes of a loader. */
     static Optional<Contender> find(final String name, final ClassLoader loader)
@@ -52,6 +59,30 @@ public interface Contender
         return false;
     }
 
+    /** Whether the programs that the system needs are installed, given the options of {@link ClusterSetup}. */
+    default boolean isInstalled(final Map<String, String> options)
+    {
+        return true;
+    }
+
+    /** Whether this is another project's message broker, which broadcasts with its own default durability. */
+    default boolean isBroker()
+    {
+        return false;
+    }
+
+    /** Whether the system supports {@link #subscribe}. */
+    default boolean hasSubscribers()
+    {
+        return false;
+    }
+
+    /** Whether a subscriber can start at a command that was appended earlier. */
+    default boolean canReplay()
+    {
+        return hasSubscribers();
+    }
+
     /** Describes the chosen settings in one line for the report, in the system's own notation. */
     String settings(ClusterSetup setup);
 
@@ -60,4 +91,18 @@ public interface Contender
 
     /** Connects a client for one thread. Returns when commands can be offered, or fails after a minute. */
     Client connect(ClusterSetup setup) throws Exception;
+
+    /**
+     * Starts a subscriber for each handler. The cluster has had only one client, so the numbers of its commands are
+     * also their positions in the log, counted from 0.
+     *
+     * @param processId   selects the ports of this process; see {@link ClusterSetup#port}.
+     * @param firstNumber the number of the first command to deliver.
+     */
+    default Subscribers subscribe(
+        final ClusterSetup setup, final int processId, final long firstNumber,
+        final List<? extends Subscribers.Handler> handlers) throws Exception
+    {
+        throw new UnsupportedOperationException(name() + " has no subscribers");
+    }
 }

@@ -2,6 +2,7 @@
 package io.synod.bench.load;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
 
 import org.agrona.DirectBuffer;
@@ -9,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.bench.load.Load.Kind;
 import io.synod.bench.system.Client;
+import io.synod.bench.system.Subscribers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -51,6 +53,18 @@ final class PumpTest
         assertEquals(6, pump.result(0, 0).acks());
         assertTrue(pump.result(0, 0).latencies().getMaxValue() >= SECOND_NS / 2);
         assertTrue(pump.result(0, 0).latencies().getMinValue() < System.nanoTime() - startNs - SECOND_NS / 4);
+    }
+
+    @Test
+    void aPacedCommandCarriesWhenItWasDueAndTheWarmUpLeavesNoBacklog()
+    {
+        final Pump pump = new Pump(client, Load.paced(16, 10, Load.UNTIL_WARM, 1), 0, 0);
+
+        pump.measureFrom(5 * SECOND_NS - 1);
+        pump.doWork(5 * SECOND_NS + SECOND_NS / 4);
+
+        assertEquals(List.of(0L, 1L, 2L), List.copyOf(client.taken));
+        assertEquals(5 * SECOND_NS + SECOND_NS / 5, client.last.getLong(Subscribers.DUE_OFFSET));
     }
 
     @Test
@@ -210,6 +224,7 @@ final class PumpTest
     private static final class Memory implements Client
     {
         private final Queue<Long> taken = new ArrayDeque<>();
+        private DirectBuffer last;
         private int ackable;
         private int acked;
         private int sleeps;
@@ -219,6 +234,7 @@ final class PumpTest
         public boolean offer(final long number, final DirectBuffer command, final int length)
         {
             assertEquals(number, command.getLong(0));
+            last = command;
             return !isFull && taken.add(number);
         }
 

@@ -35,7 +35,8 @@ final class CompareTest
         assertEquals(
             List.of("default options, 100 B, 1024 in flight", "default options, 1024 B, 1024 in flight",
                 "default options, 100 B, one in flight", "default options, 100 B, leader killed at 1,000/s"),
-            first.stream().map(Case::describe).toList());
+            first.stream().filter(each -> !each.isBroadcast()).map(Case::describe).toList());
+        assertEquals(12, first.stream().filter(Case::isBroadcast).count());
         assertTrue(first.stream().allMatch(each -> each.isForced() && each.mtuLength() == 1408));
     }
 

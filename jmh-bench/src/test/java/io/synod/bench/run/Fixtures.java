@@ -37,7 +37,7 @@ final class Fixtures
         return new Result(
             row, new RunSpec(contender, null), 1,
             new ClientResult(acks, 0, 0, 0, 1_000_000_000L, 0, latencies, List.of()),
-            new Conditions(warmUp, 0, 0, 0, 0, 0), 2_000_000_000L, uses, List.of());
+            new Conditions(warmUp, 0, 0, 0, 0, 0), 2_000_000_000L, uses, List.of(), Deliveries.none());
     }
 
     /** Runs one round of a command that compares systems, and fails unless it measures something. */

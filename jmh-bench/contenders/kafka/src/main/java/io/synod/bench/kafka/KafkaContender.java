@@ -8,24 +8,36 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import kafka.server.KafkaConfig;
 import kafka.server.KafkaRaftServer;
 import kafka.tools.StorageTool;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Time;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.Subscribers;
 
 /** Benchmarks Kafka in KRaft mode. Each member process is a broker and a controller. */
 public final class KafkaContender implements Contender
 {
+    static final String SERVERS = "bootstrap.servers";
+
     private static final String CLUSTER_ID = "c3lub2QtYmVuY2gta2Fma2";
     private static final int CONTROLLER_PORT = 1;
+    private static final int MAX_ATTEMPTS = 600;
+    private static final long RETRY_MS = 100;
 
     @Override
     public String name()
@@ -52,7 +64,15 @@ public final class KafkaContender implements Contender
     {
         return "acks=all, min.insync.replicas=" + majority(setup) + ", " +
             (setup.isForced() ? "fsync before each acknowledgement (flush.messages=1)" : "no fsync (its default)") +
-            "; idempotent producer with the default linger.ms, or 0 with one record in flight; one consumer in a group";
+            "; " + (setup.options().containsKey(BROADCAST) ? broadcastClients(setup) :
+            "idempotent producer with the default linger.ms, or 0 with one record in flight; one consumer in a group");
+    }
+
+    private static String broadcastClients(final ClusterSetup setup)
+    {
+        final Map<String, Object> overrides = KafkaWriter.overrides(setup);
+        return "one partition; a producer with " + (overrides.isEmpty() ? "default options" : overrides) +
+            ", and for each subscriber a thread and a consumer with default options and no group";
     }
 
     private static int majority(final ClusterSetup setup)
@@ -108,6 +128,69 @@ public final class KafkaContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return new KafkaLoad(setup).ready();
+        return setup.options().containsKey(BROADCAST) ? new KafkaWriter(setup) : new KafkaLoad(setup).ready();
+    }
+
+    @Override
+    public boolean isBroker()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean hasSubscribers()
+    {
+        return true;
+    }
+
+    @Override
+    public Subscribers subscribe(
+        final ClusterSetup setup, final int processId, final long firstNumber,
+        final List<? extends Subscribers.Handler> handlers)
+    {
+        return new KafkaSubscribers(setup, firstNumber, handlers);
+    }
+
+    static String servers(final ClusterSetup setup)
+    {
+        return IntStream.range(0, setup.members()).mapToObj(id -> setup.address(id, 0))
+            .collect(Collectors.joining(","));
+    }
+
+    static void createTopics(final String servers, final List<String> names, final int partitions, final int replicas)
+        throws Exception
+    {
+        try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
+        {
+            admin.createTopics(names.stream().map(name -> new NewTopic(name, partitions, (short)replicas)).toList())
+                .all().get(1, TimeUnit.MINUTES);
+            awaitLeaders(admin, names.stream()
+                .flatMap(name -> IntStream.range(0, partitions).mapToObj(index -> new TopicPartition(name, index)))
+                .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest())));
+        }
+    }
+
+    /**
+     * Waits until the leader of each new partition responds. If a broker rejected a producer's first batch but accepted
+     * its second, the first would be retried until it expires.
+     */
+    private static void awaitLeaders(final Admin admin, final Map<TopicPartition, OffsetSpec> ends) throws Exception
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                admin.listOffsets(ends).all().get(1, TimeUnit.MINUTES);
+                return;
+            }
+            catch (final ExecutionException ex)
+            {
+                if (attempt == MAX_ATTEMPTS || !(ex.getCause() instanceof RetriableException))
+                {
+                    throw ex;
+                }
+                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
+            }
+        }
     }
 }

@@ -5,12 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -24,7 +19,7 @@ import io.synod.support.Daemon;
 /** Generates the topic benchmark's load with Kafka's Java producer and consumer. The consumer has its own thread. */
 final class KafkaLoad extends TopicLoad
 {
-    private static final String SERVERS = "bootstrap.servers";
+    private static final String SERVERS = KafkaContender.SERVERS;
     private static final Duration WAIT = Duration.ofMillis(500);
 
     private final KafkaProducer<byte[], byte[]> batching;
@@ -37,13 +32,8 @@ final class KafkaLoad extends TopicLoad
 
     KafkaLoad(final ClusterSetup setup) throws Exception
     {
-        servers = IntStream.range(0, setup.members()).mapToObj(id -> setup.address(id, 0))
-            .collect(Collectors.joining(","));
-        try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
-        {
-            admin.createTopics(List.of(new NewTopic(NAME, PARTITIONS, (short)setup.members()))).all()
-                .get(1, TimeUnit.MINUTES);
-        }
+        servers = KafkaContender.servers(setup);
+        KafkaContender.createTopics(servers, List.of(NAME), PARTITIONS, setup.members());
         batching = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers),
             new ByteArraySerializer(), new ByteArraySerializer());
         immediate = new KafkaProducer<>(Map.<String, Object>of(SERVERS, servers, "linger.ms", "0"),

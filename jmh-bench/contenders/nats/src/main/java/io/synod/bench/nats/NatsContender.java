@@ -2,9 +2,11 @@
 package io.synod.bench.nats;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -12,6 +14,8 @@ import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.Subscribers;
+import io.synod.testkit.JavaProcess;
 
 /** Runs a NATS JetStream server as a child of each member process, and connects with the NATS Java client. */
 public final class NatsContender implements Contender
@@ -20,6 +24,8 @@ public final class NatsContender implements Contender
     private static final String PROGRAM = "nats.program";
     private static final String DEBIAN_PROGRAM = "/usr/sbin/nats-server";
     private static final int ROUTE_PORT = 1;
+
+    private String version;
 
     @Override
     public String name()
@@ -36,6 +42,11 @@ public final class NatsContender implements Contender
     @Override
     public String settings(final ClusterSetup setup)
     {
+        if (setup.options().containsKey(BROADCAST))
+        {
+            return version(setup) + "; one file stream, fsync every 2 minutes (its default); publishAsync, and an " +
+                "ordered consumer for each subscriber, with one connection and dispatcher per process";
+        }
         return "one file stream per partition, " + (setup.isForced() ?
             "fsync before each acknowledgement (sync_interval: always, which needs NATS 2.10)" :
             "fsync every 2 minutes (its default)") +
@@ -45,8 +56,8 @@ public final class NatsContender implements Contender
     @Override
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
-        final String program = setup.options().getOrDefault(PROGRAM, DEBIAN_PROGRAM);
-        if (!Files.isExecutable(Path.of(program)))
+        final String program = program(setup.options());
+        if (!isInstalled(setup.options()))
         {
             throw new IOException(program + " is missing: install nats-server, or use --set " + PROGRAM + "=PATH");
         }
@@ -71,6 +82,59 @@ public final class NatsContender implements Contender
     @Override
     public Client connect(final ClusterSetup setup) throws Exception
     {
-        return new NatsLoad(setup).ready();
+        return setup.options().containsKey(BROADCAST) ? new NatsWriter(setup) : new NatsLoad(setup).ready();
+    }
+
+    @Override
+    public boolean isBroker()
+    {
+        return true;
+    }
+
+    @Override
+    public boolean hasSubscribers()
+    {
+        return true;
+    }
+
+    @Override
+    public Subscribers subscribe(
+        final ClusterSetup setup, final int processId, final long firstNumber,
+        final List<? extends Subscribers.Handler> handlers) throws Exception
+    {
+        return new NatsSubscribers(setup, firstNumber, handlers);
+    }
+
+    @Override
+    public boolean isInstalled(final Map<String, String> options)
+    {
+        return Files.isExecutable(Path.of(program(options)));
+    }
+
+    private static String program(final Map<String, String> options)
+    {
+        return options.getOrDefault(PROGRAM, DEBIAN_PROGRAM);
+    }
+
+    /** Asks the program only once, because the report is written after each measurement. */
+    private String version(final ClusterSetup setup)
+    {
+        try
+        {
+            if (version == null)
+            {
+                version = JavaProcess.outputOf(new ProcessBuilder(program(setup.options()), "--version")).strip();
+            }
+            return version;
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException(ex);
+        }
     }
 }

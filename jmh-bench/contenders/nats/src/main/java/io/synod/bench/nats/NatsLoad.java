@@ -1,25 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.bench.nats;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 import io.nats.client.Connection;
 import io.nats.client.Dispatcher;
 import io.nats.client.JetStream;
-import io.nats.client.JetStreamApiException;
 import io.nats.client.Message;
 import io.nats.client.MessageHandler;
-import io.nats.client.Nats;
 import io.nats.client.PushSubscribeOptions;
 import io.nats.client.api.AckPolicy;
 import io.nats.client.api.ConsumerConfiguration;
-import io.nats.client.api.StorageType;
-import io.nats.client.api.StreamConfiguration;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.TopicLoad;
@@ -37,8 +31,6 @@ final class NatsLoad extends TopicLoad
      * consumer would wait forever.
      */
     private static final long MAX_ACK_PENDING = 10_000_000;
-    private static final long START_NS = TimeUnit.MINUTES.toNanos(1);
-    private static final long RETRY_MS = 100;
 
     private final String[] subjects = new String[PARTITIONS];
     private final Connection connection;
@@ -46,42 +38,20 @@ final class NatsLoad extends TopicLoad
 
     NatsLoad(final ClusterSetup setup) throws Exception
     {
-        connection = retry(() -> Nats.connect("nats://" + setup.address(0, 0)));
+        connection = NatsConnections.open(setup);
         streams = connection.jetStream();
         final Dispatcher dispatcher = connection.createDispatcher();
         Arrays.setAll(subjects, partition -> NAME + partition);
         for (final String subject : subjects)
         {
-            retry(() -> connection.jetStreamManagement().addStream(StreamConfiguration.builder().name(subject)
-                .subjects(subject).storageType(StorageType.File).replicas(setup.members()).build()));
+            NatsConnections.addStream(connection, subject, setup.members());
             // The long ackWait prevents redeliveries. The benchmark counts a record as acknowledged when it is
             // consumed, so a redelivery would look like a duplicate acknowledgement.
             final ConsumerConfiguration consumer = ConsumerConfiguration.builder().durable(NAME)
                 .ackPolicy(AckPolicy.All).maxAckPending(MAX_ACK_PENDING).ackWait(Duration.ofHours(1))
                 .numReplicas(1).build();
-            retry(() -> streams.subscribe(subject, dispatcher, new Handler(), false,
+            NatsConnections.retry(() -> streams.subscribe(subject, dispatcher, new Handler(), false,
                 PushSubscribeOptions.builder().stream(subject).configuration(consumer).build()));
-        }
-    }
-
-    /** Retries a request, because the servers reject requests until they have elected a leader. */
-    private static <T> T retry(final Callable<T> request) throws Exception
-    {
-        final long startNs = System.nanoTime();
-        while (true)
-        {
-            try
-            {
-                return request.call();
-            }
-            catch (final IOException | JetStreamApiException ex)
-            {
-                if (System.nanoTime() - startNs > START_NS)
-                {
-                    throw ex;
-                }
-                TimeUnit.MILLISECONDS.sleep(RETRY_MS);
-            }
         }
     }
 
@@ -95,14 +65,7 @@ final class NatsLoad extends TopicLoad
     @Override
     public void close()
     {
-        try
-        {
-            connection.close();
-        }
-        catch (final InterruptedException ex)
-        {
-            Thread.currentThread().interrupt();
-        }
+        NatsConnections.close(connection);
     }
 
     private final class Handler implements MessageHandler
