@@ -12,10 +12,12 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ResponseHeader;
 
+import io.synod.kafka.protocol.PooledRecords;
 import io.synod.kafka.protocol.Traffic;
 
 /** Counts the error codes and fetched records of each response in the gateway's {@link Traffic} metrics. */
@@ -62,7 +64,9 @@ final class ResponseCounts
     private static void add(final Traffic traffic, final FetchResponseData.PartitionData partition)
     {
         addError(traffic, ApiKeys.FETCH, partition.errorCode());
-        if (partition.records() instanceof MemoryRecords records)
+        final BaseRecords sent =
+            partition.records() instanceof PooledRecords pooled ? pooled.view() : partition.records();
+        if (sent instanceof MemoryRecords records)
         {
             records.batches().forEach(batch -> traffic.onFetched(batch.countOrNull()));
         }

@@ -163,9 +163,12 @@ final class Fetch
 
     void abort(final Context context, final Throwable cause)
     {
-        response.completeExceptionally(cause);
-        release(context);
-        parts.forEach(part -> part.discard(context));
+        // The records of a request that has its response belong to the connection.
+        if (response.completeExceptionally(cause))
+        {
+            release(context);
+            parts.forEach(part -> part.discard(context));
+        }
     }
 
     private void release(final Context context)

@@ -3,9 +3,12 @@ package io.synod.kafka.records;
 
 import java.nio.ByteBuffer;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import org.agrona.DirectBuffer;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -13,18 +16,23 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
+import io.synod.kafka.protocol.PooledRecords;
 import io.synod.topics.format.StoredBatch;
 
 /**
- * The batches of one partition in a Fetch response, all of one leader epoch. Stored batches are copied, and each run of
- * single records between them becomes a batch.
+ * The batches of one partition in a Fetch response, all of one leader epoch. Stored batches are copied into
+ * pooled direct memory, from which they are sent. Each run of single records between them becomes a batch.
  */
 final class FetchedRecords
 {
     private static final int INITIAL_CAPACITY = 512;
+    /** Bounds what a wrong estimate of the final length wastes, which the budget for responses does not count. */
+    private static final int MAX_GROWTH = 16;
 
     private final int leaderEpoch;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
+    /** The owner of the buffer's memory; null if the buffer is on the heap. */
+    private ByteBuf pooled;
     /** The open batch of single records, or null. While there is one, it owns the buffer, and may replace it. */
     private MemoryRecordsBuilder singles;
 
@@ -51,7 +59,10 @@ final class FetchedRecords
         final int needed = length + DefaultRecord.MAX_RECORD_OVERHEAD;
         if (singles == null)
         {
-            reserve(needed, Math.max(INITIAL_CAPACITY, 2 * buffer.position()));
+            if (buffer.remaining() < needed)
+            {
+                moveTo(ByteBuffer.allocate(Math.max(bytes() + needed, Math.max(INITIAL_CAPACITY, 2 * bytes()))));
+            }
             singles = MemoryRecords.builder(buffer, RecordBatch.MAGIC_VALUE_V2, Compression.NONE,
                 TimestampType.CREATE_TIME, offset, RecordBatch.NO_TIMESTAMP, leaderEpoch);
         }
@@ -73,15 +84,30 @@ final class FetchedRecords
         final int expectedBytes)
     {
         endSingles();
-        reserve(StoredBatch.kafkaLength(length), expectedBytes);
+        final int needed = bytes() + StoredBatch.kafkaLength(length);
+        if (buffer.capacity() < needed)
+        {
+            final int capacity = (int)Math.max(needed, Math.min(expectedBytes, (long)MAX_GROWTH * needed));
+            final ByteBuf larger = ByteBufAllocator.DEFAULT.directBuffer(capacity, capacity);
+            moveTo(larger.nioBuffer(0, capacity).slice());
+            pooled = larger;
+        }
         StoredBatch.copyForKafka(payload, offset, length, timeNs, baseOffset, leaderEpoch, buffer);
     }
 
-    private void reserve(final int length, final int wantedCapacity)
+    private void moveTo(final ByteBuffer larger)
     {
-        if (buffer.remaining() < length)
+        buffer = larger.put(buffer.flip());
+        release();
+    }
+
+    /** Frees the pooled memory. Call this unless the result of {@link #build} goes to a connection. */
+    void release()
+    {
+        if (pooled != null)
         {
-            buffer = ByteBuffer.allocate(Math.max(buffer.position() + length, wantedCapacity)).put(buffer.flip());
+            pooled.release();
+            pooled = null;
         }
     }
 
@@ -92,17 +118,22 @@ final class FetchedRecords
             singles.close();
             buffer = singles.buffer();
             singles = null;
+            if (!buffer.isDirect())
+            {
+                release();
+            }
         }
     }
 
     /** If the last batch has single records, its range of offsets ends at {@code lastOffset}. */
-    MemoryRecords build(final long lastOffset)
+    BaseRecords build(final long lastOffset)
     {
         if (singles != null)
         {
             singles.overrideLastOffset(lastOffset);
         }
         endSingles();
-        return MemoryRecords.readableRecords(buffer.flip());
+        return pooled == null ?
+            MemoryRecords.readableRecords(buffer.flip()) : new PooledRecords(pooled.writerIndex(buffer.position()));
     }
 }

@@ -12,6 +12,7 @@ import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -302,7 +303,7 @@ final class PartitionFetch
      * Builds the batches. Their offsets include commands that readers skip, such as an atomic appender's duplicates.
      * Consumers see these as gaps, like those in a compacted topic.
      */
-    private MemoryRecords records()
+    private BaseRecords records()
     {
         final long lastOffset = cursor.nextOffset() - 1;
         if (records != null)
@@ -322,6 +323,10 @@ final class PartitionFetch
 
     void discard(final Fetch.Context context)
     {
+        if (records != null)
+        {
+            records.release();
+        }
         if (cursor != null)
         {
             context.cursors().discard(cursor);

@@ -4,7 +4,7 @@
  * is the command's sequence minus 1.
  *
  * <p>May import: {@code io.synod.kafka.cluster}, {@code io.synod.kafka.protocol}, {@code io.synod},
- * {@code io.synod.topics} and Kafka's classes.
+ * {@code io.synod.topics}, the local journals of {@code io.synod.logs}, Netty's buffers and Kafka's classes.
  */
 @Internal
 package io.synod.kafka.records;
