@@ -115,14 +115,18 @@ final class SubscribersTest
     {
         private final List<Subscription> subscriptions = new ArrayList<>();
         private final SynodClient client;
+        /** A separate client, so that the silent subscription has its own stream, which fills up. */
+        private final SynodClient silentClient;
 
         private Readers(final ClientConfig config)
         {
             client = SynodClient.connect(config);
+            silentClient = SynodClient.connect(config);
             for (int i = 0; i < SUBSCRIPTIONS; i++)
             {
                 final long[] last = { 0 };
-                subscriptions.add(client.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
+                final SynodClient owner = i == 0 ? silentClient : client;
+                subscriptions.add(owner.subscribe(1, (sequence, timeNs, sessionId, buffer, offset, length) ->
                 {
                     assertEquals(++last[0], sequence);
                     assertEquals(last[0], LoadSession.numberOf(buffer.getLong(offset)));
@@ -172,7 +176,7 @@ final class SubscribersTest
         @Override
         public void close()
         {
-            CloseHelper.closeAll(client);
+            CloseHelper.closeAll(client, silentClient);
         }
     }
 }

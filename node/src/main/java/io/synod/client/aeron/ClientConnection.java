@@ -363,6 +363,15 @@ public final class ClientConnection implements AutoCloseable
         return sleeper;
     }
 
+    /** Wakes the thread that sleeps between {@link #beginWait} and {@link #endWait}. */
+    void wake()
+    {
+        if (sleeper != null)
+        {
+            sleeper.wake();
+        }
+    }
+
     /** Ends the wait. This thread returns to the application, so another takes over watching the sockets. */
     void endWait()
     {

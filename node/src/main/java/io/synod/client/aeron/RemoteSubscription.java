@@ -46,6 +46,7 @@ public final class RemoteSubscription extends CommandSource
     private final SubscriberCore core;
     private volatile long formation;
     private volatile boolean hasEnded;
+    private volatile boolean isWoken;
     private volatile boolean isServed;
     private long napNs = FIRST_NAP_NS;
     private boolean wasPolledInBackground;
@@ -255,8 +256,9 @@ public final class RemoteSubscription extends CommandSource
             {
                 sleeper.prepare();
                 final int workCount = workWhileWaiting(nowNs);
-                if (workCount < 0)
+                if (workCount < 0 || isWoken)
                 {
+                    isWoken = false;
                     return;
                 }
                 if (workCount == 0 && sleeper.isPrepared())
@@ -341,6 +343,13 @@ public final class RemoteSubscription extends CommandSource
     public void pause()
     {
         core.pause();
+    }
+
+    @Override
+    public void wake()
+    {
+        isWoken = true;
+        connection.wake();
     }
 
     @Override

@@ -19,8 +19,8 @@ final class SharedSource implements CommandHandler
 {
     /** A reader does not fill the ring if another has done so since its last poll, and within this time. */
     private static final long TURN_NS = 200_000L;
-    /** The longest wait. The thread that waits in the source notices only then that its subscription was closed. */
     private static final long MAX_WAIT_NS = 64_000_000L;
+    private static final long TAKEN_WAIT_NS = 1_000_000L;
     private static final int BACKLOG_BYTES = RingBudget.MIN_CAPACITY / 4;
 
     final CommandSource source;
@@ -178,7 +178,8 @@ final class SharedSource implements CommandHandler
         }
         // Ask the source first: commands leave its inbox before they reach the ring.
         final long waitNs = source.beginWait(nowNs);
-        return hasNews(reader) ? 0 : waitNs;
+        // Do not spin while another thread takes the commands: it may need this core, or this carrier thread.
+        return hasNews(reader) ? 0 : isTaken.get() ? Math.max(waitNs, TAKEN_WAIT_NS) : waitNs;
     }
 
     /** Waits until a poll may have something to report. May return early. */
@@ -228,6 +229,16 @@ final class SharedSource implements CommandHandler
             }
             LockSupport.parkNanos(this, leftNs);
             leftNs = deadlineNs - System.nanoTime();
+        }
+    }
+
+    /** Ends the wait of a reader whose subscription another thread has closed. */
+    void onClosed(final Reader reader)
+    {
+        reader.isClosed = true;
+        if (reader.wake() && !notifiesArrivals)
+        {
+            source.wake();
         }
     }
 

@@ -47,8 +47,7 @@ public final class SharedSources
 
     /**
      * Finds or opens a source for a reader. {@code formation} is the id of the cluster whose commands it has read; 0
-     * for a new subscription. Such a subscription gets no command that was received before it existed, because the
-     * members might no longer serve that command.
+     * for a new subscription.
      */
     SharedSource enter(final Reader reader, final long formation, final CommandHandler handler)
     {
@@ -59,7 +58,7 @@ public final class SharedSources
             for (final SharedSource shared : sources)
             {
                 if (shared.accepts(sequence) &&
-                    (formation == 0 ? sequence >= shared.ring().end() : formation == shared.source.formation()))
+                    (formation == 0 ? suitsNewReader(shared, sequence) : formation == shared.source.formation()))
                 {
                     shared.add(reader);
                     return shared;
@@ -71,6 +70,15 @@ public final class SharedSources
         {
             lock.unlock();
         }
+    }
+
+    /**
+     * A new subscription must not inherit the past: neither commands that the members might no longer serve, nor the
+     * formation id of a cluster that might be gone.
+     */
+    private static boolean suitsNewReader(final SharedSource shared, final long sequence)
+    {
+        return sequence >= shared.ring().end() && (shared.source.formation() == 0 || shared.source.isServed());
     }
 
     private SharedSource open(final Reader reader, final long formation, final CommandHandler handler)

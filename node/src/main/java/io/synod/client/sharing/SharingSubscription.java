@@ -24,7 +24,8 @@ final class SharingSubscription extends WaitingSubscription
     static final long FIRST_ABSENCE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long MAX_ABSENCE_NS = TimeUnit.MINUTES.toNanos(10);
     private static final long SOON_NS = TimeUnit.MINUTES.toNanos(1);
-    /** How often a poll may fill the ring to reach its limit. The application's next poll may be far off. */
+    /** After a pause this long, a poll may fill the ring repeatedly, because the next poll may be far off too. */
+    static final long RARE_NS = 100_000_000L;
     private static final int MAX_FILLS = 64;
 
     private final SharedSources sources;
@@ -33,6 +34,7 @@ final class SharingSubscription extends WaitingSubscription
     private final Reader reader;
     private final CommandRing.Copy copy = new CommandRing.Copy();
     private volatile SharedSource shared;
+    private long polledNs;
     private long regroupNs;
     private long absenceNs;
     private long absentUntilNs;
@@ -46,6 +48,7 @@ final class SharingSubscription extends WaitingSubscription
         this.onClose = onClose;
         reader = new Reader(fromSequence);
         regroupNs = sources.clock.nanoTime();
+        polledNs = regroupNs;
         absentUntilNs = regroupNs - SOON_NS;
         shared = sources.enter(reader, 0, handler);
     }
@@ -89,11 +92,14 @@ final class SharingSubscription extends WaitingSubscription
     {
         current.source.refuseIfFailed();
         final CommandRing ring = current.ring();
+        final long nowNs = sources.clock.nanoTime();
         int delivered = deliver(ring, limit);
-        int fillsLeft = MAX_FILLS;
+        // In a loop over many subscriptions, one fill per pass keeps them all in the ring.
+        int fillsLeft = nowNs - polledNs >= RARE_NS ? MAX_FILLS : delivered == 0 ? 1 : 0;
+        polledNs = nowNs;
         while (fillsLeft > 0 && delivered < limit && reader.position.getPlain() >= ring.end() && !use.isClosing())
         {
-            fillsLeft = current.fill(reader, sources.clock.nanoTime()) ? fillsLeft - 1 : 0;
+            fillsLeft = current.fill(reader, nowNs) ? fillsLeft - 1 : 0;
             delivered += deliver(ring, limit - delivered);
         }
 
@@ -128,9 +134,12 @@ final class SharingSubscription extends WaitingSubscription
     private void fallOut(final SharedSource current)
     {
         final long nowNs = sources.clock.nanoTime();
-        absenceNs = nowNs - absentUntilNs < SOON_NS ? Math.min(2 * absenceNs, MAX_ABSENCE_NS) : FIRST_ABSENCE_NS;
-        absentUntilNs = nowNs + absenceNs;
-        regroupNs = absentUntilNs;
+        if (nowNs - absentUntilNs >= 0)
+        {
+            absenceNs = nowNs - absentUntilNs < SOON_NS ? Math.min(2 * absenceNs, MAX_ABSENCE_NS) : FIRST_ABSENCE_NS;
+            absentUntilNs = nowNs + absenceNs;
+            regroupNs = absentUntilNs;
+        }
         try
         {
             moveTo(sources.enter(reader, current.source.formation(), handler));
@@ -220,8 +229,7 @@ final class SharingSubscription extends WaitingSubscription
     @Override
     protected void releaseResources()
     {
-        reader.isClosed = true;
-        reader.wake();
+        shared.onClosed(reader);
         Closing.closeAll(() -> sources.leave(shared, reader), () -> onClose.accept(this));
     }
 }

@@ -37,6 +37,8 @@ final class FakeLog implements CommandSource.Opener
     volatile long formation = 1;
     volatile boolean isDropped;
     volatile boolean isClosed;
+    volatile boolean isDown;
+    volatile Runnable onPoll = () -> {};
     volatile boolean notifiesArrivals;
     volatile LongToIntFunction lengths = sequence -> 100;
 
@@ -94,6 +96,7 @@ final class FakeLog implements CommandSource.Opener
         public int poll(final int limit)
         {
             polls.incrementAndGet();
+            onPoll.run();
             refuseIfFailed();
             if (ownFormation != formation)
             {
@@ -155,6 +158,18 @@ final class FakeLog implements CommandSource.Opener
         public void pause()
         {
             isPaused = true;
+        }
+
+        @Override
+        public void wake()
+        {
+            waiting.forEach(LockSupport::unpark);
+        }
+
+        @Override
+        public boolean isServed()
+        {
+            return !isDown;
         }
 
         @Override

@@ -77,7 +77,7 @@ class SharedSourcesTest
         {
             for (int polls = 0; expected < log.end.get(); polls++)
             {
-                assertTrue(polls < 1000, "it is stuck at " + expected);
+                assertTrue(polls < 10_000, "it is stuck at " + expected);
                 poll(MANY);
             }
         }
@@ -286,9 +286,42 @@ class SharedSourcesTest
     }
 
     @Test
-    void onePollCanDeliverMoreThanTheRingHolds()
+    void aLoopWithoutLimitsKeepsAllSubscriptionsInTheRing()
+    {
+        final List<Checked> all = sharing(6);
+        log.append(RING_FULL);
+        while (all.get(0).expected < log.end.get())
+        {
+            all.forEach(one -> one.poll(MANY));
+        }
+        assertEquals(2, log.opened.get());
+    }
+
+    @Test
+    void aWaitingThreadDoesNotSpinWhileAnotherFillsTheRing()
+    {
+        log.notifiesArrivals = true;
+        final List<Checked> all = sharing(2);
+        log.append(1);
+        log.onPoll = () -> assertTrue(all.get(1).subscription.beginWait(0) > 0);
+        all.get(0).drain();
+        assertEquals(0, all.get(1).subscription.beginWait(0));
+    }
+
+    @Test
+    void aNewSubscriptionJoinsNoSourceWhoseClusterIsDown()
+    {
+        sharing(2);
+        log.isDown = true;
+        assertEquals(0, new Checked(11).poll(1));
+        assertEquals(2, log.open.size());
+    }
+
+    @Test
+    void aRarePollCanDeliverMoreThanTheRingHolds()
     {
         final List<Checked> all = sharing(2);
+        clock.advance(SharingSubscription.RARE_NS);
         log.append(RING_FULL);
         assertEquals(RING_FULL, all.get(0).poll(MANY));
     }

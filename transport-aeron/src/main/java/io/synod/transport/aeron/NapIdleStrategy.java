@@ -51,6 +51,8 @@ public final class NapIdleStrategy implements IdleStrategy
     private int yields;
     private boolean isIdle;
     private long idleSinceNs;
+    /** The length of the current wait, without the step that ends it by finding work. */
+    private long waitedNs;
     /** How many waits in a row were short, up to {@link #SHORT_WAITS}. */
     private int shortWaits = SHORT_WAITS;
     private long sleepNs;
@@ -116,6 +118,7 @@ public final class NapIdleStrategy implements IdleStrategy
         {
             sleeper.prepare();
         }
+        waitedNs = clock.nanoTime() - idleSinceNs;
     }
 
     @Override
@@ -129,7 +132,7 @@ public final class NapIdleStrategy implements IdleStrategy
         if (isIdle)
         {
             isIdle = false;
-            shortWaits = clock.nanoTime() - idleSinceNs >= LONG_WAIT_NS ? 0 : Math.min(shortWaits + 1, SHORT_WAITS);
+            shortWaits = waitedNs >= LONG_WAIT_NS ? 0 : Math.min(shortWaits + 1, SHORT_WAITS);
         }
     }
 

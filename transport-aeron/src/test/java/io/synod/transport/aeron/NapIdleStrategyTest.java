@@ -95,6 +95,7 @@ final class NapIdleStrategyTest
         strategy.idle(0);
         final boolean hasPolled = !sleeper.isPrepared();
         nowNs += waitNs;
+        strategy.idle(0);
         strategy.idle(1);
         return hasPolled;
     }
@@ -102,7 +103,10 @@ final class NapIdleStrategyTest
     @Test
     void pollsOnlyWhileItsRecentWaitsWereShort()
     {
-        assertTrue(pollsDuring(NapIdleStrategy.LONG_WAIT_NS - 1));
+        strategy.idle(0);
+        nowNs += NapIdleStrategy.LONG_WAIT_NS;
+        strategy.idle(1);
+        assertTrue(pollsDuring(NapIdleStrategy.LONG_WAIT_NS - 1), "a long step of work is no wait");
         assertTrue(pollsDuring(NapIdleStrategy.LONG_WAIT_NS));
         for (int waits = 1; waits <= 2 * NapIdleStrategy.SHORT_WAITS; waits++)
         {
