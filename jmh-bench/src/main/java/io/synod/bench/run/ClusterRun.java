@@ -26,19 +26,29 @@ final class ClusterRun
 
     private final Cluster cluster;
     private final List<Child> clients;
-    private final BenchOptions options;
-    private final Duration warmUpLimit;
-    private final int kills;
+    private final Limits limits;
     private boolean isNew = true;
 
-    /** Starts the clients. {@code kills} is the number of leaders that a failover load kills. */
-    ClusterRun(final Cluster cluster, final BenchOptions options, final int kills)
+    /**
+     * How long the loads run.
+     *
+     * @param warmUp        the longest warm-up of new processes, for a load without a fixed warm-up time.
+     * @param laterWarmUp   the same for further loads.
+     * @param kills         the number of leaders that a failover load kills.
+     * @param replaySeconds how long a replay is measured.
+     */
+    record Limits(Duration warmUp, Duration laterWarmUp, int kills, int replaySeconds)
+    {
+        /** For loads with a fixed warm-up time, and without kills or replays. */
+        static final Limits NONE = new Limits(Duration.ZERO, Duration.ZERO, 0, 0);
+    }
+
+    /** Starts the clients. */
+    ClusterRun(final Cluster cluster, final int clientCount, final Limits limits)
     {
         this.cluster = cluster;
-        this.options = options;
-        this.kills = kills;
-        warmUpLimit = Duration.ofSeconds(options.warmUpLimitSeconds);
-        clients = cluster.startClients(options.clients);
+        this.limits = limits;
+        clients = cluster.startClients(clientCount);
     }
 
     /** Warms up, and measures one load. Earlier loads must not have lost commands or killed members. */
@@ -50,7 +60,7 @@ final class ClusterRun
         final SubscriberRun subscribers = new SubscriberRun(cluster, clients.get(0), row.audience());
         clients.forEach(client -> client.send(ClientMain.LOAD + load.toLine()));
         final WarmUp warmUp = isNew ? warmUpNewCluster(load) :
-            WarmUp.await(cluster, load, false, startsProcesses ? warmUpLimit : options.laterWarmUpLimit());
+            WarmUp.await(cluster, load, false, startsProcesses ? limits.warmUp : limits.laterWarmUp);
         isNew = false;
         final Duration limit = Duration.ofSeconds(60 + (long)warmUp.seconds() + load.seconds());
         final long fromNs =
@@ -70,7 +80,7 @@ final class ClusterRun
         new MachinePauses().close();
         final boolean startsWide = load.window() < Load.WARM_WINDOW;
         return load.waitsUntilWarm() && load.kind() == Load.Kind.WINDOW && !startsWide ?
-            WarmUp.awaitFirst(cluster, load, warmUpLimit) : WarmUp.await(cluster, load, startsWide, warmUpLimit);
+            WarmUp.awaitFirst(cluster, load, limits.warmUp) : WarmUp.await(cluster, load, startsWide, limits.warmUp);
     }
 
     private Result measureLoad(
@@ -105,7 +115,7 @@ final class ClusterRun
         final ClientResult sum = measured.stream().reduce(ClientResult::plus).orElseThrow();
         final Conditions conditions = new Conditions(warmUp, pauseNs, stolen, others, compiling, sum.rateSpread());
         return new Result(row, cluster.spec, round, sum, conditions, cpuNs, uses, List.of(),
-            subscribers.finish(options.seconds));
+            subscribers.finish(limits.replaySeconds));
     }
 
     /** The bytes that each member has allocated in its heap so far. */
@@ -154,13 +164,13 @@ final class ClusterRun
         final StolenTime machine = new StolenTime();
         try (MachinePauses pauses = new MachinePauses())
         {
-            while (recoveriesNs.size() < kills)
+            while (recoveriesNs.size() < limits.kills)
             {
                 final int leader = cluster.awaitLeader();
                 cluster.members.get(leader).kill();
                 client.send(ClientMain.KILLED + System.nanoTime());
                 recoveriesNs.add(Long.valueOf(client.await(ClientMain.RECOVERED, Child.TIMEOUT)));
-                if (recoveriesNs.size() < kills)
+                if (recoveriesNs.size() < limits.kills)
                 {
                     cluster.launcher.start(leader).awaitRunning();
                     client.letRun(RETURN_TIME);

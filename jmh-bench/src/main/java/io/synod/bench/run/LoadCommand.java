@@ -4,6 +4,7 @@ package io.synod.bench.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -147,7 +148,8 @@ abstract class LoadCommand extends Scenario
     /** Runs the cases in the queue on one cluster, and removes each once it has a result. */
     private void measure(final Cluster cluster, final Queue<Case> left, final int round) throws IOException
     {
-        final ClusterRun run = new ClusterRun(cluster, options, kills());
+        final ClusterRun run = new ClusterRun(cluster, options.clients, new ClusterRun.Limits(
+            Duration.ofSeconds(options.warmUpLimitSeconds), options.laterWarmUpLimit(), kills(), options.seconds));
         Result result;
         do
         {

@@ -3,7 +3,6 @@ package io.synod.bench.run;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -81,7 +80,7 @@ final class PausesCommand extends ClusterScenario
         jvmOptions.addAll(List.of("-Xlog:async", "-Xlog:safepoint:file=" + logs + "/%p.log:timenanos:filecount=0"));
         onCluster("synod", options.settings(), jvmOptions, cluster ->
         {
-            final Result result = new ClusterRun(cluster, 1, Duration.ZERO, 0).measure(row, 1);
+            final Result result = new ClusterRun(cluster, 1, ClusterRun.Limits.NONE).measure(row, 1);
             output("%s%n%nMember %d leads.", result.describe(), cluster.awaitLeader());
             // A JVM's safepoint log is complete only after it has exited.
             cluster.others.get(0).close();
