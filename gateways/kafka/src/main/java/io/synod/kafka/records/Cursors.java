@@ -19,8 +19,8 @@ import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.logs.LocalJournal;
 
 /**
- * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch need not find its position
- * again. Not thread-safe.
+ * A pool that keeps each {@link Cursor} open between fetches, so that a consumer's next fetch need not find its
+ * position again. Not thread-safe.
  */
 final class Cursors implements AutoCloseable
 {
