@@ -292,7 +292,8 @@ class SharedSourcesTest
         log.append(RING_FULL);
         while (all.get(0).expected < log.end.get())
         {
-            all.forEach(one -> one.poll(MANY));
+            clock.advance(1);
+            all.forEach(one -> one.subscription.poll(MANY));
         }
         assertEquals(2, log.opened.get());
     }
