@@ -30,7 +30,7 @@ final class BatchParser
 {
     static final int MAX_EXPANDED_LENGTH = StoredBatch.MAX_EXPANDED_LENGTH;
     static final int MAX_RECORDS = 250_000;
-    /** Kafka's default for {@code message.timestamp.after.max.ms}. */
+    /** Kafka's default for {@code message.timestamp.after.max.ms}. {@link TimeSearch} relies on this bound. */
     static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
 
     private static final int FIRST_VERSION_WITH_ZSTD = 7;

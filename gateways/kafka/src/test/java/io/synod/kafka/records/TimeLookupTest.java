@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
+import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.kafka.records.TimeLookup.Found;
@@ -211,7 +213,7 @@ class TimeLookupTest
             else
             {
                 final long wantedMs = random.nextInt((int)log.end() / 3 + disorder + 1);
-                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs), seed);
+                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1), seed);
             }
             assertEquals(0, log.openCount, seed);
             assertTrue(log.index.cover(1, log.end()).stream().filter(range -> !range.isGap()).count() <= MAX_RANGES);
@@ -236,7 +238,7 @@ class TimeLookupTest
     {
         for (long wantedMs = log.end() - retained; wantedMs <= log.end(); wantedMs += 50)
         {
-            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs));
+            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1));
             assertTrue(log.readCount <= 3 * retained / MAX_RANGES, log.readCount + " commands");
         }
         assertEquals(log.expectedHighest(), log.lookup().findHighest());
@@ -257,9 +259,37 @@ class TimeLookupTest
         {
             log.index.add(log.append(1, false, log::end));
         }
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1));
         assertEquals(1000, log.readCount);
         assertReadsLittle(log, 2000);
+    }
+
+    @Test
+    void skipsGapsBeforeTheEarliestSequenceAndLeavesThemToLaterSearches()
+    {
+        final Log log = logInOrder(2000, false);
+        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901));
+        assertEquals(50, log.readCount);
+        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1));
+        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end));
+    }
+
+    @Test
+    void aNewLeaderEpochDiscardsTheIndex()
+    {
+        final OrderedLog partition = (OrderedLog)Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {OrderedLog.class}, (proxy, method, arguments) -> System.identityHashCode(proxy));
+        final TimeIndexes indexes = new TimeIndexes(null);
+        final Range range = new Range(1, 11, 5, RECORD_BYTES);
+        final List<Range> gap = List.of(new Range(1, 11, TimeIndex.UNKNOWN, 0));
+        indexes.of(partition, 1).add(range);
+        assertEquals(List.of(range), indexes.of(partition, 1).cover(1, 11));
+        assertEquals(gap, indexes.of(partition, 2).cover(1, 11));
+
+        // A late acknowledgement from the old epoch is not kept.
+        indexes.of(partition, 1).add(range);
+        assertEquals(gap, indexes.of(partition, 2).cover(1, 11));
+        assertEquals(gap, indexes.of(partition, 1).cover(1, 11));
     }
 
     @Test
@@ -280,8 +310,9 @@ class TimeLookupTest
     void aRetryContinuesWhereTheSearchHasTimedOut()
     {
         final Log log = logInOrder(2000, false);
-        assertThrows(TimeoutException.class, () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999));
-        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999));
+        assertThrows(TimeoutException.class,
+            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1));
+        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1));
         assertTrue(log.readCount < 700, log.readCount + " commands");
     }
 
@@ -292,8 +323,8 @@ class TimeLookupTest
         log.commands.set(5, new byte[] {9});
         for (int attempt = 0; attempt < 2; attempt++)
         {
-            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9));
+            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1));
         }
-        assertEquals(new Found(4, 5), log.lookup().findFirst(5));
+        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1));
     }
 }
