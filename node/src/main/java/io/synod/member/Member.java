@@ -277,7 +277,8 @@ public final class Member implements AutoCloseable
     /**
      * Declares that the application no longer needs the commands up to a sequence, inclusive. Thread-safe.
      *
-     * @throws IllegalStateException if a state machine or a retention limit controls truncation.
+     * @throws SynodException with the reason {@code MISUSE} if a state machine or a retention limit controls
+     *     truncation.
      */
     public void releaseThrough(final long sequence)
     {
@@ -295,7 +296,7 @@ public final class Member implements AutoCloseable
      * Subscribes to the member's own journal, starting at {@code fromSequence} (at least 1). The handler is called
      * during polls.
      *
-     * @throws IllegalStateException if the member was closed.
+     * @throws SynodException with the reason {@code CLOSED} if the member was closed.
      */
     public JournalSubscription subscribe(final long fromSequence, final CommandHandler handler)
     {

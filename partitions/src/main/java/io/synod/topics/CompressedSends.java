@@ -39,7 +39,7 @@ final class CompressedSends
         final OrderedLog log = topic.partitionLog(partition);
         return new PartitionBatches(
             commands -> commands.size() == 1 ? log.appendAsync(commands.get(0)) : log.appendAllAsync(commands),
-            this::currentCodec);
+            this::currentCodec, topic.known().mayBlock());
     }
 
     private BatchCodec currentCodec()

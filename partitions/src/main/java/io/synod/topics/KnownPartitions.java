@@ -90,6 +90,12 @@ final class KnownPartitions
         return state.get().logs;
     }
 
+    /** False in a simulation, whose only thread must not wait. */
+    boolean mayBlock()
+    {
+        return mayBlock;
+    }
+
     /** Starts a lookup if one is due. It never blocks. */
     void refreshIfDue()
     {

@@ -45,6 +45,7 @@ final class PartitionBatches
 
     private final Function<List<byte[]>, CompletableFuture<Long>> log;
     private final Supplier<BatchCodec> codec;
+    private final boolean mayBlock;
     private final Deque<Send> waiting = new ArrayDeque<>();
     /** Completes the futures, in order. That runs callbacks, which may wait for the next append, so it comes last. */
     private final Queue<Runnable> results = new ConcurrentLinkedQueue<>();
@@ -56,13 +57,17 @@ final class PartitionBatches
     /**
      * Creates an empty queue.
      *
-     * @param log   appends commands atomically, as {@link OrderedLog#appendAllAsync} does.
-     * @param codec returns the current codec, or null while the topic stores single records.
+     * @param log      appends commands atomically, as {@link OrderedLog#appendAllAsync} does.
+     * @param codec    returns the current codec, or null while the topic stores single records.
+     * @param mayBlock false in a simulation: the queue is then unbounded, and an append without capacity fails.
      */
-    PartitionBatches(final Function<List<byte[]>, CompletableFuture<Long>> log, final Supplier<BatchCodec> codec)
+    PartitionBatches(
+        final Function<List<byte[]>, CompletableFuture<Long>> log, final Supplier<BatchCodec> codec,
+        final boolean mayBlock)
     {
         this.log = log;
         this.codec = codec;
+        this.mayBlock = mayBlock;
     }
 
     synchronized boolean isIdle()
@@ -94,7 +99,7 @@ final class PartitionBatches
     /** Returns whether the caller must send. */
     private synchronized boolean enqueue(final Send send) throws InterruptedException
     {
-        while (waitingBytes >= MAX_WAITING_BYTES)
+        while (mayBlock && waitingBytes >= MAX_WAITING_BYTES)
         {
             wait();
         }
@@ -162,7 +167,8 @@ final class PartitionBatches
     /** Returns false if the client had no capacity for the append. */
     private synchronized boolean onAppended(final List<Send> sends, final Long first, final Throwable failure)
     {
-        final boolean isFull = failure != null && Causes.unwrapAll(failure) instanceof RejectedExecutionException;
+        final boolean isFull =
+            mayBlock && failure != null && Causes.unwrapAll(failure) instanceof RejectedExecutionException;
         if (isFull || (failure != null && sends.size() > 1 && Causes.reasonOf(failure) == Reason.TOO_LONG))
         {
             // Nothing was appended, so the records can be sent again.

@@ -33,12 +33,14 @@ class PartitionBatchesTest
     private final BlockingQueue<Append> appends = new LinkedBlockingQueue<>();
     private final List<Long> results = new CopyOnWriteArrayList<>();
     private BatchCodec codec = BatchCodec.GZIP;
-    private final PartitionBatches batches = new PartitionBatches(commands ->
+    private final PartitionBatches batches = new PartitionBatches(this::append, () -> codec, true);
+
+    private CompletableFuture<Long> append(final List<byte[]> commands)
     {
         final Append append = new Append(commands, new CompletableFuture<>());
         appends.add(append);
         return append.sequence;
-    }, () -> codec);
+    }
 
     private static byte[] command(final OptionalLong timestampMs)
     {
@@ -88,6 +90,20 @@ class PartitionBatchesTest
         assertEquals(List.of(true, true, false, true),
             sent.stream().map(each -> each.handle((done, ex) -> ex == null).join()).toList());
         assertEquals(List.of(1L, 2L, 4L), results.stream().sorted().toList());
+    }
+
+    @Test
+    void aSimulationNeitherBlocksNorStartsATimer() throws Exception
+    {
+        final PartitionBatches simulated = new PartitionBatches(this::append, () -> codec, false);
+        final List<byte[]> commands = Collections.nCopies(600, command(OptionalLong.empty()));
+        final List<CompletableFuture<Long>> sent =
+            List.of(simulated.add(commands), simulated.add(commands), simulated.add(commands));
+        next(600, true).sequence.completeExceptionally(new RejectedExecutionException());
+        next(600, true).sequence.complete(1L);
+
+        assertTrue(sent.get(0).isCompletedExceptionally());
+        assertEquals(1, sent.get(1).getNow(0L));
     }
 
     @Test

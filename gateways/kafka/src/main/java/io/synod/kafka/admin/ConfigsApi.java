@@ -160,7 +160,10 @@ public final class ConfigsApi
         return entry(name, type, value, ConfigSource.STATIC_BROKER_CONFIG).setReadOnly(true);
     }
 
-    /** Serves AlterConfigs, which resets every config that the request omits. */
+    /**
+     * Serves AlterConfigs, which resets every config that the request omits. It keeps {@code synod.batches}, because a
+     * reset could turn on batches that the topic's consumers cannot read.
+     */
     private CompletableFuture<AlterConfigsResponseData> replaceConfigs(final Request<AlterConfigsRequestData> request)
     {
         return Outcome.ofEach(request.data().resources(),
@@ -169,7 +172,9 @@ public final class ConfigsApi
             configs ->
             {
                 final List<String> names = requireDistinct(resource.configs().stream().map(each -> each.name()));
-                Arrays.stream(TopicConfig.values()).filter(each -> !names.contains(each.key)).forEach(configs::reset);
+                Arrays.stream(TopicConfig.values())
+                    .filter(each -> each != TopicConfig.SYNOD_BATCHES && !names.contains(each.key))
+                    .forEach(configs::reset);
                 resource.configs().forEach(each -> configs.set(TopicConfig.named(each.name()), each.value()));
             })).thenApply(outcomes -> new AlterConfigsResponseData().setResponses(outcomes.stream().map(each ->
             new AlterConfigsResponseData.AlterConfigsResourceResponse().setResourceType(each.item().resourceType())

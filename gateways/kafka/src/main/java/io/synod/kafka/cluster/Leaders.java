@@ -61,6 +61,12 @@ public final class Leaders
         return brokers.areUpgraded();
     }
 
+    /** Completes once {@link #areGatewaysUpgraded} is known. See {@link Brokers#store} for the timeout. */
+    public CompletableFuture<?> registered()
+    {
+        return brokers.store();
+    }
+
     /** See {@link Brokers#reported}. */
     public int reported(final int epoch)
     {

@@ -157,6 +157,10 @@ final class PartitionFetch
         {
             if (version < FIRST_VERSION_WITH_ZSTD && StoredBatch.codec(buffer, offset) == BatchCodec.ZSTD)
             {
+                if (exceedsLimit(StoredBatch.kafkaLength(length)))
+                {
+                    return false;
+                }
                 final byte[] plain = uncompressed(buffer, offset, length);
                 return addBatch(timeNs, new UnsafeBuffer(plain), 0, plain.length);
             }
@@ -185,9 +189,14 @@ final class PartitionFetch
             }
         }
 
+        private boolean exceedsLimit(final int length)
+        {
+            return (long)bytes + length > limit && !(isFirst && bytes == 0);
+        }
+
         private boolean admits(final int length)
         {
-            if (((long)bytes + length > limit && !(isFirst && bytes == 0)) || cursor.currentOffset() >= epochEnd)
+            if (exceedsLimit(length) || cursor.currentOffset() >= epochEnd)
             {
                 return false;
             }

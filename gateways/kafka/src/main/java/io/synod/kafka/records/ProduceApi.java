@@ -170,7 +170,12 @@ public final class ProduceApi implements AutoCloseable
         {
             throw Errors.TOPIC_AUTHORIZATION_FAILED.exception();
         }
-        return topics.partition(name, index);
+        // Batches and single records are divided among entries at different places. So the choice between them waits
+        // for the registration: otherwise a resent batch might not match its first attempt.
+        final CompletableFuture<?> registered = leaders.registered();
+        final CompletableFuture<Partition> found = topics.partition(name, index);
+        return registered.isDone() ? found : found.thenCompose(
+            partition -> topics.storesBatches(partition) ? registered.thenApply(done -> partition) : found);
     }
 
     private void submit(final Request<ProduceRequestData> request, final Part part)

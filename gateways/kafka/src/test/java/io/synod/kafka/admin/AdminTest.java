@@ -318,6 +318,7 @@ final class AdminTest
     void altersAndDescribesInEveryVersion() throws Exception
     {
         create(small("configured")).all().get();
+        edit("configured", OpType.SET, "synod.batches", "false").get();
         for (final int version : versionsOf(ApiKeys.ALTER_CONFIGS))
         {
             edit("configured", OpType.SET, "retention.bytes", "1").get();
@@ -329,6 +330,7 @@ final class AdminTest
             assertEquals(0, raw.call(request, version, AlterConfigsResponseData.class).responses().get(0).errorCode());
             assertEquals("900" + version, configOf("configured", "retention.ms"));
             assertEquals("-1", configOf("configured", "retention.bytes"), "this request replaces all configs");
+            assertEquals("false", configOf("configured", "synod.batches"), "except this one");
         }
         for (final int version : versionsOf(ApiKeys.INCREMENTAL_ALTER_CONFIGS))
         {

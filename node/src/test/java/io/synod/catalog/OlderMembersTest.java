@@ -1,0 +1,24 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.catalog;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.logs.agent.LocalCatalog;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+class OlderMembersTest
+{
+    @Test
+    void aGatewayLearnsOfAnOlderMemberUntilThatIsUpgraded()
+    {
+        final Catalog catalog = new Catalog();
+        final LocalCatalog local = new LocalCatalog(() -> catalog, null);
+
+        catalog.onClusterVersion(4);
+        assertTrue(local.hasMemberBefore(5));
+        catalog.onClusterVersion(5);
+        assertFalse(local.hasMemberBefore(5));
+    }
+}
