@@ -102,6 +102,12 @@ final class PartitionFeed implements CommandHandler
         return commands;
     }
 
+    /** The bytes that the last fetch has decompressed; 0 once those records are removed. */
+    long expandedBytes()
+    {
+        return commands.isEmpty() ? 0 : expandedBytes;
+    }
+
     /** The subscription to wait for; null if the feed would not read from it now. */
     Subscription awaited()
     {

@@ -63,8 +63,14 @@ final class PartitionReader<T>
         return assignment;
     }
 
-    /** Returns the number of records whose handler has returned. */
-    int poll(final int limit)
+    /** The decompressed bytes that the next polls will free. A paused or failing partition frees none. */
+    long deliverableBytes()
+    {
+        return feed.expandedBytes() > 0 && mayDeliver() && !attempts.isFailing() ? feed.expandedBytes() : 0;
+    }
+
+    /** Returns the number of records whose handler has returned. Without {@code mayFetch}, it reads no new ones. */
+    int poll(final int limit, final boolean mayFetch)
     {
         if (assignment.isMoved() || !feed.isOpen())
         {
@@ -79,7 +85,7 @@ final class PartitionReader<T>
         hasThrown = false;
         try
         {
-            return mayDeliver() && !attempts.isConfined() ? fetchAndDeliver(limit) : 0;
+            return mayDeliver() && !attempts.isConfined() ? fetchAndDeliver(limit, mayFetch) : 0;
         }
         finally
         {
@@ -92,9 +98,9 @@ final class PartitionReader<T>
         return readers.isDelivering(assignment.partition()) && !assignment.isMoved() && assignment.isHeld();
     }
 
-    private int fetchAndDeliver(final int limit)
+    private int fetchAndDeliver(final int limit, final boolean mayFetch)
     {
-        if (feed.commands().isEmpty())
+        if (mayFetch && feed.commands().isEmpty())
         {
             fetch(limit);
         }

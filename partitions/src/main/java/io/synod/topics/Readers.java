@@ -25,6 +25,9 @@ import io.synod.topics.format.GroupOffset;
  */
 final class Readers<T>
 {
+    /** While this many decompressed bytes wait for delivery, the other partitions read nothing. */
+    private static final long MAX_EXPANDED_BYTES = 16 << 20;
+
     private final Topic topic;
     private final ConsumerOptions options;
     private final Delivery<T> delivery;
@@ -156,11 +159,19 @@ final class Readers<T>
                 each -> readers.add(new PartitionReader<>(topic, each, options, delivery, reports, this)));
             unannounced.clear();
         }
+        long expanded = 0;
+        for (int index = 0; index < readers.size(); index++)
+        {
+            expanded += readers.get(index).deliverableBytes();
+        }
         int delivered = 0;
         for (int left = readers.size(); left > 0 && delivered < limit && !isStopped; left--)
         {
             lastPolled = (lastPolled + 1) % readers.size();
-            delivered += readers.get(lastPolled).poll(limit - delivered);
+            final PartitionReader<T> reader = readers.get(lastPolled);
+            expanded -= reader.deliverableBytes();
+            delivered += reader.poll(limit - delivered, expanded < MAX_EXPANDED_BYTES);
+            expanded += reader.deliverableBytes();
             if (delivered > 0 && delivery.maxBatch() > 1)
             {
                 // End the poll here. Otherwise the next partition's batch would be cut to what is left of the limit.

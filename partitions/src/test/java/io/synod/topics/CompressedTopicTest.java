@@ -37,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("slow")
 @Tag("once")
@@ -131,6 +132,33 @@ class CompressedTopicTest
         assertRead(topic, 1, 10_000);
         assertRead(topic, 150, 250);
         assertRead(topic, 200, 201);
+    }
+
+    @Test
+    void aConsumerHoldsOnlyAFewLargeBatchesAtATime() throws Exception
+    {
+        final int partitions = 4;
+        final int count = 10;
+        final Topic topic = topics.create("large", partitions, Topics.withBatches(LogOptions.defaults(), true)).get();
+        final BatchBuilder builder = new BatchBuilder(false);
+        IntStream.range(0, count).forEach(
+            index -> builder.add(new RecordFormat(null, List.of(), OptionalLong.empty(), new byte[900_000])));
+        final List<byte[]> batch = StoredBatch.commands(builder.build(BatchCodec.LZ4), count);
+        for (int partition = 0; partition < partitions; partition++)
+        {
+            topic.partitionLog(partition).appendAll(batch).get();
+        }
+
+        final int[] delivered = new int[partitions];
+        try (TopicConsumer consumer = topic.consumer(ConsumerOptions.noGroup().withStart(Start.beginning()),
+            Codec.bytes(), record -> delivered[record.partition()]++))
+        {
+            while (IntStream.of(delivered).sum() < partitions * count)
+            {
+                consumer.poll(1, WAIT);
+                assertTrue(IntStream.of(delivered).filter(each -> each > 0 && each < count).count() <= 2);
+            }
+        }
     }
 
     @Test
