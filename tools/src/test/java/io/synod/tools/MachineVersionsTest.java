@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import org.agrona.concurrent.YieldingIdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +77,7 @@ final class MachineVersionsTest
         while (!isDone.call())
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), what);
-            YieldingIdleStrategy.INSTANCE.idle();
+            new SleepingMillisIdleStrategy(2).idle();
         }
     }
 
@@ -97,6 +97,7 @@ final class MachineVersionsTest
         for (String out = synod(args); !Stream.of(parts).allMatch(out::contains); out = synod(args))
         {
             assertTrue(System.nanoTime() - startNs < PATIENCE.toNanos(), out);
+            new SleepingMillisIdleStrategy(100).idle();
         }
     }
 
@@ -169,6 +170,7 @@ final class MachineVersionsTest
         {
             final SynodClient client = cluster.newClient();
             client.logs().create("named", LogOptions.defaults().withReplicas(2).withMachine("hash")).get();
+            Processes.awaitReplicas(client.logs());
             final OrderedLog named = client.logs().log("named");
             final OrderedLog part = MachineLog.of(client, "a");
             assertEquals(List.of(1, 1), List.of(submit(named), submit(part)), "the first commands");
@@ -239,6 +241,7 @@ final class MachineVersionsTest
             try (SynodClient client = cluster.newClient())
             {
                 client.logs().create("named", LogOptions.defaults().withReplicas(2).withMachine("hash")).get();
+                Processes.awaitReplicas(client.logs());
                 assertEquals(1, submit(client.logs().log("named")));
             }
             final SynodNode first = cluster.restart(0, new HashKind(2));

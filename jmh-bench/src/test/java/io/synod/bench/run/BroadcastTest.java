@@ -90,15 +90,18 @@ final class BroadcastTest
         assertEquals("-XX:Flags=" + flags, builds.get(1).flags(List.of()).get(0));
     }
 
-    /** A busy machine can make the subscribers fall behind, so only the replay is certain to have a figure. */
+    /**
+     * A busy machine can make the subscribers fall behind, so only the replay is certain to have a figure. The replay
+     * needs commands, so the warm-up must outlast a stall. A single member saves two JVMs.
+     */
     @Test
     @Tag("once")
     @Tag("slow")
     void subscribersReplayAndFollowARealCluster(@TempDir final Path out) throws IOException
     {
         final Results results = Fixtures.measure(out, "compare", "--sections=broadcast", "--without-synod",
-            "--against=synod", "--subscribers=3/2", "--broadcast-rates=200", "--seconds=1", "--warm-up-limit=1",
-            "--jvm=-XX:+UseSerialGC", "--jvm=-XX:TieredStopAtLevel=1");
+            "--against=synod", "--subscribers=3/2", "--broadcast-rates=200", "--seconds=1", "--warm-up-limit=4",
+            "--members=1", "--jvm=-XX:+UseSerialGC", "--jvm=-XX:TieredStopAtLevel=1");
 
         assertEquals(2, results.all().size());
         assertTrue(results.all().get(0).deliveries().replayRate() > 0);
