@@ -69,6 +69,12 @@ class SharedStreamsTest
         return LongStream.rangeClosed(1, count).boxed().toList();
     }
 
+    private SynodNode start(final String members, final String name)
+    {
+        return SynodNode.builder(0, members, directory.resolve(name))
+            .option("durability", "WRITTEN").option("segmentLength", "4m").start();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void threadsShareAStreamThatAStoppedReaderDoesNotHoldUp(final boolean isNamed) throws Exception
@@ -117,11 +123,11 @@ class SharedStreamsTest
         try (SynodClient client = SynodClient.builder(members).connect())
         {
             final List<Subscription> all = Stream.generate(() -> client.subscribe(1, new Numbers())).limit(3).toList();
-            try (SynodNode first = SynodNode.builder(0, members, directory.resolve("first")).start())
+            try (SynodNode first = start(members, "first"))
             {
                 read(all.get(1), append(first, 1, RING_FULL, LONG));
             }
-            try (SynodNode second = SynodNode.builder(0, members, directory.resolve("second")).start())
+            try (SynodNode second = start(members, "second"))
             {
                 append(second, 1, 1, Long.BYTES);
                 assertEquals(Reason.CLUSTER_REPLACED,

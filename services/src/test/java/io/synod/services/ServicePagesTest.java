@@ -7,6 +7,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.ReflectionSupport;
 
+import io.synod.node.SynodClient;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 
@@ -95,12 +97,14 @@ class ServicePagesTest
     }
 
     @Test
-    void theClientCallsTheMember() throws IOException
+    void theClientCallsTheMember() throws Exception
     {
         final String members = "0=127.0.0.1:" + LoopbackPorts.find(1)[0];
         final JavaProcess member = start("bank.BankMember", "0", members, project.resolve("data").toString());
-        try
+        try (SynodClient client = SynodClient.builder(members).connect())
         {
+            // The page's client has the default timeout, and the member's startup must not use that up.
+            assertTrue(client.awaitLeader(Duration.ofMinutes(2)), member::toString);
             assertPrints("services.md", "bank.BankClient", members);
         }
         finally
