@@ -3,7 +3,8 @@
 const { CompressionTypes, Kafka, logLevel } = require('kafkajs');
 
 const [servers, topic] = process.argv.slice(2);
-const kafka = new Kafka({ brokers: servers.split(','), logLevel: logLevel.NOTHING });
+// By default, a connection times out after a second, and the admin client does not always try again.
+const kafka = new Kafka({ brokers: servers.split(','), connectionTimeout: 30000, logLevel: logLevel.NOTHING });
 
 async function consumeOne() {
     const consumer = kafka.consumer({ groupId: 'kafkajs' });

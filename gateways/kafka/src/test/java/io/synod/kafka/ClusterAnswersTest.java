@@ -12,6 +12,8 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.message.DescribeClusterRequestData;
+import org.apache.kafka.common.message.DescribeClusterResponseData;
 import org.apache.kafka.common.message.MetadataRequestData;
 import org.apache.kafka.common.message.MetadataResponseData;
 import org.apache.kafka.common.message.MetadataResponseData.MetadataResponsePartition;
@@ -76,6 +78,13 @@ class ClusterAnswersTest
     {
         Topics.on(logs()).create("single", 20, LogOptions.defaults().withReplicas(1)).get();
         cluster.awaitCatalog();
+        // A gateway learns of the others in the background, and until then names a stand-in as the leader.
+        for (int id = 0; id < SIZE; id++)
+        {
+            final RawKafka raw = cluster.raw(id);
+            KafkaCluster.await("all brokers", () -> raw
+                .call(new DescribeClusterRequestData(), 0, DescribeClusterResponseData.class).brokers().size() == SIZE);
+        }
         final List<RawKafka> clients = new ArrayList<>();
         for (int index = 0; index < 100; index++)
         {

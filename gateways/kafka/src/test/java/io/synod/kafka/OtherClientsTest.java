@@ -105,7 +105,9 @@ class OtherClientsTest
         Topics.on(cluster.node(0).logs()).create("lines", 1, LogOptions.defaults().withReplicas(1)).get();
         kcat(lines, "-P -t lines");
         assertEquals(lines, kcat(List.of(), "-C -t lines -e"));
-        assertTrue(kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
+        // A gateway that has stalled is not listed until it has registered again.
+        KafkaCluster.await("the brokers and the topic",
+            () -> kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
     }
 
     @Test
