@@ -24,6 +24,7 @@ final class Coordinator
     /** Null between terms. */
     private ActiveCoordinator active;
     private long notBeforeNs;
+    private boolean isClosed;
 
     Coordinator(final CoordinatorContext context, final GroupLimits limits)
     {
@@ -55,7 +56,7 @@ final class Coordinator
 
     private void check()
     {
-        final boolean isChosen = !timer.isCancelled() && context.isChosen();
+        final boolean isChosen = !isClosed && context.isChosen();
         final long nowNs = context.clock().nanoTime();
         if (active != null && (active.term.isOver() || !isChosen))
         {
@@ -72,6 +73,7 @@ final class Coordinator
     /** To be called on the executor. */
     void close()
     {
+        isClosed = true;
         timer.cancel(false);
         check();
     }

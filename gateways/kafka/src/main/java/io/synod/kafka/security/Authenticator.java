@@ -204,10 +204,9 @@ public final class Authenticator implements AutoCloseable
 
     private void check()
     {
-        final Keys current = keys.get().orElseThrow();
         clients.forEach((session, client) ->
         {
-            final String problem = problemOf(session, client, current);
+            final String problem = problemOf(session, client);
             if (problem != null)
             {
                 clients.remove(session);
@@ -217,7 +216,7 @@ public final class Authenticator implements AutoCloseable
     }
 
     @SuppressWarnings("ReferenceEquality") // Each reload of the key file creates a new object.
-    private String problemOf(final Session session, final Client client, final Keys current)
+    private String problemOf(final Session session, final Client client)
     {
         synchronized (client)
         {
@@ -225,6 +224,8 @@ public final class Authenticator implements AutoCloseable
             {
                 return System.nanoTime() - client.deadlineNs < 0 ? null : "it has not authenticated";
             }
+            // Read the keys only now, so that they are no older than those that have admitted the client.
+            final Keys current = keys.get().orElseThrow();
             final boolean isChecked = client.checked == current;
             client.checked = current;
             if (client.login == null)
