@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class FullHeapTest
 {
     private static final String HEAP = "-Xmx44m";
+    private static final int SPARE_PIECES = 8;
+    private static final int SPARE_PIECE_LENGTH = 256 << 10;
 
     @TempDir
     private Path directory;
@@ -66,26 +68,36 @@ final class FullHeapTest
             final CountDownLatch told = new CountDownLatch(1);
             node.onFault(told::countDown);
             final byte[] command = new byte[Integer.parseInt(args[2])];
-            append(node, command);
+            final byte[][] spare = new byte[SPARE_PIECES][SPARE_PIECE_LENGTH];
+            append(node, command, spare);
             told.await();
-            // The state is still there: what is said now needs no more heap than is left.
-            System.out.println("fault: " + node.fault().getMessage() + "; kept " + kept.size());
+            // The state is still there: what is said now needs no more heap than is left. A concatenation would
+            // generate classes, so there is none.
+            System.out.print("fault: ");
+            System.out.println(node.fault().getMessage());
+            Reference.reachabilityFence(kept);
+            Reference.reachabilityFence(spare);
             Runtime.getRuntime().halt(0);
         }
 
-        private static void append(final SynodNode node, final byte[] command) throws InterruptedException
+        /** The heap may run out for this thread or the client first. A spare piece then lets the appends continue. */
+        private static void append(final SynodNode node, final byte[] command, final byte[][] spare)
+            throws InterruptedException
         {
-            try
+            int failures = 0;
+            while (node.fault() == null)
             {
-                while (node.fault() == null)
+                try
                 {
-                    final CompletableFuture<Long> future = node.append(command);
-                    future.get();
+                    node.append(command).get();
                 }
-            }
-            catch (final ExecutionException | IllegalStateException | OutOfMemoryError ex)
-            {
-                System.out.println("the future or the call fails");
+                catch (final ExecutionException | IllegalStateException | OutOfMemoryError ex)
+                {
+                    if (node.fault() == null)
+                    {
+                        spare[failures++ % SPARE_PIECES] = null;
+                    }
+                }
             }
         }
     }
