@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.grpc.health.v1.HealthCheckRequest;
@@ -213,6 +215,8 @@ class SideBySideTest
     void answersInJsonAreTheSame() throws Exception
     {
         assumeEtcd();
+        revokeLeases(etcd.port());
+        revokeLeases(synod.port());
         final List<String> differences = new ArrayList<>();
         for (final String line : lines("/http.txt"))
         {
@@ -224,6 +228,20 @@ class SideBySideTest
             }
         }
         assertEquals("", String.join("\n", differences));
+    }
+
+    /** The leases that earlier tests have left expire at different times on the two servers. */
+    private static void revokeLeases(final int port) throws Exception
+    {
+        try (Caller caller = new Caller(port))
+        {
+            final Matcher lease = Pattern.compile("ID: -?[0-9]+").matcher(caller.call("Lease/LeaseLeases"));
+            while (lease.find())
+            {
+                caller.call("Lease/LeaseRevoke " + lease.group());
+            }
+            assertFalse(caller.call("Lease/LeaseLeases").contains("leases"));
+        }
     }
 
     /**

@@ -149,7 +149,7 @@ class SharedSourcesTest
             final long fellOutNs = clock.nanoTime();
             while (log.open.size() > 1)
             {
-                assertTrue(clock.nanoTime() - fellOutNs < 2 * absences * SharingSubscription.FIRST_ABSENCE_NS);
+                assertTrue(clock.nanoTime() - fellOutNs < 2L * absences * SharingSubscription.FIRST_ABSENCE_NS);
                 log.append(1);
                 all.forEach(Checked::drain);
             }
@@ -352,7 +352,7 @@ class SharedSourcesTest
             final int choice = random.nextInt(100);
             if (choice < 2 || all.isEmpty())
             {
-                all.add(new Checked(Math.max(1, log.end.get() + 20 - random.nextInt(3) * random.nextInt(2000))));
+                all.add(new Checked(Math.max(1, log.end.get() + 20 - random.nextLong(3) * random.nextInt(2000))));
             }
             else if (choice < 3)
             {
