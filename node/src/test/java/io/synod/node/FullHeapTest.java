@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import java.lang.ref.Reference;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,8 +28,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class FullHeapTest
 {
     private static final String HEAP = "-Xmx44m";
-    private static final int SPARE_PIECES = 8;
-    private static final int SPARE_PIECE_LENGTH = 256 << 10;
 
     @TempDir
     private Path directory;
@@ -38,6 +35,9 @@ final class FullHeapTest
     /** The program of the child process: it appends until there is no heap, and says what it is told. */
     static final class Child
     {
+        private static final List<byte[]> KEPT = new ArrayList<>();
+        private static final byte[][] SPARE = new byte[8][256 << 10];
+
         private Child()
         {
         }
@@ -57,32 +57,27 @@ final class FullHeapTest
             options.setProperty("durability", "written");
             options.setProperty("limits.maxSessions", "16");
             options.setProperty("limits.rememberedRequests", "64");
-            final List<byte[]> kept = new ArrayList<>();
             final ReplicatedStateMachine machine = (command, reply) ->
             {
                 final byte[] copy = new byte[command.length()];
                 command.buffer().getBytes(command.offset(), copy);
-                kept.add(copy);
+                KEPT.add(copy);
             };
             final SynodNode node = SynodNode.launch(NodeSetup.load(options), machine);
             final CountDownLatch told = new CountDownLatch(1);
             node.onFault(told::countDown);
             final byte[] command = new byte[Integer.parseInt(args[2])];
-            final byte[][] spare = new byte[SPARE_PIECES][SPARE_PIECE_LENGTH];
-            append(node, command, spare);
+            append(node, command);
             told.await();
             // The state is still there: what is said now needs no more heap than is left. A concatenation would
             // generate classes, so there is none.
             System.out.print("fault: ");
             System.out.println(node.fault().getMessage());
-            Reference.reachabilityFence(kept);
-            Reference.reachabilityFence(spare);
             Runtime.getRuntime().halt(0);
         }
 
         /** The heap may run out for this thread or the client first. A spare piece then lets the appends continue. */
-        private static void append(final SynodNode node, final byte[] command, final byte[][] spare)
-            throws InterruptedException
+        private static void append(final SynodNode node, final byte[] command) throws InterruptedException
         {
             int failures = 0;
             while (node.fault() == null)
@@ -95,7 +90,7 @@ final class FullHeapTest
                 {
                     if (node.fault() == null)
                     {
-                        spare[failures++ % SPARE_PIECES] = null;
+                        SPARE[failures++ % SPARE.length] = null;
                     }
                 }
             }
