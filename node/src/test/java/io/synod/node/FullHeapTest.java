@@ -73,6 +73,7 @@ final class FullHeapTest
             // generate classes, so there is none.
             System.out.print("fault: ");
             System.out.println(node.fault().getMessage());
+            System.out.println(KEPT.size());
             Runtime.getRuntime().halt(0);
         }
 
