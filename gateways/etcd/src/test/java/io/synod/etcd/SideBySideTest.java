@@ -49,6 +49,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 class SideBySideTest
 {
     private static final String DEBIAN_PYTHON = "/usr/bin/python3";
+    private static final Pattern LEASE = Pattern.compile("\\{\"ID\":\"-?[0-9]+\"\\}");
     private static final String TOO_MANY = "INVALID_ARGUMENT: etcdserver: too many operations in txn request";
     private static final String TOO_LARGE = "INVALID_ARGUMENT: etcdserver: request is too large";
 
@@ -233,15 +234,13 @@ class SideBySideTest
     /** The leases that earlier tests have left expire at different times on the two servers. */
     private static void revokeLeases(final int port) throws Exception
     {
-        try (Caller caller = new Caller(port))
+        final String list = "1 POST /v3/lease/leases {}";
+        final Matcher lease = LEASE.matcher(httpOnce(port, list));
+        while (lease.find())
         {
-            final Matcher lease = Pattern.compile("ID: -?[0-9]+").matcher(caller.call("Lease/LeaseLeases"));
-            while (lease.find())
-            {
-                caller.call("Lease/LeaseRevoke " + lease.group());
-            }
-            assertFalse(caller.call("Lease/LeaseLeases").contains("leases"));
+            httpOnce(port, "1 POST /v3/lease/revoke " + lease.group());
         }
+        assertFalse(httpOnce(port, list).contains("ID"));
     }
 
     /**
@@ -396,9 +395,7 @@ class SideBySideTest
             status < 400 ? connection.getInputStream() : connection.getErrorStream(), StandardCharsets.UTF_8)))
         {
             return status + " " + body.lines().limit(Integer.parseInt(parts[0])).collect(Collectors.joining("\n"))
-                .replaceAll("\"(cluster_id|member_id|raft_term)\":\"[0-9]+\",?", "")
-                // In the list of leases, of which some have numbers that the server chose.
-                .replaceAll("\\{\"ID\":\"[0-9]+\"\\}", "{ID}");
+                .replaceAll("\"(cluster_id|member_id|raft_term)\":\"[0-9]+\",?", "");
         }
     }
 }
