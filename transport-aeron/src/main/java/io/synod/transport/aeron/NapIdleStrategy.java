@@ -27,7 +27,7 @@ public final class NapIdleStrategy implements IdleStrategy
      * After a wait this long, the thread sleeps without polling until {@link #SHORT_WAITS} waits in a row were shorter.
      * One command causes fewer short waits than that, so a thread does not poll between commands that are far apart.
      */
-    static final long LONG_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(300);
+    static final long LONG_WAIT_NS = TimeUnit.MILLISECONDS.toNanos(2);
     static final int SHORT_WAITS = 16;
     private static final long FIRST_SLEEP_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
