@@ -192,7 +192,8 @@ final class SegmentAllocator implements AutoCloseable
 
     /**
      * Returns whether to preallocate now. A {@linkplain Storage#isSmall small} journal starts half a segment later than
-     * other journals. It then fills the file without pausing, because a pause would keep a file descriptor open.
+     * other journals, unless the writer needs more space than is left. It then fills the file without pausing, because
+     * a pause would keep a file descriptor open.
      */
     private boolean isWanted(final long bytesLeft)
     {
@@ -200,7 +201,8 @@ final class SegmentAllocator implements AutoCloseable
         {
             return !segments.isGrownByWriter();
         }
-        return bytesLeft <= (long)ahead * segmentLength - (storage.isSmall() ? segmentLength / 2 : 0);
+        final boolean isPostponed = storage.isSmall() && !segments.isNextMissed();
+        return bytesLeft <= (long)ahead * segmentLength - (isPostponed ? segmentLength / 2 : 0);
     }
 
     /**

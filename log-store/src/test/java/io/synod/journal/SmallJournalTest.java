@@ -84,6 +84,24 @@ class SmallJournalTest
         }
     }
 
+    /** A replica without space for the longest batch neither proposes nor fetches, so the tail would never advance. */
+    @Test
+    void theNextSegmentIsCreatedEarlyIfTheLongestBatchNeedsMoreThanHalfOfOne()
+    {
+        final int segmentLength = 256 << 10;
+        try (MappedJournal journal = MappedJournal.open(DiskStorage.openSmall(directory, descriptors),
+            CONFIG.withSegmentLength(segmentLength), Journals.INCARNATION))
+        {
+            for (long slot = 1; journal.tailPosition() < 2 * segmentLength; slot++)
+            {
+                append(journal, slot, 10_000);
+                journal.prepareSpace(segmentLength / 2);
+                Journals.settle(journal);
+                assertTrue(journal.prepareSpace(segmentLength / 2), "at position " + journal.tailPosition());
+            }
+        }
+    }
+
     @Test
     void manyJournalsShareAFewDescriptorsAndTheirReadersOneMapping() throws IOException
     {
