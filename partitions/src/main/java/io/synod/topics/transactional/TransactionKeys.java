@@ -13,6 +13,7 @@ import io.synod.LogOptions;
  * transactions/idle/ID        the same otherwise
  * transactions/commits        empty; written with each decision to commit, so that a backup can detect one
  * transactions/checked/LOG-ID {@link #checkOf}, once the partition has no transaction that the coordinator has lost
+ * transactions/repeat/LOG-ID  the sequence from which the partition must be searched once more, for late batches
  * </pre>
  */
 public final class TransactionKeys
@@ -23,6 +24,7 @@ public final class TransactionKeys
     public static final String IDLE = "transactions/idle/";
     public static final String COMMITS = "transactions/commits";
     public static final String CHECKED = "transactions/checked/";
+    public static final String REPEAT = "transactions/repeat/";
     /** The longest time for which a backup can delay a commit. */
     public static final long MAX_PAUSE_MS = 2000;
 

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -25,6 +27,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.term.Term;
 import io.synod.store.KeyRange;
+import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.Txn;
 import io.synod.topics.compaction.CompactedStatus;
@@ -37,7 +40,8 @@ import io.synod.topics.transactional.UnmarkedTransactions;
 /**
  * Aborts the transactions that have records in a partition, but will never get a marker there. They remain when the
  * partition loses its end, when it is restored alone, and when the coordinator's store loses commands. So this class
- * reads a partition once after each such event, one partition at a time.
+ * reads a partition after each such event, one partition at a time. Once the {@link Permit}s from before the event have
+ * expired, it also reads what has been appended since.
  */
 final class LostTransactions
 {
@@ -47,12 +51,21 @@ final class LostTransactions
     private static final Duration STEP_PAUSE = Duration.ofMillis(1);
     /** A search gives way to the other partitions after this many steps without progress. */
     private static final int MAX_IDLE_STEPS = 5000;
+    /** Includes time for an append that began just before its permit expired. */
+    private static final long REPEAT_AFTER_NS = Fences.PERMIT.plusSeconds(30).toNanos();
+    private static final int MAX_FORGOTTEN = 512;
+
+    /** The second search of a partition. */
+    private record Repeat(long fromSequence, long dueNs)
+    {
+    }
 
     private final Term term;
     private final TransactionTable table;
     private final TransactionMetrics metrics;
     /** The values of the {@link TransactionKeys#CHECKED} keys, by log id. */
     private final Map<Integer, String> checked = new HashMap<>();
+    private final Map<Integer, Repeat> repeats = new HashMap<>();
     private long restoredAt;
     private Search search;
 
@@ -66,16 +79,45 @@ final class LostTransactions
     CompletableFuture<Void> load(final long storeRestoredAt)
     {
         restoredAt = storeRestoredAt;
-        return term.forEach(KeyRange.prefix(TransactionKeys.CHECKED),
-            key -> checked.put(Integer.valueOf(key.key().substring(TransactionKeys.CHECKED.length())), key.text()));
+        return term.forEach(KeyRange.prefix(TransactionKeys.CHECKED), key -> checked.put(logIdOf(key), key.text()))
+            .thenCompose(done -> term.forEach(KeyRange.prefix(TransactionKeys.REPEAT),
+            key -> repeatLater(logIdOf(key), Long.parseLong(key.text()))));
+    }
+
+    private static int logIdOf(final KeyValue key)
+    {
+        return Integer.parseInt(key.key().substring(key.key().lastIndexOf('/') + 1));
+    }
+
+    private void repeatLater(final int logId, final long fromSequence)
+    {
+        repeats.put(logId, new Repeat(fromSequence, term.nowNs() + REPEAT_AFTER_NS));
     }
 
     /** Stores that a partition has no lost transaction in this leader epoch. */
     CompletableFuture<Void> onChecked(final int logId, final int leaderEpoch)
     {
+        return term.write(setChecked(logId, leaderEpoch));
+    }
+
+    private Op setChecked(final int logId, final int leaderEpoch)
+    {
         final String check = TransactionKeys.checkOf(leaderEpoch, restoredAt);
         checked.put(logId, check);
-        return term.write(Op.put(TransactionKeys.CHECKED + logId, check.getBytes(StandardCharsets.US_ASCII)));
+        return Op.put(TransactionKeys.CHECKED + logId, check.getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private CompletableFuture<Void> onSearched(final int logId, final int leaderEpoch, final long end)
+    {
+        repeatLater(logId, end);
+        return term.write(Txn.of(setChecked(logId, leaderEpoch),
+            Op.put(TransactionKeys.REPEAT + logId, Long.toString(end).getBytes(StandardCharsets.US_ASCII))));
+    }
+
+    private CompletableFuture<Void> onRepeated(final int logId)
+    {
+        repeats.remove(logId);
+        return term.write(Op.delete(TransactionKeys.REPEAT + logId));
     }
 
     /** Searches the partitions that need it. Never fails: the next run repeats a search that has failed. */
@@ -94,7 +136,8 @@ final class LostTransactions
                     final int epoch = history.epochs().current();
                     final boolean isDue = !TransactionKeys.checkOf(epoch, restoredAt).equals(checked.get(log.id()));
                     due += isDue || history.isPending() ? 1 : 0;
-                    all = isDue && !history.isPending() ? all.thenCompose(done -> check(log, epoch)) : all;
+                    all = history.isPending() ? all :
+                        all.thenCompose(done -> isDue ? searchAll(log, epoch) : repeatIfDue(log, epoch));
                 }
             }
         }
@@ -108,13 +151,29 @@ final class LostTransactions
         final Set<Integer> existing = term.context.topics().stream().flatMap(topic -> topic.partitions().stream())
             .map(LogInfo::id).collect(Collectors.toSet());
         final List<Integer> dropped = existing.isEmpty() ? List.of() :
-            checked.keySet().stream().filter(id -> !existing.contains(id)).limit(POLL_LIMIT).toList();
+            checked.keySet().stream().filter(id -> !existing.contains(id)).limit(MAX_FORGOTTEN).toList();
         dropped.forEach(checked::remove);
-        return dropped.isEmpty() ? CompletableFuture.completedFuture(null) :
-            term.write(Txn.of(dropped.stream().map(id -> Op.delete(TransactionKeys.CHECKED + id)).toArray(Op[]::new)));
+        dropped.forEach(repeats::remove);
+        return dropped.isEmpty() ? CompletableFuture.completedFuture(null) : term.write(Txn.of(dropped.stream()
+            .flatMap(id -> Stream.of(TransactionKeys.CHECKED + id, TransactionKeys.REPEAT + id))
+            .map(Op::delete).toArray(Op[]::new)));
     }
 
-    private CompletableFuture<Void> check(final LogInfo info, final int epoch)
+    private CompletableFuture<Void> searchAll(final LogInfo info, final int epoch)
+    {
+        return check(info, epoch, 1, end -> onSearched(info.id(), epoch, end));
+    }
+
+    private CompletableFuture<Void> repeatIfDue(final LogInfo info, final int epoch)
+    {
+        final Repeat repeat = repeats.get(info.id());
+        return repeat == null || term.nowNs() - repeat.dueNs < 0 ? CompletableFuture.completedFuture(null) :
+            check(info, epoch, repeat.fromSequence, end -> onRepeated(info.id()));
+    }
+
+    /** {@code onDone} receives the sequence at which the search has ended. */
+    private CompletableFuture<Void> check(
+        final LogInfo info, final int epoch, final long from, final LongFunction<CompletableFuture<Void>> onDone)
     {
         if (table.unfinished().flatMap(each -> each.part(info.id()).stream())
             .anyMatch(part -> part.leaderEpoch() < epoch))
@@ -125,10 +184,9 @@ final class LostTransactions
         // These may end during the search, with a marker beyond the end that it reads to.
         final Set<TransactionTag> known = openIn(info.id());
         return term.call(() -> term.context.logs().logAsync(info.name())).thenCompose(log -> term.call(log::endSequence)
-            .thenCompose(end -> log.logId() == info.id() ? findUnmarked(info, log, end) :
-            CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION.exception()))
-            .thenCompose(unmarked -> abort(log, epoch, unmarked.stream().filter(tag -> !known.contains(tag)).toList())))
-            .thenCompose(done -> onChecked(info.id(), epoch))
+            .thenCompose(end -> findUnmarked(info, log, from, end)
+            .thenCompose(unmarked -> abort(log, epoch, unmarked.stream().filter(tag -> !known.contains(tag)).toList()))
+            .thenCompose(done -> onDone.apply(end))))
             .exceptionally(ex ->
             {
                 term.context.warn("the Kafka gateway cannot search the log '" + info.name() + "' for transactions " +
@@ -160,9 +218,13 @@ final class LostTransactions
 
     /** A compacted partition's journal may be truncated past an open transaction, but its state machine knows all. */
     private CompletableFuture<Set<TransactionTag>> findUnmarked(
-        final LogInfo info, final OrderedLog log, final long end)
+        final LogInfo info, final OrderedLog log, final long from, final long end)
     {
-        return !Compaction.isOn(info.options()) ? new Search(log, end).start() :
+        if (log.logId() != info.id())
+        {
+            return CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION.exception());
+        }
+        return !Compaction.isOn(info.options()) ? new Search(log, from, end).start() :
             term.call(() -> log.queryAsync(CompactedStatus.query(), Consistency.LINEARIZABLE))
                 .thenApply(status -> CompactedStatus.decode(status).openTransactions().keySet());
     }
@@ -192,11 +254,11 @@ final class LostTransactions
         private Subscription subscription;
         private int idleSteps;
 
-        Search(final OrderedLog log, final long end)
+        Search(final OrderedLog log, final long from, final long end)
         {
             this.log = log;
             this.end = end;
-            subscription = log.subscribe(1, unmarked);
+            subscription = log.subscribe(from, unmarked);
         }
 
         CompletableFuture<Set<TransactionTag>> start()

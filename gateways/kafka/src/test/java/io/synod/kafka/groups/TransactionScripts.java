@@ -24,6 +24,7 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.transactions.Permit;
 import io.synod.simulation.LogsHost;
+import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.support.Causes;
 import io.synod.topics.format.TransactionTag;
@@ -56,6 +57,7 @@ public final class TransactionScripts
         Map.entry("a deposed coordinator fences nobody", TransactionScripts::deposedCoordinator),
         Map.entry("a deposed coordinator aborts nothing", TransactionScripts::deposedSearch),
         Map.entry("a restored transaction ends where it was lost", TransactionScripts::lostPartitionList),
+        Map.entry("a lost transaction's late batch is aborted", TransactionScripts::lateBatchAfterSearch),
         Map.entry("a marker that is cut off is replaced", TransactionScripts::lostMarker),
         Map.entry("offsets wait for a commit that may be repeated", TransactionScripts::repeatedOffsets),
         Map.entry("offsets wait until a commit is stored as closed", TransactionScripts::unstoredClose),
@@ -169,6 +171,17 @@ public final class TransactionScripts
             act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), add(1),
             produce(1, NONE), stop(0, 4000), act(() -> topic.restoreStore(host, noted)), act(this::failOver),
             expect(INVALID_PRODUCER_ID_MAPPING, () -> producer.end(true)), sleep(20_000), outcome(1, false));
+    }
+
+    /** A gateway appends the first batch after the store has lost its transaction, and after the search for that. */
+    private Step lateBatchAfterSearch()
+    {
+        return steps(init(), add(1), expect(NONE, () -> producer.end(false)), sleep(1000),
+            act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), add(1),
+            () -> gateway.permit(ID).thenAccept(read -> oldPermit = read), act(() -> topic.restoreStore(host, noted)),
+            act(this::failOver), sleep(10_000), () -> check(NONE, append(oldPermit, 1)), act(this::failOver),
+            sleep(160_000), outcome(1, false), () -> store.list(KeyRange.prefix(TransactionKeys.REPEAT))
+            .thenAccept(keys -> assertEquals(List.of(), keys)));
     }
 
     /** The transaction has its marker in one partition, and waits for another while the first loses that marker. */
