@@ -1,7 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,14 +36,17 @@ final class KafkaClicks implements Workload
 {
     private static final String TOPIC = SoakTopic.CLICKS.name();
     private static final String GROUP = SoakTopic.CLICKS.groups().get(0);
+    /**
+     * The records that were in flight at a cut, and that the manual therefore allows to be stored twice. A later
+     * process audits them too.
+     */
+    private static final Path REPEATABLE = Path.of(TOPIC + ".repeatable");
     private static final Grant GRANT = new Grant("kafka", "--may append,read --logs " + TOPIC,
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
 
     private final Map<String, Receipt> receipts = new ConcurrentHashMap<>();
     private final Set<KafkaConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
     private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
-    /** The records that were in flight at a cut, and that the manual therefore allows to be stored twice. */
-    private final Set<String> repeatable = ConcurrentHashMap.newKeySet();
     private volatile CompletableFuture<Void> producerEnd = new CompletableFuture<>();
     private long sent;
 
@@ -147,7 +154,14 @@ final class KafkaClicks implements Workload
     @Override
     public void beforeCut()
     {
-        repeatable.addAll(inFlight);
+        try
+        {
+            Files.write(REPEATABLE, List.copyOf(inFlight), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
         if (Application.isReleased())
         {
             // The last release has no leader epochs, so its manual says to replace all clients.
@@ -165,6 +179,7 @@ final class KafkaClicks implements Workload
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
+        final Set<String> repeatable = Files.exists(REPEATABLE) ? Set.copyOf(Files.readAllLines(REPEATABLE)) : Set.of();
         final Map<Integer, Long> lastNumbers = new HashMap<>();
         final List<String> ids = Orders.readAll(auditor, TOPIC, record ->
         {
