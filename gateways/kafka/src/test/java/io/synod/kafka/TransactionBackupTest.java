@@ -125,13 +125,14 @@ final class TransactionBackupTest
             }
             load.get();
             slow.commitTransaction();
+            // Kafka cannot express these names, but the gateway must still abort their open transactions.
             for (int backup = 0; backup < BACKUPS; backup++)
             {
-                run(new TopicRestoreCommand(), directory.resolve("b" + backup) + " orders --as copy" + backup);
+                run(new TopicRestoreCommand(), directory.resolve("b" + backup) + " orders --as copies/of" + backup);
             }
             for (int backup = 0; backup < BACKUPS; backup++)
             {
-                assertWhole("copy" + backup);
+                assertWhole("copies/of" + backup);
             }
             assertTrue(cluster.node(0).metrics().contains("# TYPE synod_kafka_oldest_transaction_seconds "),
                 "an alert uses this metric");

@@ -40,7 +40,7 @@ public final class TopicCache
     {
     }
 
-    private record Listing(long revision, List<KafkaTopic> topics)
+    private record Listing(long revision, List<KafkaTopic> all, List<KafkaTopic> named)
     {
     }
 
@@ -52,7 +52,7 @@ public final class TopicCache
     private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
     /** The {@link Partition#acknowledgedEnd} of each open log. It outlasts a change of the log's topic. */
     private final Map<OrderedLog, AtomicLong> ends = Collections.synchronizedMap(new WeakHashMap<>());
-    private volatile Listing listing = new Listing(-1, List.of());
+    private volatile Listing listing = new Listing(-1, List.of(), List.of());
 
     public TopicCache(final NamedLogs logs, final LocalCatalog catalog)
     {
@@ -126,20 +126,32 @@ public final class TopicCache
     /** Like {@link #listAll}, for a caller that has called {@link #sync}. */
     public List<KafkaTopic> listCopy()
     {
+        return listing().named;
+    }
+
+    /** Like {@link #listCopy}, but includes the topics whose names are not valid in Kafka. */
+    public List<KafkaTopic> listCopyWithNativeNames()
+    {
+        return listing().all;
+    }
+
+    private Listing listing()
+    {
         final long revision = catalog.revision();
         Listing known = listing;
         if (known.revision != revision)
         {
-            known = new Listing(revision, TopicParts.allIn(copied("")).stream()
-                .filter(parts -> TopicNames.toKafka(parts.names().topic()).isPresent())
-                .flatMap(parts -> KafkaTopic.of(parts).stream()).toList());
+            final List<KafkaTopic> all =
+                TopicParts.allIn(copied("")).stream().flatMap(parts -> KafkaTopic.of(parts).stream()).toList();
+            known = new Listing(
+                revision, all, all.stream().filter(topic -> TopicNames.toKafka(topic.name()).isPresent()).toList());
             listing = known;
         }
         if (!sync.isUsable())
         {
             throw Errors.LEADER_NOT_AVAILABLE.exception("this member's catalog is being reopened");
         }
-        return known.topics;
+        return known;
     }
 
     private List<LogInfo> copied(final String prefix)

@@ -121,7 +121,7 @@ final class GatewayContext implements CoordinatorContext
     @Override
     public List<KafkaTopic> topics()
     {
-        return topics.isCopyUsable() ? topics.listCopy() : List.of();
+        return topics.isCopyUsable() ? topics.listCopyWithNativeNames() : List.of();
     }
 
     @Override

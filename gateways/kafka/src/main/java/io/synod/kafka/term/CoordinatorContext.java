@@ -56,7 +56,7 @@ public interface CoordinatorContext
         return TimeUnit.NANOSECONDS.toMillis(clock().nanoTime());
     }
 
-    /** The topics in the member's copy of the catalog; none if that copy is not usable. */
+    /** The topics in the member's copy of the catalog, whatever their names; none if that copy is not usable. */
     default List<KafkaTopic> topics()
     {
         return List.of();
