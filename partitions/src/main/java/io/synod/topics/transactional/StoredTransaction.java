@@ -118,6 +118,12 @@ public record StoredTransaction(
         return partitions.stream().filter(part -> part.logId == logId).findAny();
     }
 
+    /** Whether the record is a commit from before the store's restore, which has replaced its producer id. */
+    public boolean isRestoredCommit()
+    {
+        return state == State.COMMITTING && producer.id() != tag.producerId();
+    }
+
     public byte[] encode()
     {
         return new FieldWriter().writeByte(FORMAT).writeText(id)

@@ -4,6 +4,7 @@ package io.synod.kafka.groups;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -16,6 +17,8 @@ import io.synod.store.Op;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;
+import io.synod.topics.format.StoredGroups;
+import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.StoredTransaction.Offset;
 
 /** Stores the offsets of Kafka clients where a native Synod consumer group of that name keeps its own. */
@@ -73,18 +76,21 @@ record OffsetWrites(TopicStores stores, Term term)
     }
 
     /** Stores the offsets of a committed transaction, except those of dropped topics. */
-    CompletableFuture<Void> onCommitted(final List<Offset> offsets)
+    CompletableFuture<Void> onCommitted(final StoredTransaction committed)
     {
-        return CompletableFuture.allOf(offsets.stream().collect(Collectors.groupingBy(
+        return CompletableFuture.allOf(committed.offsets().stream().collect(Collectors.groupingBy(
             each -> List.of(each.key().groupId(), each.key().topic()), LinkedHashMap::new, Collectors.toList()))
-            .values().stream().map(this::writeCommitted).toArray(CompletableFuture[]::new));
+            .values().stream().map(offsets -> writeCommitted(offsets, committed.isRestoredCommit()))
+            .toArray(CompletableFuture[]::new));
     }
 
-    private CompletableFuture<Void> writeCommitted(final List<Offset> offsets)
+    private CompletableFuture<Void> writeCommitted(final List<Offset> offsets, final boolean isRestored)
     {
         final GroupKeys keys = new GroupKeys(GroupNames.toSynod(offsets.get(0).key().groupId()));
         return stores.open(offsets.get(0).key().topic()).thenCompose(found -> found.isEmpty() ?
-            CompletableFuture.completedFuture(null) : write(found.get(), keys, offsets).thenAccept(isWritten ->
+            CompletableFuture.completedFuture(null) :
+            (isRestored ? writeUnreached(found.get(), keys, offsets) : write(found.get(), keys, offsets))
+            .thenAccept(isWritten ->
             {
                 if (!isWritten)
                 {
@@ -93,5 +99,20 @@ record OffsetWrites(TopicStores stores, Term term)
                         "They receive that transaction's input again");
                 }
             }));
+    }
+
+    /** A restored transaction may have ended long ago, so it must not move the group back. */
+    private static CompletableFuture<Boolean> writeUnreached(
+        final TopicStore store, final GroupKeys keys, final List<Offset> offsets)
+    {
+        return store.read(keys).thenCompose(stored ->
+        {
+            final Map<Integer, Long> sequences = stored.offsets().stream()
+                .collect(Collectors.toMap(StoredGroups.Entry::partition, entry -> entry.offset().sequence()));
+            final List<Offset> unreached = offsets.stream()
+                .filter(each -> sequences.getOrDefault(each.key().partition(), GroupKeys.BEGINNING) <= each.offset())
+                .toList();
+            return unreached.isEmpty() ? CompletableFuture.completedFuture(true) : write(store, keys, unreached);
+        });
     }
 }

@@ -19,7 +19,6 @@ import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.TransactionTable.Entry;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.StoredTransaction;
-import io.synod.topics.transactional.StoredTransaction.Offset;
 import io.synod.topics.transactional.StoredTransaction.Part;
 import io.synod.topics.transactional.StoredTransaction.State;
 
@@ -32,12 +31,12 @@ final class Endings
     private static final Duration RETRY = Duration.ofMillis(100);
 
     private final Term term;
-    private final Function<List<Offset>, CompletableFuture<Void>> offsets;
+    private final Function<StoredTransaction, CompletableFuture<Void>> offsets;
     private final TransactionMetrics metrics;
 
     Endings(
-        final Term term, final Function<List<Offset>, CompletableFuture<Void>> offsets,
-            final TransactionMetrics metrics)
+        final Term term, final Function<StoredTransaction, CompletableFuture<Void>> offsets,
+        final TransactionMetrics metrics)
     {
         this.term = term;
         this.offsets = offsets;
@@ -63,7 +62,7 @@ final class Endings
             persist("a marker to the log '" + part.logName() + "'", () -> mark(part, ending.tag(), marker))));
         if (isCommit && !ending.offsets().isEmpty())
         {
-            writes.add(persist("offsets", () -> offsets.apply(ending.offsets())));
+            writes.add(persist("offsets", () -> offsets.apply(ending)));
         }
         return Futures.all(writes);
     }

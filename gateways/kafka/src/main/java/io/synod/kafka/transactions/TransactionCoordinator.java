@@ -60,8 +60,8 @@ public final class TransactionCoordinator
 
     /** {@code offsets} stores the offsets of a committed transaction. It is called again after a failure. */
     public TransactionCoordinator(
-        final Term term, final Function<List<Offset>, CompletableFuture<Void>> offsets,
-            final TransactionMetrics metrics)
+        final Term term, final Function<StoredTransaction, CompletableFuture<Void>> offsets,
+        final TransactionMetrics metrics)
     {
         this.term = term;
         this.metrics = metrics;

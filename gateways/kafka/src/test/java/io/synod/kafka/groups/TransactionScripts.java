@@ -58,6 +58,7 @@ public final class TransactionScripts
         Map.entry("a deposed coordinator aborts nothing", TransactionScripts::deposedSearch),
         Map.entry("a restored transaction ends where it was lost", TransactionScripts::lostPartitionList),
         Map.entry("a lost transaction's late batch is aborted", TransactionScripts::lateBatchAfterSearch),
+        Map.entry("a restored commit does not move its group back", TransactionScripts::restoredCommit),
         Map.entry("a marker that is cut off is replaced", TransactionScripts::lostMarker),
         Map.entry("offsets wait for a commit that may be repeated", TransactionScripts::repeatedOffsets),
         Map.entry("offsets wait until a commit is stored as closed", TransactionScripts::unstoredClose),
@@ -190,6 +191,14 @@ public final class TransactionScripts
         return steps(init(), add(0), add(1), produce(1, NONE), stop(0, 10_000), expect(NONE, () -> producer.end(true)),
             sleep(1000), outcome(1, true), act(() -> topic.partitions.get(1).cut(1)), sleep(20_000),
             act(() -> assertFalse(topic.hasOpenTransaction(), "a transaction hangs")));
+    }
+
+    private Step restoredCommit()
+    {
+        return steps(init(), add(0), sendOffset(5), stop(0, 500), expect(NONE, () -> producer.end(true)),
+            act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), sleep(1000), add(0), sendOffset(9),
+            expect(NONE, () -> producer.end(true)), sleep(1000), act(() -> topic.restoreStore(host, noted)),
+            act(this::failOver), sleep(5000), stableOffset(9));
     }
 
     private Step repeatedOffsets()

@@ -133,6 +133,8 @@ class KafkaTransactionMutantTest
         Mutant.of("A search is repeated while permits are valid", RESTORES, LOST, " + REPEAT_AFTER_NS", ""),
         Mutant.of("A new term forgets to repeat a search", RESTORES, LOST,
             "repeatLater(logIdOf(key), Long.parseLong(key.text()))", "logIdOf(key)"),
+        Mutant.of("A restored commit moves its group back", RESTORES, "kafka/groups/OffsetWrites.java",
+            "committed.isRestoredCommit()", "false"),
         Mutant.of("A deposed coordinator aborts what it does not know", RESTORES, LOST, "term.confirm()", DONE),
         Mutant.of("A backup cannot delay a commit", RESTORES, COORDINATOR, "afterPause(limitNs).thenCompose(resumed",
             DONE + ".thenCompose(resumed"),
