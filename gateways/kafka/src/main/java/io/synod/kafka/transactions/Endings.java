@@ -57,9 +57,10 @@ final class Endings
     {
         final boolean isCommit = ending.state() == State.COMMITTING;
         final byte[] marker = ending.tag().marker(isCommit, ending.partitions().size());
+        final long endedNs = term.nowNs();
         final List<CompletableFuture<Void>> writes = new ArrayList<>();
         ending.partitions().forEach(part -> writes.add(
-            persist("a marker to the log '" + part.logName() + "'", () -> mark(part, ending.tag(), marker))));
+            persist("a marker to the log '" + part.logName() + "'", () -> mark(part, ending.tag(), marker, endedNs))));
         if (isCommit && !ending.offsets().isEmpty())
         {
             writes.add(persist("offsets", () -> offsets.apply(ending)));
@@ -96,11 +97,12 @@ final class Endings
     }
 
     /** Does nothing if the partition has been dropped. */
-    private CompletableFuture<Void> mark(final Part part, final TransactionTag tag, final byte[] marker)
+    private CompletableFuture<Void> mark(
+        final Part part, final TransactionTag tag, final byte[] marker, final long endedNs)
     {
         final NamedLogs logs = term.context.logs();
         return term.call(() -> logs.logAsync(part.logName())).thenCompose(log -> log.logId() == part.logId() ?
-            Fences.mark(term, log, part.leaderEpoch(), tag, marker) :
+            Fences.mark(term, log, part.leaderEpoch(), tag, marker, endedNs) :
             // The node may have cached an earlier log of that name, which a failed request evicts.
             term.call(log::endSequence).thenCompose(end -> CompletableFuture.<Long>failedFuture(
             Errors.UNKNOWN_TOPIC_OR_PARTITION.exception())))

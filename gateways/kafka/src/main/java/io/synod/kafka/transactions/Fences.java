@@ -24,6 +24,8 @@ public final class Fences
     /** How long after reading that a transaction is ongoing a writer may open its name. */
     static final Duration PERMIT = Duration.ofMinutes(2);
 
+    /** How long after a transaction's end its batches may still arrive: a permit, and the time for an append. */
+    static final long LATE_BATCHES_NS = PERMIT.plusSeconds(30).toNanos();
     /** Far longer than a permit, but short because some applications use a new producer for each transaction. */
     private static final Duration EXPIRY = Duration.ofMinutes(10);
 
@@ -42,20 +44,28 @@ public final class Fences
         return 2 * tag.number();
     }
 
-    /** Fences the writers of a transaction in a partition, and then appends its marker. */
+    /**
+     * Fences the writers of a transaction in a partition, and then appends its marker.
+     *
+     * @param endedNs the transaction has got no permit since then.
+     */
     static CompletableFuture<Long> mark(
-        final Term term, final OrderedLog log, final int leaderEpoch, final TransactionTag tag, final byte[] marker)
+        final Term term, final OrderedLog log, final int leaderEpoch, final TransactionTag tag, final byte[] marker,
+        final long endedNs)
     {
+        final boolean mayHavePermits = term.nowNs() - endedNs < LATE_BATCHES_NS;
         final CompletableFuture<LogProducer> opening = Futures.attempt(() -> log.openProducer(
             nameOf(tag, leaderEpoch), ProducerOptions.defaults().withEpoch(writerEpoch(tag) + 1).withExpiry(EXPIRY)));
         return term.call(() -> opening.thenAccept(LogProducer::close)).exceptionally(ex ->
         {
             opening.cancel(false);
-            if (KafkaErrors.reasonOf(ex) != Reason.PRODUCER_FENCED)
+            final Reason reason = KafkaErrors.reasonOf(ex);
+            if (reason != Reason.PRODUCER_FENCED && (reason != Reason.LIMIT_REACHED || mayHavePermits))
             {
                 throw new CompletionException(ex);
             }
-            // A later transaction has the name, which fences this one too.
+            // A later transaction has the name, which fences this one too. Or the log has no space for the name, which
+            // shows that no writer has opened it.
             return null;
         }).thenCompose(fenced -> term.call(() -> log.appendAsync(marker)));
     }

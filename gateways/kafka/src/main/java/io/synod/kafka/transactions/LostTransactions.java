@@ -51,8 +51,6 @@ final class LostTransactions
     private static final Duration STEP_PAUSE = Duration.ofMillis(1);
     /** A search gives way to the other partitions after this many steps without progress. */
     private static final int MAX_IDLE_STEPS = 5000;
-    /** Includes time for an append that began just before its permit expired. */
-    private static final long REPEAT_AFTER_NS = Fences.PERMIT.plusSeconds(30).toNanos();
     private static final int MAX_FORGOTTEN = 512;
 
     /** The second search of a partition. */
@@ -66,6 +64,7 @@ final class LostTransactions
     /** The values of the {@link TransactionKeys#CHECKED} keys, by log id. */
     private final Map<Integer, String> checked = new HashMap<>();
     private final Map<Integer, Repeat> repeats = new HashMap<>();
+    private final long sinceNs;
     private long restoredAt;
     private Search search;
 
@@ -74,6 +73,7 @@ final class LostTransactions
         this.term = term;
         this.table = table;
         this.metrics = metrics;
+        sinceNs = term.nowNs();
     }
 
     CompletableFuture<Void> load(final long storeRestoredAt)
@@ -91,7 +91,7 @@ final class LostTransactions
 
     private void repeatLater(final int logId, final long fromSequence)
     {
-        repeats.put(logId, new Repeat(fromSequence, term.nowNs() + REPEAT_AFTER_NS));
+        repeats.put(logId, new Repeat(fromSequence, term.nowNs() + Fences.LATE_BATCHES_NS));
     }
 
     /** Stores that a partition has no lost transaction in this leader epoch. */
@@ -212,7 +212,7 @@ final class LostTransactions
             term.context.warn("the Kafka gateway aborts " + lost.size() + " transactions in the log '" + log.logName() +
                 "', because their outcome was lost or not restored");
             return Futures.all(
-                lost.stream().map(tag -> Fences.mark(term, log, epoch, tag, tag.marker(false, 0))).toList());
+                lost.stream().map(tag -> Fences.mark(term, log, epoch, tag, tag.marker(false, 0), sinceNs)).toList());
         });
     }
 

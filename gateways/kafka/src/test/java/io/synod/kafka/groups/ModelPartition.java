@@ -35,6 +35,7 @@ final class ModelPartition
     long downUntilNs;
     /** Requests to open a producer also wait until this time. */
     long slowOpensUntilNs;
+    boolean hasSpaceForNames = true;
 
     private final Map<String, Name> names = new HashMap<>();
     /** Whether the first marker of each transaction is a commit. */
@@ -93,6 +94,10 @@ final class ModelPartition
 
     Holder open(final String producer, final ProducerOptions options)
     {
+        if (!hasSpaceForNames && !names.containsKey(producer))
+        {
+            throw new SynodException(Reason.LIMIT_REACHED, "the log has too many producers");
+        }
         final Name name = names.computeIfAbsent(producer, absent -> new Name());
         final long epoch = options.epoch().orElseThrow();
         if (epoch < name.epoch)

@@ -63,6 +63,7 @@ public final class TransactionScripts
         Map.entry("offsets wait for a commit that may be repeated", TransactionScripts::repeatedOffsets),
         Map.entry("offsets wait until a commit is stored as closed", TransactionScripts::unstoredClose),
         Map.entry("a marker waits for a slow fence", TransactionScripts::slowFence),
+        Map.entry("without space for a fence, a marker waits for the permits", TransactionScripts::noFence),
         Map.entry("a batch needs its partition and a recent permit", TransactionScripts::permits),
         Map.entry("a backup delays commits for a limited time", TransactionScripts::pause),
         Map.entry("a failover extends a transaction's timeout once", TransactionScripts::failoverGrace),
@@ -229,6 +230,14 @@ public final class TransactionScripts
             expect(NONE, () -> producer.end(false)), sleep(500), () -> check(NONE, late.apply(1)), sleep(1000),
             () -> check(NOT_LEADER_OR_FOLLOWER, late.apply(2)),
             act(() -> assertFalse(topic.hasOpenTransaction(), "a transaction hangs")));
+    }
+
+    private Step noFence()
+    {
+        final ModelPartition partition = topic.partitions.get(0);
+        return steps(init(), add(0), act(() -> partition.hasSpaceForNames = false),
+            expect(NONE, () -> producer.end(false)), sleep(120_000), act(() -> assertEquals(1, partition.end())),
+            sleep(31_000), add(1));
     }
 
     private Step permits()
