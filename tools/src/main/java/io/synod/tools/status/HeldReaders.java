@@ -31,8 +31,8 @@ import io.synod.topics.transactional.TransactionKeys;
 /**
  * Finds the Kafka transactions that hold readers back. It reads only the catalog and the store of the gateways.
  *
- * @param endingLimit how long a transaction may take to end. A record has no time for its decision, so this class
- *                    watches such a transaction for that long.
+ * @param endingLimit how long a transaction may take to end, or a partition to be checked. The store has no times for
+ *                    these, so this class watches them for that long.
  */
 record HeldReaders(NamedLogs logs, long timeoutNs, Duration endingLimit)
 {
@@ -57,17 +57,23 @@ record HeldReaders(NamedLogs logs, long timeoutNs, Duration endingLimit)
         }
         if (await(logs.find(TransactionKeys.LOG_NAME)).isEmpty())
         {
-            return unchecked(marked);
+            return unchecked(marked, false);
         }
         try (Store store = Store.on(await(logs.logAsync(TransactionKeys.LOG_NAME))))
         {
             final List<StoredTransaction> open = open(store);
             if (await(store.list(KeyRange.prefix(BROKERS))).isEmpty())
             {
-                return Stream.concat(describe(open, false).stream(), unchecked(uncheckedIn(store, marked)).stream())
-                    .toList();
+                final Set<String> repeats = await(store.list(KeyRange.prefix(TransactionKeys.REPEAT))).stream()
+                    .map(KeyValue::key).collect(Collectors.toSet());
+                final List<LogInfo> due = Stream.concat(uncheckedIn(store, marked).stream(),
+                    marked.stream().filter(log -> repeats.contains(TransactionKeys.REPEAT + log.id())))
+                    .distinct().toList();
+                return Stream.concat(describe(open, false).stream(), unchecked(due, false).stream()).toList();
             }
-            return describe(overdue(store, open), true);
+            return Stream.concat(
+                describe(overdue(store, open), true).stream(), unchecked(stillUnchecked(store, marked), true).stream())
+                .toList();
         }
     }
 
@@ -155,12 +161,30 @@ record HeldReaders(NamedLogs logs, long timeoutNs, Duration endingLimit)
                 .equals(checks.get(TransactionKeys.CHECKED + log.id()))).toList();
     }
 
-    private static List<Symptom> unchecked(final List<LogInfo> partitions)
+    private List<LogInfo> stillUnchecked(final Store store, final List<LogInfo> marked) throws InterruptedException,
+        ExecutionException, TimeoutException
+    {
+        final long startNs = System.nanoTime();
+        List<LogInfo> found = uncheckedIn(store, marked);
+        while (!found.isEmpty() && System.nanoTime() - startNs < endingLimit.toNanos())
+        {
+            Thread.sleep(POLL_MS);
+            // The options change when a gateway begins the partition's new leader epoch.
+            final Set<Integer> ids = found.stream().map(LogInfo::id).collect(Collectors.toSet());
+            found = uncheckedIn(store, await(logs.list("")).stream().filter(log -> ids.contains(log.id())).toList());
+        }
+        return found;
+    }
+
+    private static List<Symptom> unchecked(final List<LogInfo> partitions, final boolean hasGateway)
     {
         return partitions.isEmpty() ? List.of() : List.of(new Symptom(
-            "no Kafka gateway runs to check " + some(partitions.stream().map(LogInfo::name).toList()) +
+            (hasGateway ? "the Kafka gateway has yet to check " : "no Kafka gateway runs to check ") +
+                some(partitions.stream().map(LogInfo::name).toList()) +
                 " for transactions whose outcome was lost or not restored",
-            MEANS + "the first record of such a transaction", START + "; its gateway aborts them"));
+            MEANS + "the first record of such a transaction",
+            hasGateway ? "wait while it reads the partitions. If it cannot, the members' logs say why" :
+                START + "; its gateway aborts them"));
     }
 
     private static String some(final List<String> names)

@@ -77,6 +77,10 @@ final class TopicChecksTest
                 TransactionKeys.CHECKED + logId, TransactionKeys.checkOf(0, 0).getBytes(StandardCharsets.UTF_8)));
             assertFinds(member, "");
 
+            member.commit(Op.put(TransactionKeys.REPEAT + logId, new byte[]{'1'}));
+            assertFinds(member, "no Kafka gateway runs to check orders/0 for .*");
+            member.commit(Op.delete(TransactionKeys.REPEAT + logId));
+
             // It begins in the future, so that no delay makes it old.
             member.open("a\u001bb", begunAgo(Duration.ofHours(-1)), State.ONGOING, "orders");
             assertFinds(member,
@@ -95,6 +99,8 @@ final class TopicChecksTest
             member.commit(Op.delete(KeyRange.prefix(TransactionKeys.OPEN)), Op.delete("brokers/0"));
             member.logs.alter("orders/0", options -> new PartitionMarks("orders/0", options).withCut(0)).get();
             assertFinds(member, "no Kafka gateway runs to check orders/0 .*");
+            member.commit(Op.put("brokers/0", new byte[0]));
+            assertFinds(member, "the Kafka gateway has yet to check orders/0 .*");
 
             member.topics.create("latest", 1, Compaction.on(LogOptions.defaults())).get();
             final MemberStatus large = new MemberStatus();
