@@ -115,7 +115,10 @@ public final class ConsumerGroup
         final List<GroupOffset> offsets = topic.offsetsOf(partitions, start);
         final List<GroupOffset> ends =
             start.kind() == Start.Kind.SEQUENCE ? topic.offsetsOf(partitions, Start.now()) : offsets;
-        final long token = isChosen && topic.isCompacted() && start.kind() != Start.Kind.NOW ? Scan.NEW : 0;
+        final boolean needsToken = isChosen && topic.isCompacted() && start.kind() != Start.Kind.NOW;
+        final Map<Integer, GroupOffset> stored = needsToken && start.kind() != Start.Kind.BEGINNING ?
+            read("reset").offsets().stream()
+            .collect(Collectors.toMap(StoredGroups.Entry::partition, StoredGroups.Entry::offset)) : Map.of();
         final Op[] steps = new Op[partitions.length];
         for (int index = 0; index < partitions.length; index++)
         {
@@ -126,6 +129,7 @@ public final class ConsumerGroup
                 throw new IllegalArgumentException("the next record of partition " + partitions[index] + " will be " +
                     end.sequence() + ", so a reset to " + sequence + " would skip records that do not exist yet");
             }
+            final long token = needsToken ? tokenAfter(stored.get(partitions[index]), end.logId()) : 0;
             final Op put = Txn.of(
                 keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence).withCleanThrough(token)),
                 Op.delete(keys.errors(partitions[index])));
@@ -134,6 +138,13 @@ public final class ConsumerGroup
                 epoch == 0 ? put : Txn.of(put, keys.putNote(partitions[index], new KafkaNote(epoch, -1, false)));
         }
         runIfIdle("reset", steps);
+    }
+
+    /** A group may keep the values that it has read, and then needs the tombstones from its old offset on. */
+    private static long tokenAfter(final GroupOffset old, final int logId)
+    {
+        return old == null || old.isForeignTo(logId) || old.sequence() <= 1 ?
+            Scan.NEW : Math.max(old.cleanThrough(), old.sequence() - 1);
     }
 
     /**

@@ -222,15 +222,29 @@ class CompactedTopicsTest
     }
 
     @Test
-    void aSlowNativeGroupGetsAnErrorUntilItIsReset() throws Exception
+    void aSlowNativeGroupGetsAnErrorUntilItIsResetToTheBeginning() throws Exception
+    {
+        assertSlowGroupFails();
+        state.group("slow").reset(Start.sequence(3));
+        assertSlowGroupFails();
+
+        state.group("slow").reset(Start.beginning());
+        assertEquals(List.of("b=1"), consume(ConsumerOptions.group("slow"), 1));
+    }
+
+    @Test
+    void aNewGroupStartsAtASequence() throws Exception
+    {
+        state.group("later").reset(Start.sequence(3));
+        assertEquals(List.of("c=2"), consume(ConsumerOptions.group("later"), 1));
+    }
+
+    private void assertSlowGroupFails() throws Exception
     {
         assertEquals(Reason.TRUNCATED,
             assertThrows(PartitionException.class, () -> consume(ConsumerOptions.group("slow"), 1)).reason());
         KafkaCluster.await("the end of the lease",
             () -> state.group("slow").status().orElseThrow().consumers().isEmpty());
-
-        state.group("slow").reset(Start.sequence(3));
-        assertEquals(List.of("c=2"), consume(ConsumerOptions.group("slow"), 1));
     }
 
     @Test
