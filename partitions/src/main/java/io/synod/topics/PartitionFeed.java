@@ -251,7 +251,7 @@ final class PartitionFeed implements CommandHandler
         final KnownPartitions known = topic.known();
         final int pageBytes = Math.min(CompactedReader.MAX_PAGE_BYTES, PAGES_BYTES / 2 / known.logs().size());
         pages = new CompactedReader(log(), new CompactedReader.Settings(Math.max(MIN_PAGE_BYTES, pageBytes),
-            () -> Compaction.isStrict(known.info().options()), () -> true, known.clock()), offset.sequence(),
+            () -> Compaction.isStrict(known.info().options()), () -> true, known.clock(), false), offset.sequence(),
             truncation.firstSequence(), assignment.scan().tokenAt(offset.sequence()), this::onCompacted);
         pages.verify(offset.position());
         subscription = pages;

@@ -47,15 +47,18 @@ public final class CompactedReader implements Subscription
     /**
      * How a reader works.
      *
-     * @param isStrict  whether a missed tombstone is an error.
-     * @param hasMemory whether the reader may request a page now.
+     * @param isStrict     whether a missed tombstone is an error.
+     * @param hasMemory    whether the reader may request a page now.
+     * @param isNewAtFirst whether a start at the partition's first sequence means that the reader has no values. A
+     *                     Kafka consumer has no other way to say so.
      */
-    public record Settings(int pageBytes, BooleanSupplier isStrict, BooleanSupplier hasMemory, NanoClock clock)
+    public record Settings(
+        int pageBytes, BooleanSupplier isStrict, BooleanSupplier hasMemory, NanoClock clock, boolean isNewAtFirst)
     {
         /** For a reader that looks for single records, and keeps no values. */
         public static Settings forSearch(final int pageBytes)
         {
-            return new Settings(pageBytes, () -> false, () -> true, SystemNanoClock.INSTANCE);
+            return new Settings(pageBytes, () -> false, () -> true, SystemNanoClock.INSTANCE, false);
         }
     }
 
@@ -226,7 +229,7 @@ public final class CompactedReader implements Subscription
         {
             return new LogTruncatedException(askedSequence, page.firstSequence());
         }
-        if (!hasPage && askedSequence <= page.firstSequence())
+        if (!hasPage && askedSequence <= page.firstSequence() && (isFromBeginning || settings.isNewAtFirst))
         {
             cleanThrough = Scan.NEW;
         }

@@ -39,6 +39,7 @@ class CompactedReaderTest
     private final Queue<Query> queries = new ArrayDeque<>();
     private final List<String> delivered = new ArrayList<>();
     private boolean hasMemory = true;
+    private boolean isKafka = true;
     private long nowNs;
 
     private final OrderedLog log = new OrderedLog()
@@ -78,7 +79,7 @@ class CompactedReaderTest
     private CompactedReader open(final long from, final long token)
     {
         final CompactedReader reader = new CompactedReader(log,
-            new CompactedReader.Settings(1000, () -> true, () -> hasMemory, () -> nowNs), from, 100, token,
+            new CompactedReader.Settings(1000, () -> true, () -> hasMemory, () -> nowNs, isKafka), from, 100, token,
             (sequence, timeNs, session, buffer, offset, length) ->
             delivered.add(sequence + ":" + buffer.getStringWithoutLengthUtf8(offset, length)));
         reader.poll(1);
@@ -141,6 +142,17 @@ class CompactedReaderTest
         respond(open(CompactedReader.BEGINNING, Scan.NEW), page);
         respond(open(10, 0), page);
         assertEquals(List.of("12:x", "12:x"), delivered);
+    }
+
+    @Test
+    void aNativeReaderThatResumesAtTheOldestRecordMayHaveValues()
+    {
+        isKafka = false;
+        final CompactedPage page = new CompactedPage(List.of(part(12, 1, 0, "x")), 100, 0, 90, 90, 10, 200, false);
+        final CompactedReader reader = open(10, 0);
+        respond(reader, page);
+
+        assertThrows(TombstonesRemovedException.class, () -> respond(reader, page));
     }
 
     @Test

@@ -136,7 +136,7 @@ final class Cursor implements CommandHandler, AutoCloseable
         subscription = opened;
         pages = opened != null ? null : new CompactedReader(partition.log(), new CompactedReader.Settings(
             CompactedReader.MAX_PAGE_BYTES, () -> Compaction.isStrict(sources.options.get()),
-            sources.memory::isAvailable, SystemNanoClock.INSTANCE), sequence, limit, token, this::onCompacted);
+            sources.memory::isAvailable, SystemNanoClock.INSTANCE, true), sequence, limit, token, this::onCompacted);
     }
 
     long cleanThrough()
