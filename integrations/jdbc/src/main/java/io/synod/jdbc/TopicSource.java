@@ -87,7 +87,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
     }
 
     /**
-     * Moves the offsets past the commands that the consumer has skipped, such as the markers of Kafka's transactions.
+     * Moves the offsets past the commands that the consumer has skipped, such as markers and compacted records.
      * No record may ever follow them, and they would count as lag, and as lost records once retention deletes them.
      */
     private void passSkipped()
@@ -95,7 +95,7 @@ final class TopicSource<T> extends Source<TopicRecord<T>> implements AssignmentL
         assignments.forEach((partition, assignment) ->
         {
             final LogPosition position = assignment.position();
-            if (position.nextSequence() > nextSequences.get(partition) && position.timeNs() != LogPosition.UNKNOWN_TIME)
+            if (position.nextSequence() > Math.max(1, nextSequences.get(partition)))
             {
                 add(partition, new Item<>(position.nextSequence() - 1, position.timeNs(), null, null));
             }

@@ -182,7 +182,7 @@ class TopicSinkTest extends SinkFixture
         }
         try (JdbcSink sink = ofTopic().start(dataSource, Ledger::writeRecords))
         {
-            assertTrue(sink.awaitWritten(0, 2, Ledger.LONG));
+            assertTrue(sink.awaitWritten(0, 3, Ledger.LONG), "the offset passes the removed tombstone");
             Ledger.assertHolds(database, List.of("deleted", "kept"));
         }
     }
