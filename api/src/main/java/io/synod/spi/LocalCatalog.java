@@ -18,6 +18,9 @@ public interface LocalCatalog
     /** Asks the catalog's leader which revision includes every change that completed before this call. */
     CompletableFuture<Long> latestRevision();
 
+    /** Returns the ballot of the catalog's leader, or 0 if this member knows of none. */
+    long leaderBallot();
+
     /** Whether this member knows of one whose version of the protocol between members is lower. */
     boolean hasMemberBefore(int version);
 

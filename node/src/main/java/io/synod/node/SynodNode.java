@@ -17,6 +17,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.annotation.Internal;
+import io.synod.catalog.Catalog;
 import io.synod.catalog.Site;
 import io.synod.client.ClientTimes;
 import io.synod.client.aeron.PollingThreads;
@@ -39,6 +40,7 @@ import io.synod.runtime.JvmFlags;
 import io.synod.runtime.LibraryVersions;
 import io.synod.spi.GatewayTools;
 import io.synod.spi.LocalMember;
+import io.synod.spi.LocalReplica;
 import io.synod.transport.FieldRules;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.TransportConfig;
@@ -78,9 +80,15 @@ public final class SynodNode extends MainLog
         this.process = process;
         this.threads = threads;
         local = new NodeMember(process, connector,
-            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), logs), () -> this.setup);
+            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs),
+            () -> this.setup);
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures().onFault(process.fault()));
+    }
+
+    private long catalogBallot()
+    {
+        return local.replica(Catalog.ID).map(LocalReplica::leaderBallot).orElse(0L);
     }
 
     private static LogConnector newConnector(

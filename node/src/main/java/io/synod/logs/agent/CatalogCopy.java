@@ -4,6 +4,7 @@ package io.synod.logs.agent;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import io.synod.LogDescription;
@@ -18,12 +19,14 @@ import io.synod.spi.LocalCatalog;
 public final class CatalogCopy implements LocalCatalog
 {
     private final Supplier<Catalog> copy;
+    private final LongSupplier leaderBallot;
     private final ClusterLogs logs;
 
     /** {@code copy} returns null until the member has started its named logs. */
-    public CatalogCopy(final Supplier<Catalog> copy, final ClusterLogs logs)
+    public CatalogCopy(final Supplier<Catalog> copy, final LongSupplier leaderBallot, final ClusterLogs logs)
     {
         this.copy = copy;
+        this.leaderBallot = leaderBallot;
         this.logs = logs;
     }
 
@@ -43,6 +46,12 @@ public final class CatalogCopy implements LocalCatalog
     public CompletableFuture<Long> latestRevision()
     {
         return logs.catalogRevision();
+    }
+
+    @Override
+    public long leaderBallot()
+    {
+        return leaderBallot.getAsLong();
     }
 
     @Override

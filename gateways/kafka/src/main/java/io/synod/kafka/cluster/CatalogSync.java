@@ -15,10 +15,13 @@ import io.synod.spi.LocalCatalog;
 final class CatalogSync
 {
     /**
-     * How long {@link #recent} waits for the catalog. During a failover, clients need the partitions' new leaders more
-     * urgently than a current list of partitions.
+     * How long {@link #recent} waits during a failover of the catalog. Clients then need the partitions' new leaders
+     * more urgently than a current list of partitions.
      */
-    private static final long FALLBACK_MS = 200;
+    private static final long FAILOVER_MS = 200;
+    /** How long {@link #recent} waits for a catalog that is only slow. librdkafka's tools give up after 5 s. */
+    private static final long SLOW_MS = 4000;
+    private static final long CHECK_MS = 20;
     private static final long TIMEOUT_SECONDS = 10;
     private static final Executor SOON = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run);
 
@@ -44,12 +47,35 @@ final class CatalogSync
         return runs.next().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Completes when the copy has all changes from before this call, or after a short time if it is usable. */
+    /**
+     * Completes when the copy has all changes from before this call. If the copy is usable, the future also completes
+     * soon after the catalog has lost its leader, and after a few seconds at the latest.
+     */
     CompletableFuture<Void> recent()
     {
-        return isUsable() ?
-            runs.next().exceptionally(ex -> null).completeOnTimeout(null, FALLBACK_MS, TimeUnit.MILLISECONDS) :
-            current();
+        if (!isUsable())
+        {
+            return current();
+        }
+        final CompletableFuture<Void> done =
+            runs.next().exceptionally(ex -> null).completeOnTimeout(null, SLOW_MS, TimeUnit.MILLISECONDS);
+        completeOnFailover(done, catalog.leaderBallot(), FAILOVER_MS);
+        return done;
+    }
+
+    private void completeOnFailover(final CompletableFuture<Void> done, final long ballot, final long delayMs)
+    {
+        CompletableFuture.delayedExecutor(delayMs, TimeUnit.MILLISECONDS, Runnable::run).execute(() ->
+        {
+            if (done.isDone() || ballot == 0 || catalog.leaderBallot() != ballot)
+            {
+                done.complete(null);
+            }
+            else
+            {
+                completeOnFailover(done, ballot, CHECK_MS);
+            }
+        });
     }
 
     private CompletableFuture<Void> catchUp()

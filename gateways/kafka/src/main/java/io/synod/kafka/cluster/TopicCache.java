@@ -91,7 +91,7 @@ public final class TopicCache
             .thenApply(this::remember).orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Waits until the member's copy of the catalog is current. If the catalog is slow, it waits only briefly. */
+    /** Waits until the member's copy of the catalog is current. During a failover, it waits only briefly. */
     public CompletableFuture<Void> sync()
     {
         return sync.recent();
