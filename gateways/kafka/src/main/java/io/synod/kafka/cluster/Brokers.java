@@ -12,18 +12,20 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.kafka.protocol.KafkaErrors;
-import io.synod.store.HeldLease;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Store;
+import io.synod.store.Txn;
 import io.synod.store.Watch;
 import io.synod.support.Daemon;
 
@@ -38,6 +40,7 @@ public final class Brokers implements AutoCloseable
     /** The suffix of a second key, with which a gateway announces leader epochs. Release 0.2.0 ignores it. */
     private static final String EPOCHS = "/epochs";
     private static final Duration LEASE_TTL = Duration.ofSeconds(6);
+    private static final long RENEWAL_MS = 1000;
     private static final long RETRY_MS = 250;
     private static final long CLOSE_MS = 1000;
     private static final long READY_SECONDS = 10;
@@ -48,7 +51,12 @@ public final class Brokers implements AutoCloseable
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final PortChecks ports = new PortChecks();
     private volatile GatewayStore store;
-    private volatile HeldLease ownLease;
+    /**
+     * The lease of the last registration, or 0; only for the thread. It is no {@code HeldLease}, which would revoke
+     * itself after a stall of less than half its time to live, and so move this gateway's partitions.
+     */
+    private long lease;
+    private volatile long registeredUntilNs = System.nanoTime();
     private volatile NavigableMap<Integer, Broker> brokers;
     private volatile boolean haveEpochs;
 
@@ -82,8 +90,8 @@ public final class Brokers implements AutoCloseable
     boolean isAlive(final int id)
     {
         final Broker broker = brokers.get(id);
-        final HeldLease lease = ownLease;
-        return broker != null && lease != null && lease.isHeld() && (id == self.id() || ports.isListening(broker));
+        return broker != null && System.nanoTime() - registeredUntilNs < 0 &&
+            (id == self.id() || ports.isListening(broker));
     }
 
     /**
@@ -146,6 +154,7 @@ public final class Brokers implements AutoCloseable
                     {
                         open.store().close();
                         open = null;
+                        lease = 0;
                     }
                 }
                 Thread.sleep(RETRY_MS);
@@ -159,8 +168,23 @@ public final class Brokers implements AutoCloseable
         {
             if (open != null)
             {
-                open.store().close();
+                unregister(open.store());
             }
+        }
+    }
+
+    private void unregister(final Store shared)
+    {
+        try (shared)
+        {
+            if (lease != 0)
+            {
+                shared.leaseTable().end(lease).get(CLOSE_MS, TimeUnit.MILLISECONDS);
+            }
+        }
+        catch (final InterruptedException | ExecutionException | TimeoutException | SynodException ex)
+        {
+            // The lease expires instead.
         }
     }
 
@@ -174,28 +198,57 @@ public final class Brokers implements AutoCloseable
         return problem;
     }
 
-    /** Registers this gateway and watches the others. Blocks until the lease or the watch is lost. */
+    /**
+     * Registers this gateway and watches the others. Blocks until the lease or the watch is lost. The registration
+     * stays after a failure, so that the next one can replace it without a gap.
+     */
     private void register(final Store shared) throws InterruptedException, ExecutionException
     {
-        try (HeldLease lease = shared.newLease(LEASE_TTL).get())
+        long askedNs = System.nanoTime();
+        final long granted = shared.leaseTable().grant(0, LEASE_TTL).get();
+        lease = granted;
+        shared.commit(Txn.of(Op.put(PREFIX + self.id() + EPOCHS, new byte[0]).withLease(granted),
+            Op.put(PREFIX + self.id(), self.address()).withLease(granted))).get();
+        final ReadResult listed = shared.read(Op.list(KeyRange.prefix(PREFIX)), Consistency.LINEARIZABLE).get();
+        final Map<String, String> addresses = new HashMap<>();
+        listed.keys().forEach(key -> addresses.put(key.key(), key.text()));
+        publish(addresses);
+        try (Watch watch = shared.watch(KeyRange.prefix(PREFIX), listed.revision() + 1, changes ->
         {
-            shared.put(PREFIX + self.id() + EPOCHS, new byte[0], lease).get();
-            shared.put(PREFIX + self.id(), self.address(), lease).get();
-            final ReadResult listed = shared.read(Op.list(KeyRange.prefix(PREFIX)), Consistency.LINEARIZABLE).get();
-            final Map<String, String> addresses = new HashMap<>();
-            listed.keys().forEach(key -> addresses.put(key.key(), key.text()));
+            changes.forEach(change -> addresses.compute(
+                change.key(), (key, old) -> change.now().map(KeyValue::text).orElse(null)));
             publish(addresses);
-            ownLease = lease;
-            try (Watch watch = shared.watch(KeyRange.prefix(PREFIX), listed.revision() + 1, changes ->
+        }))
+        {
+            do
             {
-                changes.forEach(change -> addresses.compute(
-                    change.key(), (key, old) -> change.now().map(KeyValue::text).orElse(null)));
-                publish(addresses);
-            }))
-            {
+                registeredUntilNs = askedNs + LEASE_TTL.toNanos();
                 registered.complete(null);
-                CompletableFuture.anyOf(lease.lost(), watch.end()).get();
+                if (endsSoon(watch))
+                {
+                    return;
+                }
+                askedNs = System.nanoTime();
             }
+            while (!shared.leaseTable().renew(granted).get().isZero());
+        }
+        finally
+        {
+            registeredUntilNs = System.nanoTime();
+        }
+    }
+
+    /** Waits until the next renewal is due. */
+    private static boolean endsSoon(final Watch watch) throws InterruptedException, ExecutionException
+    {
+        try
+        {
+            watch.end().get(RENEWAL_MS, TimeUnit.MILLISECONDS);
+            return true;
+        }
+        catch (final TimeoutException ex)
+        {
+            return false;
         }
     }
 
