@@ -234,7 +234,8 @@ public final class CatalogAgent
         {
             isPlanDue = false;
             removals.expire(catalog, nodes.membership(), updates, nowNs);
-            new Planner(catalog, nodes.membership(), nodes.heard(), liveness.recent()).plan(updates, MAX_UPDATES / 2);
+            new Planner(catalog, nodes.membership(), nodes.heard(), liveness.recent(), liveness.expected(nowNs))
+                .plan(updates, MAX_UPDATES / 2);
         }
         keeper.release(nowNs);
         // A recovery's inquiry asks all running nodes what their replicas contain. Do not end one just after startup,

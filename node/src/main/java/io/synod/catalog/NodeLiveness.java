@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.catalog;
 
+import java.util.Arrays;
+
 import io.synod.protocol.MemberSet;
 
 /** Tracks which nodes are running, based on which nodes this one hears from. A short silence is ignored. */
@@ -8,14 +10,21 @@ final class NodeLiveness
 {
     private static final long GRACE_NS = 1_000_000_000L;
     private static final long STEADY_NS = 3_000_000_000L;
+    private static final long PATIENCE_NS = 5_000_000_000L;
 
     private final long[] heardNs = new long[Long.SIZE];
     private final long[] sinceNs = new long[Long.SIZE];
     private long recent;
     private long steady;
+    private boolean hasStarted;
 
     void update(final long heard, final long nowNs)
     {
+        if (!hasStarted)
+        {
+            Arrays.fill(heardNs, nowNs);
+            hasStarted = true;
+        }
         final long all = recent | heard;
         steady = MemberSet.EMPTY;
         for (int node = MemberSet.first(all); node != MemberSet.NOBODY; node = MemberSet.next(all, node))
@@ -38,6 +47,20 @@ final class NodeLiveness
     long recent()
     {
         return recent;
+    }
+
+    /**
+     * Returns the nodes that may only be slow: those heard within the last five seconds, or all nodes during the first
+     * five seconds.
+     */
+    long expected(final long nowNs)
+    {
+        long expected = MemberSet.EMPTY;
+        for (int node = 0; node < heardNs.length; node++)
+        {
+            expected |= nowNs - heardNs[node] < PATIENCE_NS ? MemberSet.of(node) : MemberSet.EMPTY;
+        }
+        return expected;
     }
 
     /** Returns the nodes that have been heard for several seconds, and so are unlikely to be flapping. */

@@ -21,6 +21,8 @@ final class Planner
     private final long eligible;
     /** The eligible nodes that are running and are voters of the catalog. */
     private final long available;
+    /** The available nodes, and those that would be if they had not been silent for the last few seconds. */
+    private final long awaited;
     /** The available nodes whose zone is known. Moves that only improve a placement go only to these nodes. */
     private final long located;
     /** The eligible nodes that are running, but may still be copying the catalog. */
@@ -40,8 +42,10 @@ final class Planner
      * @param nodes     log 0's membership.
      * @param heard     the nodes that are running.
      * @param following the nodes whose replicas of the catalog are running.
+     * @param expected  the nodes that are following, or may only be slow.
      */
-    Planner(final Catalog catalog, final LogMembership nodes, final long heard, final long following)
+    Planner(
+        final Catalog catalog, final LogMembership nodes, final long heard, final long following, final long expected)
     {
         this.nodes = nodes;
         entries = catalog.entries();
@@ -49,6 +53,7 @@ final class Planner
         zones = catalog.zones();
         eligible = nodes.voters() & ~draining;
         available = eligible & following & entries.get(0).actual().voters();
+        awaited = eligible & expected & entries.get(0).actual().voters();
         located = available & zones.known();
         running = eligible & heard;
         entries.subList(1, entries.size()).forEach(entry -> count(entry, entry.wanted(), 1));
@@ -91,7 +96,8 @@ final class Planner
 
     /**
      * Chooses the founders (initial voters) of a new log. Creating the log needs all of them, so they are chosen again
-     * if one goes down. If too few nodes are available, a majority of the wanted number of replicas is enough to start.
+     * if one goes down. If too few nodes are available, the log waits for those that may only be slow, because it would
+     * otherwise not survive the next failure. After that, a majority of the wanted number of replicas is enough.
      */
     private long founders(final CatalogEntry entry)
     {
@@ -100,7 +106,12 @@ final class Planner
         {
             return present;
         }
-        final long founders = fill(entry, MemberSet.EMPTY, available);
+        final long ready = fill(entry, MemberSet.EMPTY, available);
+        final long founders = fill(entry, ready, awaited);
+        if (founders != ready && present != MemberSet.EMPTY && (present & ~awaited) == MemberSet.EMPTY)
+        {
+            return present;
+        }
         final int size = Math.min(entry.options().replicas(), MemberSet.size(eligible));
         return MemberSet.size(founders) > size / 2 ? founders : present;
     }

@@ -86,7 +86,7 @@ final class CatalogTest
     private int settle()
     {
         final List<Update> updates = new ArrayList<>();
-        new Planner(catalog, nodes, running, running).plan(updates, 64);
+        new Planner(catalog, nodes, running, running, running).plan(updates, 64);
         for (final Update update : updates)
         {
             final Update.Place place = (Update.Place)update;

@@ -44,6 +44,7 @@ final class PlannerTest
     private final List<Placement> placed = new ArrayList<>();
     private long nodes = 0b11111;
     private long running = -1;
+    private long slow;
     /** Runs before the next command. */
     private Runnable interference;
 
@@ -84,7 +85,7 @@ final class PlannerTest
         for (int round = 0; round < 1000; round++)
         {
             final List<Update> updates = new ArrayList<>();
-            new Planner(catalog, new LogMembership(1, nodes, 0), running, running).plan(updates, 64);
+            new Planner(catalog, new LogMembership(1, nodes, 0), running, running, running | slow).plan(updates, 64);
             if (updates.isEmpty())
             {
                 return;
@@ -134,6 +135,22 @@ final class PlannerTest
     {
         return IntStream.range(0, MemberSet.size(nodes)).mapToObj(node ->
             logs().stream().filter(log -> MemberSet.contains(set.applyAsLong(log.wanted()), node)).count()).toList();
+    }
+
+    @Test
+    void aNewLogWaitsForASlowNodeOnlyIfNoOtherCanTakeItsPlace()
+    {
+        settle();
+        running = 0b00111;
+        slow = 0b11000;
+        create(1, DEFAULTS);
+        running = 0b00011;
+        slow = 0b00100;
+        create(1, DEFAULTS);
+        slow = 0;
+        create(1, DEFAULTS);
+
+        assertEquals(List.of(0b111L, 0b111L, 0b011L), placed.stream().skip(1).map(Placement::voters).toList());
     }
 
     @Test
