@@ -4,6 +4,7 @@ package io.synod.soak;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Random;
@@ -36,7 +37,16 @@ final class Plan
         }
     }
 
-    /** Whether the plan includes an upgrade, so that the cluster must start on the last release. */
+    /** A plan that requires these procedures in an order that the seed decides, except that an upgrade is first. */
+    static Plan shuffled(final long seed, final List<String> names)
+    {
+        final List<String> order = new ArrayList<>(names);
+        Collections.shuffle(order, new Random(seed));
+        order.sort(Comparator.comparing(name -> !name.equals(new Upgrade().name())));
+        return new Plan(seed, String.join(",", order));
+    }
+
+    /** Whether an upgrade is still to come, so that a new cluster must start on a release. */
     boolean hasUpgrade()
     {
         return required.stream().anyMatch(Upgrade.class::isInstance);

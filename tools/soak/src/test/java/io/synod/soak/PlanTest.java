@@ -47,6 +47,16 @@ class PlanTest
     }
 
     @Test
+    void aPartIsShuffledButBeginsWithItsUpgrade()
+    {
+        final List<String> names = List.of("split", "restore", "upgrade", "recover", "drop-part", "kill-member");
+        final List<String> order = take(Plan.shuffled(1, names), names.size());
+        assertEquals("upgrade", order.get(0));
+        assertEquals(Set.copyOf(names), Set.copyOf(order));
+        assertNotEquals(order, take(Plan.shuffled(2, names), names.size()));
+    }
+
+    @Test
     void rejectsAnUnknownName()
     {
         assertThrows(IllegalArgumentException.class, () -> new Plan(1, "restore,rstore"));

@@ -26,6 +26,8 @@ public final class Cluster
     private static final int EXIT_REMOVED = 4;
 
     final ClusterLauncher<JavaProcess> launcher;
+    /** Whether the members have a real disk, and their default timeouts and limits. */
+    final boolean isProduction;
     private final Shell shell;
     private final List<Member> members = new CopyOnWriteArrayList<>();
     private final Map<String, List<String>> addresses =
@@ -33,8 +35,9 @@ public final class Cluster
     private Installation installation;
 
     /** Creates the cluster, but starts no member. */
-    public Cluster(final Shell shell, final Installation installation)
+    public Cluster(final Shell shell, final Installation installation, final boolean isProduction)
     {
+        this.isProduction = isProduction;
         this.shell = shell;
         this.installation = installation;
         launcher = new ClusterLauncher<>(shell.directory());

@@ -8,7 +8,7 @@ import java.util.List;
 
 import io.synod.testkit.JavaProcess;
 
-/** A member's disk. It is a tmpfs if this process may mount one, and otherwise a plain directory. */
+/** A member's disk. It is a plain directory if it must be real, or if this process may not mount a tmpfs. */
 public final class Disk
 {
     /** Large enough that {@code synod doctor} does not warn of a filling disk. A tmpfs allocates only what is used. */
@@ -18,11 +18,15 @@ public final class Disk
     private final Shell shell;
     private final boolean isMounted;
 
-    Disk(final Path path, final Shell shell) throws IOException
+    Disk(final Path path, final Shell shell, final boolean isReal) throws IOException
     {
         this.path = Files.createDirectories(path);
         this.shell = shell;
-        isMounted = JavaProcess.isDone("mount", "-t", "tmpfs", "-o", SIZE, "tmpfs", path.toString());
+        if (isReal && Files.getFileStore(path).type().equals("tmpfs"))
+        {
+            throw new IllegalStateException(path + " is in memory: set synod.soak.directory to a directory on a disk");
+        }
+        isMounted = !isReal && JavaProcess.isDone("mount", "-t", "tmpfs", "-o", SIZE, "tmpfs", path.toString());
     }
 
     /** Whether {@link #fill} works. It needs root. */

@@ -3,6 +3,7 @@ package io.synod.soak.cluster;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,23 +19,27 @@ public final class Installation
 {
     private static final String SMALL_JVM = "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
 
-    /** This module's classes, and the libraries that its service needs besides {@code synod.jar}. */
-    private static final String SERVICE_CLASS_PATH =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-            .filter(entry -> entry.matches(".*(soak/target/classes|/synod-services-[^/]*|/jackson-[^/]*)"))
-            .collect(Collectors.joining(File.pathSeparator));
-
     private final Path home;
-    private final boolean isRelease;
+    private final String version;
+    /** This module's classes, and the libraries that its service needs besides {@code synod.jar}. */
+    private final String serviceClassPath;
 
-    private Installation(final Path home, final boolean isRelease)
+    private Installation(final Path home) throws IOException
     {
-        this.isRelease = isRelease;
         this.home = home;
+        version = find(home.resolve("clients"), "synod-api-.*").get(0).getFileName().toString()
+            .replaceAll("synod-api-|-SNAPSHOT|\\.jar", "");
+        // Even a member without services loads this module's kind, and so needs some version of their jar.
+        final Stream<Path> services =
+            isAtLeast("0.3.0") ? find(home.resolve("clients"), "synod-services-.*").stream() : Stream.empty();
+        serviceClassPath = Stream.concat(services.map(Path::toString),
+            Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> entry.matches(".*(soak/target/classes|/synod-services-[^/]*|/jackson-[^/]*)")))
+            .collect(Collectors.joining(File.pathSeparator));
     }
 
     /** Installs a checkout whose jars are built. */
-    public static Installation of(final Path checkout, final Path home, final boolean isRelease) throws IOException
+    public static Installation of(final Path checkout, final Path home) throws IOException
     {
         final Path libraries = Files.createDirectories(home.resolve("lib/lib"));
         final Path clients = Files.createDirectories(home.resolve("clients"));
@@ -52,42 +57,54 @@ public final class Installation
         {
             copy(checkout.resolve("integrations/" + integration + "/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
         }
-        if (!isRelease)
+        if (Files.isDirectory(checkout.resolve("services")))
         {
             copy(checkout.resolve("services/target"), "synod-.*(SNAPSHOT|\\d)\\.jar", clients);
         }
-        return new Installation(home, isRelease);
+        return new Installation(home);
     }
 
     private static void copy(final Path from, final String names, final Path to) throws IOException
     {
-        try (Stream<Path> files = Files.isDirectory(from) ? Files.list(from) : Stream.empty())
+        for (final Path file : find(from, names))
+        {
+            Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+        }
+    }
+
+    private static List<Path> find(final Path directory, final String names) throws IOException
+    {
+        try (Stream<Path> files = Files.isDirectory(directory) ? Files.list(directory) : Stream.empty())
         {
             final List<Path> found = files.filter(file -> file.getFileName().toString().matches(names)).toList();
             if (found.isEmpty())
             {
-                throw new IOException(from + " has no jars: run './mvnw -DskipTests package' in that checkout");
+                throw new IOException(directory + " has no jars: run './mvnw -DskipTests package' in that checkout");
             }
-            for (final Path file : found)
-            {
-                Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
-            }
+            return found;
         }
     }
 
-    /** Builds the last release from the Git history of a checkout, unless an earlier run has done so. */
-    public static Path buildRelease(final Path checkout, final Shell shell) throws IOException
+    /** Builds a release from the Git history, unless an earlier run has done so. The empty version is the last one. */
+    public static Path buildRelease(final Path checkout, final String version, final Shell shell) throws IOException
     {
-        final Path sources = checkout.resolve("tools/soak/target/release");
-        shell.print("building the last release, unless it is built");
-        shell.require(checkout.resolve("tools/soak/build-release").toString(), sources.toString());
+        final List<String> releases = Files.readAllLines(checkout.resolve("tools/soak/releases.txt"));
+        final String chosen = version.isEmpty() ? releases.get(releases.size() - 1).split(" ", 2)[0] : version;
+        final Path sources = checkout.resolve("tools/soak/target/releases/" + chosen);
+        shell.print("building release " + chosen + ", unless it is built");
+        shell.require(checkout.resolve("tools/soak/build-release").toString(), sources.toString(), chosen);
         return sources;
     }
 
-    /** Whether this version is the last release, and so lacks newer API. */
-    public boolean isRelease()
+    /** The release, or for a snapshot the release that it will become. */
+    public String version()
     {
-        return isRelease;
+        return version;
+    }
+
+    public boolean isAtLeast(final String release)
+    {
+        return Version.parse(version).compareTo(Version.parse(release)) >= 0;
     }
 
     /** The jars that an application needs. */
@@ -101,7 +118,7 @@ public final class Installation
         final ProcessBuilder builder = new ProcessBuilder(home.resolve("synod").toString());
         builder.command().addAll(arguments);
         builder.environment().put("SYNOD_JAVA_OPTS", SMALL_JVM);
-        builder.environment().put("SYNOD_CLASSPATH", SERVICE_CLASS_PATH);
+        builder.environment().put("SYNOD_CLASSPATH", serviceClassPath);
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         return builder;
     }

@@ -2,8 +2,10 @@
 package io.synod.soak.cluster;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -21,10 +23,12 @@ public final class Member
     private static final long EXIT_SECONDS = 120;
     private static final int PROBE_TIMEOUT_MS = 5000;
 
-    /** Small segments make a member notice a full disk soon. Long timeouts avoid elections on a busy machine. */
     private static final String OPTIONS = """
         namedLogs=true
         retention.age=1440min
+        """;
+    /** Small segments make a member notice a full disk soon. Long timeouts avoid elections on a busy machine. */
+    private static final String TEST_OPTIONS = """
         segmentLength=256k
         limits.maxCommandLength=128k
         limits.maxBatchLength=132k
@@ -51,7 +55,7 @@ public final class Member
         this.cluster = cluster;
         installation = cluster.installation();
         home = cluster.shell().directory().resolve("member-" + id);
-        disk = new Disk(home.resolve("disk"), cluster.shell());
+        disk = new Disk(home.resolve("disk"), cluster.shell(), cluster.isProduction);
     }
 
     public int id()
@@ -98,7 +102,8 @@ public final class Member
     /** Writes the options file with the current member list and further lines, and returns its path. */
     public Path configure(final String... lines) throws IOException
     {
-        return Files.writeString(home.resolve("synod.properties"), OPTIONS + String.join("\n", "memberId=" + id,
+        final String options = OPTIONS + (cluster.isProduction ? "" : TEST_OPTIONS);
+        return Files.writeString(home.resolve("synod.properties"), options + String.join("\n", "memberId=" + id,
             "members=" + cluster.memberList(), "dataDirectory=" + disk.data(), "keys=" + home.resolve(Cluster.KEYS),
             "http=127.0.0.1:" + httpPort, "etcd.listen=" + cluster.addresses("etcd").get(gatewayIndex),
             "zookeeper.listen=" + cluster.addresses("zookeeper").get(gatewayIndex),
@@ -133,7 +138,14 @@ public final class Member
         final List<String> arguments = new ArrayList<>(List.of("node", "--config", configure().toString()));
         arguments.addAll(List.of(flags));
         cluster.shell().note("starting member " + id + " " + String.join(" ", flags));
-        return installation.synod(arguments);
+        final ProcessBuilder builder = installation.synod(arguments);
+        if (cluster.isProduction)
+        {
+            // Use the heap of the packages, and undo the coarse timers of tools/soak/run.
+            builder.environment().merge("SYNOD_JAVA_OPTS", " -Xmx512m", String::concat);
+            builder.command().addAll(0, List.of("sh", "-c", "echo 50000 > /proc/$$/timerslack_ns; exec \"$@\"", "sh"));
+        }
+        return builder;
     }
 
     /** Sends SIGTERM, and requires an orderly exit. */
@@ -156,10 +168,7 @@ public final class Member
     {
         try
         {
-            final HttpURLConnection probe =
-                (HttpURLConnection)URI.create("http://127.0.0.1:" + httpPort + "/readyz").toURL().openConnection();
-            probe.setConnectTimeout(PROBE_TIMEOUT_MS);
-            probe.setReadTimeout(PROBE_TIMEOUT_MS);
+            final HttpURLConnection probe = request("/readyz");
             final int status = probe.getResponseCode();
             probe.disconnect();
             return status == HttpURLConnection.HTTP_OK;
@@ -168,6 +177,24 @@ public final class Member
         {
             return false;
         }
+    }
+
+    /** The lines of {@code /metrics}. */
+    public List<String> metrics() throws IOException
+    {
+        try (InputStream body = request("/metrics").getInputStream())
+        {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    private HttpURLConnection request(final String path) throws IOException
+    {
+        final HttpURLConnection request =
+            (HttpURLConnection)URI.create("http://127.0.0.1:" + httpPort + path).toURL().openConnection();
+        request.setConnectTimeout(PROBE_TIMEOUT_MS);
+        request.setReadTimeout(PROBE_TIMEOUT_MS);
+        return request;
     }
 
     /** The ids of the named logs that have a directory here, including the catalog. */

@@ -18,12 +18,13 @@ public final class Shell
     private static final long TIMEOUT_SECONDS = 600;
 
     private final Path directory;
-    private final long startNs = System.nanoTime();
+    private final long startNs;
 
-    /** Creates a shell for a directory, which must exist. */
-    public Shell(final Path directory)
+    /** Creates a shell for a directory, which must exist. Its lines show the time since {@code startNs}. */
+    public Shell(final Path directory, final long startNs)
     {
         this.directory = directory;
+        this.startNs = startNs;
     }
 
     /** The directory of the run. Commands resolve relative paths against it. */

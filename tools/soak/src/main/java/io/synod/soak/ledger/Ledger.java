@@ -3,44 +3,62 @@ package io.synod.soak.ledger;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tracks every record of the soak test, to detect losses and duplicates. A <i>stream</i> is the records of one writer.
  * An <i>audit</i> reads back all records of a stream, or of a consumer's copy of it. Times are {@link System#nanoTime}
  * values. This class is thread-safe.
  * <p>
- * A <i>violation</i> is a broken guarantee, and is never withdrawn. <i>Arrears</i> are records that a consumer lacks,
- * but may still receive. A loss is <i>announced</i> if an operator's command has warned that it will happen.
+ * A <i>violation</i> is a broken guarantee. <i>Arrears</i> are records that a consumer lacks, but may still receive. A
+ * loss is <i>announced</i> if an operator's command has warned that it will happen.
  */
 public final class Ledger
 {
-    private static final int EXAMPLES = 5;
+    public static final String MAIN_LOG = "main";
 
     private final Map<String, Map<String, Entry>> streams = new TreeMap<>();
     private final Map<String, Receipts> consumers = new TreeMap<>();
-    private final List<Loss> losses = new ArrayList<>();
-    private final Map<String, Set<String>> violations = new LinkedHashMap<>();
+    private final Set<String> resendingLogs = new HashSet<>();
+    private final Violations violations = new Violations();
+    private final Losses losses = new Losses(violations);
+    /** The first is the startup, during which clients may fail to connect. */
+    private final List<Fault> faults = new ArrayList<>(List.of(new Fault(Long.MIN_VALUE)));
+    /** By stream and id, the deliveries that one process has reported before another reported the sending. */
+    private final Map<List<String>, Long> earlyNs = new HashMap<>();
+    private long checkedNs = Long.MIN_VALUE;
 
     /** Registers a consumer that must receive all records of a stream. It may be registered again. */
     public synchronized void expect(final String consumer, final String stream, final Guarantee guarantee)
     {
-        consumers.putIfAbsent(consumer, new Receipts(stream, guarantee));
+        if (consumers.putIfAbsent(consumer, new Receipts(stream, guarantee)) == null)
+        {
+            faults.get(0).withoutOffsets.add(consumer);
+        }
         entriesOf(stream);
+    }
+
+    /** Registers logs whose writer is a Kafka producer, which resends to a restored log what was in flight. */
+    public synchronized void expectResends(final String logs)
+    {
+        resendingLogs.add(logs);
     }
 
     /** Notes that a writer is about to send a record with a new id to a log. */
     public synchronized void onSent(final String stream, final String id, final String log, final long timeNs)
     {
         entriesOf(stream).put(id, new Entry(id, log, timeNs));
+        Optional.ofNullable(earlyNs.remove(List.of(stream, id))).ifPresent(seenNs -> onSeen(stream, id, seenNs));
     }
 
     /** Like {@link #onSent}, for writes that must all exist if one does. */
@@ -51,6 +69,7 @@ public final class Ledger
         {
             final Entry entry = new Entry(write.id(), write.log(), timeNs);
             entry.key = write.key();
+            entry.needs = write.needs();
             entry.transaction = transaction;
             transaction.add(entry);
             entriesOf(write.stream()).put(write.id(), entry);
@@ -61,8 +80,8 @@ public final class Ledger
     public synchronized void onAcknowledged(final String stream, final String id, final long timeNs)
     {
         final Entry entry = entriesOf(stream).get(id);
-        entry.isAcknowledged = true;
-        entry.confirm(timeNs);
+        entry.acknowledgedNs = Math.min(entry.acknowledgedNs, timeNs);
+        onSeen(stream, id, timeNs);
     }
 
     /** Notes that the writer's record was refused or aborted: it was not written, and a retry is safe. */
@@ -76,40 +95,126 @@ public final class Ledger
         }
     }
 
-    /** Notes that a consumer has received a batch of records. */
+    /** Notes that a task has met a transient failure, and tries again. */
+    public synchronized void onRetried(final String task, final String failure, final long timeNs)
+    {
+        if (faultAt(timeNs).isEmpty())
+        {
+            violate(task + " fails although nothing disturbs it", failure);
+        }
+    }
+
+    /** Notes that a consumer has received a batch of records, and has committed them if it uses a transaction. */
     public synchronized void onDelivered(final String consumer, final List<String> ids, final long timeNs)
     {
         final Receipts receipts = consumers.get(consumer);
-        receipts.onDelivered(ids, timeNs);
-        ids.forEach(id -> onSeen(receipts.stream, id, timeNs));
+        for (final String id : ids)
+        {
+            final Long lastNs = receipts.deliveredNs.put(id, timeNs);
+            if (lastNs != null && receipts.guarantee == Guarantee.AT_LEAST_ONCE &&
+                faultAt(timeNs).filter(fault -> fault.mayRepeat(consumer, lastNs)).isEmpty())
+            {
+                violate(consumer + " receives records again that no fault has left uncommitted", id);
+            }
+            onReceived(receipts.stream, id, timeNs);
+        }
     }
 
-    /** Permits the loss of the records of a log or topic that was dropped. */
-    public synchronized void announceDrop(final String name, final long droppedNs)
+    /** Notes that a consumer begins a transaction for a batch of records. */
+    public synchronized void onHandling(final String consumer, final List<String> ids, final long timeNs)
     {
-        losses.add(new Loss(log -> log.equals(name) || log.startsWith(name + "/"), Long.MIN_VALUE, droppedNs));
+        onDelivered(consumer, ids, timeNs);
+        ids.forEach(id -> consumers.get(consumer).deliveredNs.put(id, Entry.NOT_YET));
+    }
+
+    /** Notes that a watcher has read the current state. That is no delivery, so it may repeat any record. */
+    public synchronized void onListed(final String consumer, final List<String> ids, final long timeNs)
+    {
+        final Receipts receipts = consumers.get(consumer);
+        receipts.listed.addAll(ids);
+        ids.forEach(id -> onReceived(receipts.stream, id, timeNs));
+    }
+
+    /** Notes that a consumer has found no offset for a log, and has started at its end. */
+    public synchronized void onStartedAtEnd(final String consumer, final String log, final long timeNs)
+    {
+        if (faultAt(timeNs).filter(fault -> fault.withoutOffsets.contains(consumer)).isEmpty())
+        {
+            violate(consumer + " has lost its offset, and skips to the end", log);
+        }
+        consumers.get(consumer).startedNs.put(log, timeNs);
+    }
+
+    /** Permits transient failures, and repeats of uncommitted records, until the next check ends. */
+    public synchronized void announceFault(final long timeNs)
+    {
+        if (faultAt(timeNs).isEmpty())
+        {
+            faults.add(new Fault(timeNs));
+        }
+    }
+
+    /** Permits a consumer to receive any record again during the current fault. */
+    public synchronized void announceRewind(final String consumer)
+    {
+        faults.get(faults.size() - 1).rewound.add(consumer);
+    }
+
+    /** Permits the consumers of a stream to begin at their configured start during the current fault. */
+    public synchronized void announceLostOffsets(final String stream)
+    {
+        consumers.entrySet().stream().filter(each -> each.getValue().stream.equals(stream))
+            .forEach(each -> faults.get(faults.size() - 1).withoutOffsets.add(each.getKey()));
+    }
+
+    public synchronized void announce(final Loss loss)
+    {
+        losses.add(loss);
+        consumers.values().forEach(receipts -> receipts.onLoss(loss));
+    }
+
+    /** Notes that the dropped logs exist again. */
+    public synchronized void announceRepair(final long timeNs)
+    {
+        losses.onRepaired(timeNs);
+    }
+
+    /** Permits one more copy of each record, because the report of a recovery has a {@code gap} for it. */
+    public synchronized void announceRepeats(final String consumer, final List<String> ids)
+    {
+        ids.forEach(consumers.get(consumer)::allowRepeat);
+    }
+
+    /** Permits the transaction that was open at a time to lack its writes to some logs, as a recovery has reported. */
+    public synchronized void announcePartial(final long timeNs, final Predicate<String> logs)
+    {
+        entries().filter(entry -> entry.transaction.size() > 1 && entry.sentNs <= timeNs)
+            .max(Comparator.comparingLong(entry -> entry.sentNs)).stream().flatMap(last -> last.transaction.stream())
+            .filter(entry -> logs.test(entry.log)).forEach(entry -> entry.isReportedMissing = true);
+    }
+
+    /** The losses that were announced after the last check. */
+    public synchronized List<Loss> recentLosses()
+    {
+        return losses.since(checkedNs);
     }
 
     /**
-     * Notes a restore from a backup. Permits the loss of the records confirmed after the backup began, and a second
-     * delivery of the records delivered since then.
+     * Notes the end of a check, which ends the current fault. Every writer has had a record acknowledged that it sent
+     * after {@code startNs}, and an audit has followed. So the outcomes of all earlier records are final.
      */
-    public synchronized void announceRestore(final long backupNs, final long stoppedNs)
+    public synchronized void onChecked(final long startNs, final long endNs)
     {
-        losses.add(new Loss(log -> true, backupNs, stoppedNs));
-        consumers.values().forEach(receipts -> receipts.onRestore(backupNs));
+        entries().filter(entry -> entry.sentNs < startNs && entry.settledNs == Entry.NOT_YET)
+            .forEach(entry -> entry.settledNs = endNs);
+        earlyNs.entrySet().stream().filter(each -> each.getValue() < startNs)
+            .forEach(each -> onSeen(each.getKey().get(0), each.getKey().get(1), each.getValue()));
+        consumers.values().forEach(receipts -> receipts.onChecked(endNs));
+        faultAt(endNs).ifPresent(fault -> fault.endNs = endNs);
+        checkedNs = endNs;
     }
 
-    /**
-     * Permits the loss of the records that a log confirmed after {@code pointNs}, because {@code restore --through} has
-     * ended the log at that point.
-     */
-    public synchronized void announceEarlierEnd(final String log, final long pointNs, final long stoppedNs)
-    {
-        losses.add(new Loss(log::equals, pointNs, stoppedNs));
-    }
-
-    /** Records the ids that an audit found in a stream, or in a consumer's copy of it. */
+    /** Records the ids that an audit found in a stream, in their order, or in a consumer's copy of it. */
     public synchronized void onAudit(final String name, final List<String> ids, final long startNs, final long endNs)
     {
         final Map<String, Integer> counts = new HashMap<>();
@@ -118,63 +223,62 @@ public final class Ledger
         counts.forEach((id, count) ->
         {
             onSeen(receipts == null ? name : receipts.stream, id, endNs);
-            if (count > (receipts == null ? 1 : receipts.allowedCopies(id)))
+            if (count > 1 && count > (receipts == null ? allowedCopies(name, id) : receipts.allowedCopies(id)))
             {
                 violate(name + " has duplicates", id + " (" + count + " times)");
             }
         });
-        if (receipts == null)
+        if (receipts != null)
         {
-            final Collection<Entry> all = entriesOf(name).values();
-            final Map<String, Long> latestNs = new HashMap<>();
-            all.stream().filter(entry -> !entry.key.isEmpty() && counts.containsKey(entry.id))
-                .forEach(entry -> latestNs.merge(entry.key, entry.sentNs, Math::max));
-            all.stream().filter(entry -> entry.sentNs >= latestNs.getOrDefault(entry.key, Long.MIN_VALUE))
-                .forEach(entry -> judge(name, entry, counts.containsKey(entry.id), startNs));
+            receipts.copies = counts.keySet();
+            return;
         }
-        else
+        final Map<String, Long> latestNs = latestOfKeys(name, ids);
+        for (final Entry entry : entriesOf(name).values())
         {
-            receipts.onCopies(counts.keySet());
-        }
-    }
-
-    private void judge(final String stream, final Entry entry, final boolean isFound, final long auditNs)
-    {
-        if (isFound)
-        {
-            entry.foundNs = auditNs;
-            if (entry.isLost)
+            if (counts.containsKey(entry.id))
             {
-                violate(stream + " has records that were gone before", entry);
+                losses.onFound(name, entry, startNs);
+            }
+            else if (entry.isDueAt(startNs) && entry.sentNs >= latestNs.getOrDefault(entry.key, Long.MIN_VALUE))
+            {
+                losses.onMissing(name, entry, startNs, endNs);
             }
         }
-        else if (entry.isDueAt(auditNs))
-        {
-            onMissing(stream, entry);
-        }
-        if (entry.transaction.stream()
-            .anyMatch(lost -> entry.transaction.stream().anyMatch(kept -> kept.foundNs > lost.rolledBackNs)))
-        {
-            violate("a transaction is restored in part", entry.transaction);
-        }
     }
 
-    private void onMissing(final String stream, final Entry entry)
+    private long allowedCopies(final String stream, final String id)
     {
-        final List<Loss> causes = losses.stream().filter(loss -> loss.covers(entry)).toList();
-        if (causes.isEmpty())
+        final Entry entry = entriesOf(stream).get(id);
+        return entry != null && resendingLogs.stream().anyMatch(logs -> Loss.includes(logs, entry.log)) ?
+            1 + losses.interruptions(entry) : 1;
+    }
+
+    /** Returns when the last value of each key was sent, and checks that the values are in that order. */
+    private Map<String, Long> latestOfKeys(final String stream, final List<String> ids)
+    {
+        final Map<String, Long> latestNs = new HashMap<>();
+        for (final String id : ids)
         {
-            violate(stream + " has lost records, and no command has announced that", entry);
+            final Entry entry = entriesOf(stream).get(id);
+            if (entry != null && !entry.key.isEmpty() && latestNs.merge(entry.key, entry.sentNs, Math::max) >
+                entry.sentNs)
+            {
+                violate(stream + " has an older value of a key after a newer one", entry);
+            }
         }
-        else if (causes.stream().anyMatch(Loss::isDrop))
+        return latestNs;
+    }
+
+    private void onReceived(final String stream, final String id, final long timeNs)
+    {
+        if (entriesOf(stream).containsKey(id))
         {
-            // An offset is unavailable while its partition is missing, but may return.
-            entry.isLost = entry.key.isEmpty();
+            onSeen(stream, id, timeNs);
         }
         else
         {
-            entry.isLost = true;
-            entry.rolledBackNs = causes.get(causes.size() - 1).untilNs();
+            earlyNs.putIfAbsent(List.of(stream, id), timeNs);
         }
     }
 
@@ -190,25 +294,30 @@ public final class Ledger
         {
             violate(stream + " has records whose writer was told that a retry is safe", entry);
         }
+        else if (entry.settledNs < timeNs && entry.confirmedNs == Entry.NOT_YET)
+        {
+            violate(stream + " has records that appeared after a check had found them absent", entry);
+        }
         entry.confirm(timeNs);
     }
 
     /** Records a violation. Those with the same description are reported together. */
     public synchronized void violate(final String description, final Object example)
     {
-        violations.computeIfAbsent(description, absent -> new LinkedHashSet<>()).add(example.toString());
+        violations.add(description, example);
     }
 
-    /** All violations so far. */
-    public synchronized List<String> violations()
+    /** The violations that no earlier call has returned. */
+    public synchronized List<String> takeViolations()
     {
-        return violations.entrySet().stream().map(each -> each.getKey() + ": " + some(each.getValue())).toList();
+        losses.review(entries().toList());
+        return violations.take();
     }
 
     /** Whether a log has acknowledged any record of a stream. */
     public synchronized boolean hasAcknowledged(final String stream, final String log)
     {
-        return entriesOf(stream).values().stream().anyMatch(entry -> entry.isAcknowledged && entry.log.equals(log));
+        return entriesOf(stream).values().stream().anyMatch(entry -> entry.isAcknowledged() && entry.log.equals(log));
     }
 
     /** Lists, for each stream, the logs that have acknowledged none of the records sent after the given time. */
@@ -219,7 +328,7 @@ public final class Ledger
         {
             final Map<String, Boolean> logs = new TreeMap<>();
             entries.values().forEach(
-                entry -> logs.merge(entry.log, entry.isAcknowledged && entry.sentNs > timeNs, Boolean::logicalOr));
+                entry -> logs.merge(entry.log, entry.isAcknowledged() && entry.sentNs > timeNs, Boolean::logicalOr));
             if (logs.isEmpty() || logs.containsValue(false))
             {
                 logs.values().removeIf(isLive -> isLive);
@@ -237,7 +346,7 @@ public final class Ledger
         {
             final Collection<Entry> all = entriesOf(receipts.stream).values();
             final List<Entry> missing =
-                all.stream().filter(entry -> entry.isDueAt(timeNs) && !receipts.has(entry.id)).toList();
+                all.stream().filter(entry -> entry.isDueAt(timeNs) && receipts.lacks(entry)).toList();
             if (!missing.isEmpty())
             {
                 final Entry first = missing.get(0);
@@ -246,7 +355,7 @@ public final class Ledger
                     .count();
                 arrears.add(name + (later == 0 ? " has not received records" :
                     " has received " + later + " later records of " + first.log + ", but skipped") + ": " +
-                    some(missing));
+                    Violations.some(missing));
             }
         });
         return arrears;
@@ -254,23 +363,22 @@ public final class Ledger
 
     public synchronized String totals()
     {
-        return count(entry -> entry.isAcknowledged) + " acknowledged, " +
-            count(entry -> entry.isAcknowledged && entry.isLost) + " of them lost as announced";
+        return entries().filter(Entry::isAcknowledged).count() + " acknowledged, " +
+            entries().filter(entry -> entry.isAcknowledged() && entry.isLost).count() + " of them lost as announced";
     }
 
-    private long count(final Predicate<Entry> test)
+    private Optional<Fault> faultAt(final long timeNs)
     {
-        return streams.values().stream().flatMap(entries -> entries.values().stream()).filter(test).count();
+        return faults.stream().filter(fault -> fault.includes(timeNs)).findFirst();
+    }
+
+    private Stream<Entry> entries()
+    {
+        return streams.values().stream().flatMap(entries -> entries.values().stream());
     }
 
     private Map<String, Entry> entriesOf(final String stream)
     {
         return streams.computeIfAbsent(stream, absent -> new LinkedHashMap<>());
-    }
-
-    private static String some(final Collection<?> all)
-    {
-        return all.stream().limit(EXAMPLES).map(Object::toString).collect(Collectors.joining(", ")) +
-            (all.size() > EXAMPLES ? ", and " + (all.size() - EXAMPLES) + " more" : "");
     }
 }

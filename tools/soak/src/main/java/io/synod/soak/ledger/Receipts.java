@@ -2,7 +2,7 @@
 package io.synod.soak.ledger;
 
 import java.util.HashMap;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
@@ -11,10 +11,15 @@ final class Receipts
 {
     final String stream;
     final Guarantee guarantee;
-    private final Map<String, Long> deliveredNs = new HashMap<>();
+    /** The last delivery of each record; {@link Entry#NOT_YET} while its transaction may be open. */
+    final Map<String, Long> deliveredNs = new HashMap<>();
+    /** The records that the consumer has found by reading the current state. */
+    final Set<String> listed = new HashSet<>();
+    /** When the consumer last started at the end of each log. */
+    final Map<String, Long> startedNs = new HashMap<>();
+    /** The ids that the latest audit has found in the consumer's copy. */
+    Set<String> copies = Set.of();
     private final Map<String, Integer> announcedRepeats = new HashMap<>();
-    private Set<String> copies = Set.of();
-    private List<String> latest = List.of();
 
     Receipts(final String stream, final Guarantee guarantee)
     {
@@ -22,26 +27,25 @@ final class Receipts
         this.guarantee = guarantee;
     }
 
-    void onDelivered(final List<String> ids, final long timeNs)
+    void onLoss(final Loss loss)
     {
-        ids.forEach(id -> deliveredNs.put(id, timeNs));
-        latest = ids;
-    }
-
-    void onCopies(final Set<String> ids)
-    {
-        copies = ids;
-    }
-
-    void onRestore(final long backupNs)
-    {
-        if (guarantee == Guarantee.EXACTLY_ONCE_UNTIL_RESTORED)
+        if (guarantee == Guarantee.EXACTLY_ONCE_UNTIL_RESTORED && loss.affects(Ledger.MAIN_LOG) &&
+            loss.keptNs() != Loss.NEVER)
         {
-            // Allow one more copy of each record delivered since the backup began. Include the latest batch, whose
-            // transaction may still have been open when the backup began.
-            deliveredNs.forEach((id, timeNs) ->
-                announcedRepeats.merge(id, timeNs >= backupNs || latest.contains(id) ? 1 : 0, Integer::sum));
+            deliveredNs.entrySet().stream().filter(each -> each.getValue() >= loss.keptNs())
+                .forEach(each -> allowRepeat(each.getKey()));
         }
+    }
+
+    /** A process that was killed has not reported its last commit, but the audit has found the copies. */
+    void onChecked(final long timeNs)
+    {
+        deliveredNs.replaceAll((id, lastNs) -> lastNs == Entry.NOT_YET && copies.contains(id) ? timeNs : lastNs);
+    }
+
+    void allowRepeat(final String id)
+    {
+        announcedRepeats.merge(id, 1, Integer::sum);
     }
 
     int allowedCopies(final String id)
@@ -51,6 +55,12 @@ final class Receipts
 
     boolean has(final String id)
     {
-        return guarantee == Guarantee.AT_LEAST_ONCE ? deliveredNs.containsKey(id) : copies.contains(id);
+        return guarantee == Guarantee.AT_LEAST_ONCE ?
+            deliveredNs.containsKey(id) || listed.contains(id) : copies.contains(id);
+    }
+
+    boolean lacks(final Entry entry)
+    {
+        return !has(entry.id) && entry.sentNs > startedNs.getOrDefault(entry.log, Long.MIN_VALUE);
     }
 }

@@ -18,21 +18,28 @@ final class AddPartitions extends TopicProcedure
     }
 
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final int total = Math.min(MAX_PARTITIONS, partitions(rig) + 1);
         final boolean areClientsStopped = rig.random().nextInt(3) == 0;
         if (areClientsStopped)
         {
+            rig.ledger().announceFault(System.nanoTime());
             rig.clients().killAndDrain();
         }
-        rig.synodUntilDone("topic alter " + topic.name() + " --partitions " + total + " --timeout 120s");
+        rig.synod("topic alter " + topic.name() + " --partitions " + total + " --timeout 120s");
         if (areClientsStopped)
         {
             rig.restartClients();
         }
         // Create the topic again with its initial number of partitions, as a deployment script would.
-        rig.synodUntilDone(topic.creation());
+        rig.synod(topic.creation());
         rig.await(() -> rig.ledger().hasAcknowledged(topic.name(), topic.logOf(total - 1)) ?
             List.of() : List.of("the producer does not use " + topic.logOf(total - 1)));
     }

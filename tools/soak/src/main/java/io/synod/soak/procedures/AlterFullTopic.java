@@ -3,6 +3,7 @@ package io.synod.soak.procedures;
 
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 
 import io.synod.soak.cluster.Member;
 import io.synod.soak.cluster.Outcome;
@@ -18,19 +19,20 @@ final class AlterFullTopic implements Procedure
     private static final long FREED_BYTES = 8 << 20;
 
     @Override
+    public Optional<String> unmetNeed(final Rig rig)
+    {
+        return FillDisk.needOfTmpfs(rig);
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final List<Member> members = rig.cluster().members();
-        if (!members.get(0).disk().canFill())
-        {
-            rig.shell().print("  SKIPPED: mounting a tmpfs needs root");
-            return;
-        }
         final String topic = rig.newName("flood");
         final String line = "x".repeat(RECORD_LENGTH) + "\n";
         Files.writeString(rig.shell().directory().resolve("flood"), line.repeat(RECORDS));
         Files.writeString(rig.shell().directory().resolve("drops"), line.repeat(30));
-        rig.synodUntilDone("topic create " + topic + " --partitions 1");
+        rig.synod("topic create " + topic + " --partitions 1");
         rig.awaitNoMoves();
         rig.synod("topic produce " + topic + " --file flood --quiet --timeout 120s");
         for (final Member member : members)
@@ -39,7 +41,7 @@ final class AlterFullTopic implements Procedure
         }
         // Use up the preallocated journal files. This producer cannot finish, so its outcome is ignored.
         rig.cluster().synod("topic produce " + topic + " --file drops --quiet --timeout 5s");
-        rig.expectUnhealthySoon("all disks are full");
+        rig.expectFull(members);
 
         rig.synod("topic alter " + topic + " --retention-max-bytes 16m --timeout 120s");
 

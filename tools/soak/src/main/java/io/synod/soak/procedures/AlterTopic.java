@@ -19,6 +19,12 @@ final class AlterTopic extends TopicProcedure
     }
 
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         alter(rig, "--retention-age 7d --retention-max-bytes 1g", 1 + rig.random().nextInt(2));
@@ -28,7 +34,7 @@ final class AlterTopic extends TopicProcedure
 
     private void alter(final Rig rig, final String retention, final int replicas) throws Exception
     {
-        rig.synodUntilDone("topic alter " + topic.name() + " " + retention + " --replicas " + replicas +
+        rig.synod("topic alter " + topic.name() + " " + retention + " --replicas " + replicas +
             " --timeout 120s");
         final String settled = "\\S+ +\\d+ +live +\\d+(,\\d+){" + (replicas - 1) + "} .*";
         rig.await(() ->

@@ -21,7 +21,7 @@ final class BlockMachine implements Procedure
         member.stop();
         final int port = member.startForDebugger();
         rig.awaitHealthy();
-        rig.synodUntilDone("member transfer " + member.id());
+        rig.synod("member transfer " + member.id());
 
         try (Debugger debugger = Debugger.attach(port))
         {

@@ -61,7 +61,7 @@ final class DivergeMember implements Procedure
         {
             member.disk().erase();
             member.start("--join");
-            rig.synodUntilDone("member replace " + member.id());
+            rig.synod("member replace " + member.id());
         }
         else
         {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.SoakTopic;
 
@@ -10,6 +13,8 @@ import io.synod.soak.workloads.SoakTopic;
  */
 final class DropOffsets extends TopicProcedure
 {
+    private static final Duration LEASE = Duration.ofSeconds(10);
+
     DropOffsets(final SoakTopic topic)
     {
         super(topic);
@@ -19,7 +24,13 @@ final class DropOffsets extends TopicProcedure
     public void apply(final Rig rig) throws Exception
     {
         rig.drop("log", topic.name() + "/groups");
-        rig.expectUnhealthySoon(topic.name() + "/groups is missing");
+        final long droppedNs = System.nanoTime();
+        expectGap(rig, topic.name() + "/groups");
         repairForKafka(rig);
+        if (!topic.isKafka())
+        {
+            // A consumer may continue until its lease has expired. The check must see the error that follows.
+            TimeUnit.NANOSECONDS.sleep(droppedNs + LEASE.toNanos() - System.nanoTime());
+        }
     }
 }

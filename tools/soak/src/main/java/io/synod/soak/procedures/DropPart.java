@@ -17,7 +17,7 @@ final class DropPart extends TopicProcedure
     {
         final String partition = topic.logOf(rig.random().nextInt(partitions(rig)));
         rig.drop("log", partition);
-        rig.expectUnhealthySoon(partition + " is missing");
+        expectGap(rig, partition);
         // Repeat "topic create", as a deployment script would. Whatever the result, no consumer may skip a record.
         rig.cluster().synod(topic.creation());
         repairForKafka(rig);

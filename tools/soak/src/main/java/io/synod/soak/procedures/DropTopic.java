@@ -19,14 +19,15 @@ final class DropTopic extends TopicProcedure
         rig.drop("topic", topic.name());
         if (topic.isKafka())
         {
-            rig.clients().require("dropped");
+            // The manual says to restart the Kafka clients of this topic. All others continue.
+            rig.clients().require("replace " + topic.name());
         }
         rig.idle(0, 2);
-        rig.synodUntilDone(topic.creation());
+        rig.create(topic);
         if (partitions > topic.partitions())
         {
             // The ledger expects new records in every partition that the topic has had.
-            rig.synodUntilDone("topic alter " + topic.name() + " --partitions " + partitions + " --timeout 120s");
+            rig.synod("topic alter " + topic.name() + " --partitions " + partitions + " --timeout 120s");
         }
     }
 }

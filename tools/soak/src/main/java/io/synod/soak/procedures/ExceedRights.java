@@ -15,6 +15,12 @@ final class ExceedRights implements Procedure
     private static final int MISSING_RIGHT = 2;
 
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final String other = Orders.GROUPS.get(0);

@@ -19,7 +19,7 @@ final class ExpireTopic implements Procedure
         final String text = "a record of " + topic + ".";
         Files.writeString(rig.shell().directory().resolve("expiring"),
             (text + "\n").repeat(1 + rig.random().nextInt(20_000)));
-        rig.synodUntilDone("topic create " + topic + " --partitions 2 --retention-age 1s");
+        rig.synod("topic create " + topic + " --partitions 2 --retention-age 1s");
         rig.synod("topic produce " + topic + " --file expiring --quiet --timeout 120s");
         if (rig.random().nextBoolean())
         {

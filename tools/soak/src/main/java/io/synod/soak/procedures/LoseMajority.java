@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.List;
+
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
@@ -11,8 +13,9 @@ final class LoseMajority extends Restore
     void endCluster(final Rig rig) throws Exception
     {
         final Member survivor = rig.anyMember();
-        rig.cluster().members().stream().filter(member -> !member.equals(survivor)).forEach(Member::kill);
-        rig.expectUnhealthy("a majority is lost");
+        final List<Member> lost = rig.cluster().members().stream().filter(member -> !member.equals(survivor)).toList();
+        lost.forEach(Member::kill);
+        rig.expectDown(lost);
         survivor.stop();
     }
 }

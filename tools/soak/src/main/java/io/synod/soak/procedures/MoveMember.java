@@ -14,16 +14,16 @@ final class MoveMember implements Procedure
         final Member added = rig.cluster().newMember();
         final boolean isGradual = rig.random().nextBoolean();
         added.start("--join");
-        rig.synodUntilDone("member add " + added.id() + (isGradual ? " --learner" : ""));
+        rig.synod("member add " + added.id() + (isGradual ? " --learner" : ""));
         if (isGradual)
         {
-            rig.synodUntilDone("member promote " + added.id());
+            rig.synod("member promote " + added.id());
         }
         rig.awaitHealthy();
         rig.awaitNoMoves();
         if (isGradual)
         {
-            rig.synodUntilDone("member demote " + old.id());
+            rig.synod("member demote " + old.id());
         }
         rig.remove(old);
         rig.awaitNoMoves();

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.List;
+
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
 
@@ -12,7 +14,7 @@ final class PauseMember implements Procedure
     {
         final Member member = rig.random().nextBoolean() ? rig.leader() : rig.anyMember();
         member.process().pause();
-        rig.expectUnhealthy("member " + member.id() + " is paused");
+        rig.expectDown(List.of(member));
         rig.idle(0, 15);
         member.process().resume();
     }

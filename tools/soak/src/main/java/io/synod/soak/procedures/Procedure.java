@@ -4,6 +4,7 @@ package io.synod.soak.procedures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.SoakTopic;
@@ -22,12 +23,13 @@ public interface Procedure
             new Restore(), new LoseMajority(), new RestoreStream(), new RestoreThrough(), new DamageReplica(),
             new Recover(), new FillDisk(), new TakeSnapshots(), new AlterFullTopic(), new ExpireTopic(), new Split(),
             new CrashDatabase(), new ExceedRights(), new SetZones(), new WrongClock(), new BlockMachine(),
-            new DivergeMember(), new DamageRecords()));
+            new DivergeMember(), new DamageRecords(), new RecoverLagging(), new ReplayCompacted(),
+            new StarveMembers()));
         for (final SoakTopic topic : List.of(SoakTopic.ORDERS, SoakTopic.CLICKS))
         {
             all.addAll(List.of(new RestoreTopic(topic), new RecoverLog(topic), new DropTopic(topic),
                 new DropPart(topic), new DropOffsets(topic), new ResetGroup(topic), new AlterTopic(topic),
-                new AddPartitions(topic)));
+                new AddPartitions(topic), new RecoverLaggingLog(topic)));
         }
         for (final SoakTopic topic : SoakTopic.WITH_TRANSACTIONS)
         {
@@ -45,8 +47,14 @@ public interface Procedure
         return getClass().getSimpleName().replaceAll("(?<=.)([A-Z])", "-$1").toLowerCase(Locale.ROOT);
     }
 
-    /** False if the run lacks what the procedure acts on. */
-    default boolean appliesTo(final Rig rig)
+    /** What the procedure needs, if the run lacks it. */
+    default Optional<String> unmetNeed(final Rig rig)
+    {
+        return Optional.empty();
+    }
+
+    /** False if the workloads must notice nothing: no failure, not even a transient one, and no repeated record. */
+    default boolean isFault()
     {
         return true;
     }

@@ -1,60 +1,48 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import io.synod.soak.cluster.Member;
-import io.synod.soak.cluster.Outcome;
+import io.synod.soak.ledger.Loss;
 import io.synod.soak.rig.Rig;
 
 /**
  * Two of the three members are lost for good under load, and the operator recovers from the survivor, as described in
- * docs/operating/recovery.md. If the report of {@code synod recover} lists partly applied transactions or batches, the
- * operator restores a backup instead, because the workloads cannot repair such partial writes.
+ * docs/operating/recovery.md. They are lost one after the other, so the survivor has voted for the latest writes of
+ * every log. No record may be lost, and the report must need no review.
  */
 final class Recover implements Procedure
 {
-    /** How far the survivor may lag. Only records confirmed within this time before the failure may be lost. */
-    private static final int MAX_LAG_SECONDS = 10;
-    private static final int INCOMPLETE = 5;
-
     @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.awaitNoMoves();
-        final String backup = rig.newName("backup");
-        final long backupNs = System.nanoTime();
-        rig.synodUntilDone("backup " + backup);
-        rig.idle(MAX_LAG_SECONDS + 2, MAX_LAG_SECONDS + 6);
-
-        final Member survivor = rig.anyMember();
-        final List<Member> lost = rig.cluster().members().stream().filter(member -> !member.equals(survivor)).toList();
-        final long laggingNs = System.nanoTime() - TimeUnit.SECONDS.toNanos(MAX_LAG_SECONDS);
-        lost.forEach(Member::kill);
-        rig.expectUnhealthy("a majority is lost");
-        survivor.stop();
-        final long stoppedNs = System.nanoTime();
-
+        final List<Member> members = loseOne(rig);
+        loseSecond(rig, members);
         final String left = rig.newName("left");
-        final Outcome recovery = rig.cluster().local("recover " + survivor.disk().data() + " " + left);
-        final boolean needsReview = recovery.exitCode() == INCOMPLETE && !recovery.output().contains(" is missing: ") &&
-            recovery.output().lines().anyMatch(line -> line.startsWith("partial: ") || line.startsWith("gap: "));
-        if (needsReview)
-        {
-            rig.shell().print("  the report lists work that is applied only in part; restoring the backup instead");
-        }
-        else
-        {
-            recovery.orThrow();
-        }
-        for (final Member member : rig.cluster().members())
-        {
-            member.disk().erase();
-            rig.cluster().local("restore " + (needsReview ? backup : left) + " --config " + member.configure())
-                .orThrow();
-        }
-        rig.onRestored(needsReview ? backupNs : laggingNs, stoppedNs);
+        rig.cluster().local("recover " + members.get(2).disk().data() + " " + left).orThrow();
+        Restore.restoreAll(rig, left);
+        rig.announce(Loss.none(Loss.ALL_LOGS, System.nanoTime()));
         rig.cluster().startAll();
+    }
+
+    /** Returns the members in the order in which they fail. From now on, the last has every confirmed record. */
+    static List<Member> loseOne(final Rig rig) throws Exception
+    {
+        rig.awaitNoMoves();
+        final List<Member> members = new ArrayList<>(rig.cluster().members());
+        Collections.shuffle(members, rig.random());
+        members.get(0).kill();
+        rig.awaitNewRecords("");
+        return members;
+    }
+
+    static void loseSecond(final Rig rig, final List<Member> members) throws Exception
+    {
+        members.get(1).kill();
+        rig.expectDown(members.subList(0, 2));
+        members.get(2).stop();
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 import io.synod.soak.cluster.Member;
+import io.synod.soak.ledger.Loss;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.SoakTopic;
 
@@ -30,21 +31,36 @@ final class RecoverLog extends TopicProcedure
         final List<Member> members = new ArrayList<>(rig.cluster().members());
         Collections.shuffle(members, rig.random());
         members.get(0).kill();
-        final long killedNs = System.nanoTime();
-        rig.await(() -> rig.ledger().silentSince(killedNs).stream().filter(line -> line.contains(log)).toList());
+        rig.awaitNewRecords(log);
         members.get(1).kill();
-        for (final Member member : members.subList(0, 2))
+        restartDamaged(rig, members.subList(0, 2), log, id);
+        recover(rig, log, Loss.none(List.of(log), System.nanoTime()));
+    }
+
+    /** Returns the output of the dry run, once it lists all replicas. */
+    static String restartDamaged(final Rig rig, final List<Member> killed, final String log, final int id)
+        throws Exception
+    {
+        for (final Member member : killed)
         {
             DamageReplica.damage(member.disk().replica(id));
             member.start();
         }
-        rig.expectUnhealthySoon(log + " has lost its majority");
+        final String[] plan = new String[1];
         rig.await(() ->
         {
-            final String plan = rig.cluster().synod("log recover " + log + " --dry-run").output();
-            return plan.contains("It continues from") && !plan.contains("unreachable") ? List.of() : List.of(plan);
+            plan[0] = rig.cluster().synod("log recover " + log + " --dry-run").output();
+            return plan[0].contains("It continues from") && !plan[0].contains("unreachable") ?
+                List.of() : List.of(plan[0]);
         });
-        rig.recoverLog(log);
+        rig.expectFindingSoon("log " + log + ": no majority");
+        return plan[0];
+    }
+
+    static void recover(final Rig rig, final String log, final Loss loss) throws Exception
+    {
+        rig.announce(loss);
+        rig.shell().print("  " + rig.synod("log recover " + log + " --yes").strip().replace("\n", "\n            "));
         rig.awaitHealthy();
         rig.awaitNoMoves();
     }

@@ -31,12 +31,13 @@ final class ReplaceMember implements Procedure
                 member.changeAddress();
             }
             member.start("--join");
-            rig.expectUnhealthy("member " + member.id() + " has lost its data");
+            rig.expectFindingSoon(
+                "member " + member.id() + " at \\S+ (has an empty data directory|is waiting for members)");
             if (member.isReady())
             {
                 rig.ledger().violate(READY, "member " + member.id() + " has not been admitted");
             }
-            rig.synodUntilDone("member replace " + member.id());
+            rig.synod("member replace " + member.id());
         }
         rig.await(() -> becomesReady(member) ? List.of() : List.of("member " + member.id() + " is not ready"));
         lacking.removeAll(member.replicas());

@@ -17,7 +17,8 @@ final class ResetGroup extends TopicProcedure
     {
         rig.clients().killAndDrain();
         final String group = anyGroup(rig);
-        rig.synodUntilDone("group reset " + topic.name() + " " + group + " --to-beginning");
+        rig.ledger().announceRewind(group);
+        rig.synodWhenAccepted("group reset " + topic.name() + " " + group + " --to-beginning");
         rig.restartClients();
     }
 }

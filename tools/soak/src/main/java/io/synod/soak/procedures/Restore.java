@@ -2,7 +2,9 @@
 package io.synod.soak.procedures;
 
 import io.synod.soak.cluster.Member;
+import io.synod.soak.ledger.Loss;
 import io.synod.soak.rig.Rig;
+import io.synod.soak.workloads.Parallel;
 
 /** Takes a backup under load, and restores it a few seconds later, as described in docs/operating/backup.md. */
 class Restore implements Procedure
@@ -14,18 +16,25 @@ class Restore implements Procedure
         beforeBackup(rig);
         final long backupNs = System.nanoTime();
         backUp(rig, backup);
+        final long backedUpNs = System.nanoTime();
         final String options = restoreOptions(rig.cluster().local("restore --check " + backup).orThrow());
         rig.idle(2, 6);
         endCluster(rig);
-        final long stoppedNs = System.nanoTime();
-        for (final Member member : rig.cluster().members())
+        restoreAll(rig, backup + options);
+        final long cutNs = System.nanoTime();
+        rig.announce(Loss.rollback(Loss.ALL_LOGS, backupNs, backedUpNs, cutNs));
+        onRestored(rig, cutNs);
+        rig.cluster().startAll();
+    }
+
+    /** Replaces the data of every member. None may be running. */
+    static void restoreAll(final Rig rig, final String arguments) throws Exception
+    {
+        Parallel.forEach(rig.cluster().members(), member ->
         {
             member.disk().erase();
-            rig.cluster().local("restore " + backup + options + " --config " + member.configure()).orThrow();
-        }
-        rig.onRestored(backupNs, stoppedNs);
-        onRestored(rig, stoppedNs);
-        rig.cluster().startAll();
+            rig.cluster().local("restore " + arguments + " --config " + member.configure()).orThrow();
+        });
     }
 
     void beforeBackup(final Rig rig) throws Exception
@@ -33,10 +42,9 @@ class Restore implements Procedure
         // By default, nothing needs to be prepared.
     }
 
-    /** Repeats the backup until it is complete. Each attempt replaces the incomplete backup of the one before. */
     void backUp(final Rig rig, final String backup) throws Exception
     {
-        rig.synodUntilDone("backup --replace " + backup);
+        rig.synod("backup --timeout 60s " + backup);
     }
 
     /** Derives further restore options from the output of {@code restore --check}. Each option starts with a space. */
@@ -45,7 +53,7 @@ class Restore implements Procedure
         return "";
     }
 
-    void onRestored(final Rig rig, final long stoppedNs)
+    void onRestored(final Rig rig, final long cutNs)
     {
         // By default, only the records after the backup are lost, and the ledger already permits that loss.
     }

@@ -9,6 +9,6 @@ final class RestoreStream extends Restore
     @Override
     void backUp(final Rig rig, final String backup) throws Exception
     {
-        rig.await(() -> Rig.problemOf(rig.cluster().synodInto(backup, "backup -")));
+        rig.cluster().synodInto(backup, "backup --timeout 60s -").orThrow();
     }
 }

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
+import io.synod.soak.ledger.Loss;
 import io.synod.soak.rig.Rig;
 
 /** Undoes the last seconds of one named log: restores a backup with {@code --through} for that log. */
@@ -14,17 +16,19 @@ final class RestoreThrough extends Restore
         Pattern.compile("(?m)^  " + LOG + ": ends at \\d+; --through can be from (\\d+) to (\\d+)$");
 
     private long mistakeNs;
-    /** The sequence number of the last command that the restore should keep, or 0 if the whole log is restored. */
+    /** The records that are sent after this time are beyond the restored end. */
+    private long goneNs;
+    /** The sequence number of the last command that the restore should keep. */
     private long lastGood;
 
     @Override
     void beforeBackup(final Rig rig) throws Exception
     {
-        lastGood = 0;
         // Find the log's current end by backing it up. A backup contains every command acknowledged before it began.
         final String mark = rig.newName("mark");
         mistakeNs = System.nanoTime();
-        rig.synodUntilDone("backup --replace --log " + LOG + " " + mark);
+        rig.synod("backup --timeout 60s --log " + LOG + " " + mark);
+        goneNs = System.nanoTime();
         lastGood = Long.parseLong(rangeIn(rig.cluster().local("restore --check " + mark).orThrow()).group(2));
         rig.idle(2, 4);
     }
@@ -42,16 +46,14 @@ final class RestoreThrough extends Restore
     @Override
     String restoreOptions(final String check)
     {
-        return lastGood == 0 ? "" :
-            " --through " + LOG + "=" + Math.max(lastGood, Long.parseLong(rangeIn(check).group(1)));
+        final long first = Long.parseLong(rangeIn(check).group(1));
+        goneNs = first > lastGood ? Loss.NEVER : goneNs;
+        return " --through " + LOG + "=" + Math.max(lastGood, first);
     }
 
     @Override
-    void onRestored(final Rig rig, final long stoppedNs)
+    void onRestored(final Rig rig, final long cutNs)
     {
-        if (lastGood != 0)
-        {
-            rig.ledger().announceEarlierEnd(LOG, mistakeNs, stoppedNs);
-        }
+        rig.ledger().announce(Loss.rollback(List.of(LOG), mistakeNs, goneNs, cutNs));
     }
 }

@@ -26,6 +26,12 @@ final class RestoreTopic extends TopicProcedure
     }
 
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final String backup = rig.newName("backup");
@@ -38,7 +44,7 @@ final class RestoreTopic extends TopicProcedure
             throw new IllegalStateException("'group show' lists no partition of the group " + group);
         }
         final List<List<String>> before = records(rig, topic.name(), partitions);
-        rig.synodUntilDone("backup " + backup + " --log " + topic.name());
+        rig.synod("backup " + backup + " --log " + topic.name() + TIMEOUT);
         rig.synod("topic restore " + backup + " " + topic.name() + " --as " + copy + TIMEOUT);
 
         final List<Long> offsets = offsets(rig, copy, group);

@@ -11,6 +11,12 @@ import io.synod.soak.workloads.Grant;
 final class RevokeClient implements Procedure
 {
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final Grant visitor = new Grant(rig.newName("visitor"), "--may append,read");

@@ -6,9 +6,8 @@ import java.util.List;
 import io.synod.soak.cluster.Cluster;
 import io.synod.soak.cluster.Member;
 import io.synod.soak.rig.Rig;
-import io.synod.soak.workloads.Grant;
 
-/** Rotates the cluster secret as described in docs/operating/security.md, while all clients stay open. */
+/** Rotates the cluster secret as described in docs/operating/security.md, while native clients stay open. */
 final class RotateCredentials implements Procedure
 {
     @Override
@@ -16,10 +15,9 @@ final class RotateCredentials implements Procedure
     {
         rig.cluster().local("keys renew " + Cluster.KEYS).orThrow();
         distribute(rig);
-        for (final Grant grant : Rig.grants())
-        {
-            rig.issue(grant);
-        }
+        rig.issueAll();
+        // Kafka clients do not reload their passwords, and the old ones are about to become invalid.
+        rig.clients().require("replace");
         rig.idle(10, 10);
         rig.awaitHealthy();
         rig.cluster().local("keys retire " + Cluster.KEYS).orThrow();
@@ -28,13 +26,13 @@ final class RotateCredentials implements Procedure
 
     /**
      * Copies the changed key file to all members. While only the first member has the new file, {@code doctor} must
-     * report a problem.
+     * report that.
      */
     static void distribute(final Rig rig) throws Exception
     {
         final List<Member> members = rig.cluster().members();
         members.get(0).copyKeys();
-        rig.expectUnhealthySoon("only one member has the new key file");
+        rig.expectFindingSoon("the members use different key files");
         for (final Member member : members.subList(1, members.size()))
         {
             member.copyKeys();

@@ -32,13 +32,13 @@ final class SetZones implements Procedure
         final Member added = rig.cluster().newMember();
         final String zone = "zone=zone-" + old.id();
         added.start("--join", "--set", zone);
-        rig.synodUntilDone("member add " + added.id());
+        rig.synod("member add " + added.id());
         rig.await(() -> crowdedLogs(rig, old, added));
         rig.remove(old);
         rig.awaitHealthy();
 
         added.kill();
-        rig.expectUnhealthy("a zone is down");
+        rig.expectDown(List.of(added));
         rig.idle(1, 5);
         added.start("--set", zone);
         rig.awaitHealthy();

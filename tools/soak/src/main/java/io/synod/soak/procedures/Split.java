@@ -8,8 +8,14 @@ import io.synod.soak.workloads.Bank;
 final class Split implements Procedure
 {
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
-        rig.synodUntilDone("partition split " + Bank.STORE + " " + Bank.anyAccount(rig.random()));
+        rig.synod("partition split " + Bank.STORE + " " + Bank.anyAccount(rig.random()));
     }
 }

@@ -8,6 +8,12 @@ import io.synod.soak.rig.Rig;
 final class TakeSnapshots implements Procedure
 {
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         for (final Member member : rig.cluster().members())
@@ -15,6 +21,6 @@ final class TakeSnapshots implements Procedure
             member.configure("retention.snapshotInterval=" + (1 + rig.random().nextInt(4)) + "m");
             rig.shell().require("kill", "-HUP", Long.toString(member.process().process().pid()));
         }
-        rig.synodUntilDone("snapshot take");
+        rig.synod("snapshot take --timeout 60s");
     }
 }

@@ -2,6 +2,7 @@
 package io.synod.soak.procedures;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,9 +26,9 @@ abstract class TopicProcedure implements Procedure
     }
 
     @Override
-    public final boolean appliesTo(final Rig rig)
+    public final Optional<String> unmetNeed(final Rig rig)
     {
-        return rig.topics().contains(topic);
+        return rig.topics().contains(topic) ? Optional.empty() : Optional.of("Kafka transactions");
     }
 
     /** The topic's current number of partitions. */
@@ -47,12 +48,17 @@ abstract class TopicProcedure implements Procedure
         return topic.groups().get(rig.random().nextInt(topic.groups().size()));
     }
 
+    final void expectGap(final Rig rig, final String log) throws Exception
+    {
+        rig.expectFindingSoon("the topic '" + topic.name() + "' lacks the log " + log);
+    }
+
     /** Follows the advice of {@code doctor}. Native clients get that advice in their errors, and wait for it. */
     final void repairForKafka(final Rig rig) throws Exception
     {
         if (topic.isKafka())
         {
-            rig.synodUntilDone("topic repair " + topic.name() + " --timeout 120s");
+            rig.synod("topic repair " + topic.name() + " --timeout 120s");
         }
     }
 }

@@ -13,18 +13,24 @@ import io.synod.soak.workloads.SoakTopic;
 final class TransferLeader implements Procedure
 {
     @Override
+    public boolean isFault()
+    {
+        return false;
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
         final Member leader = rig.leader();
         final List<Member> followers = rig.cluster().members().stream().filter(each -> !each.equals(leader)).toList();
-        rig.synodUntilDone("member transfer " + followers.get(rig.random().nextInt(followers.size())).id());
+        rig.synod("member transfer " + followers.get(rig.random().nextInt(followers.size())).id());
         if (rig.random().nextBoolean())
         {
             final Member successor = rig.leader();
-            rig.synodUntilDone("member priority " + successor.id() + " 4");
+            rig.synod("member priority " + successor.id() + " 4");
             rig.await(() -> rig.leader().equals(successor) ? List.of("the member with the worst priority leads") :
                 List.of());
-            rig.synodUntilDone("member priority " + successor.id() + " 0");
+            rig.synod("member priority " + successor.id() + " 0");
         }
         transferTopic(rig, SoakTopic.ORDERS.name());
         transferTopic(rig, SoakTopic.CLICKS.name());
@@ -38,12 +44,12 @@ final class TransferLeader implements Procedure
             .results().map(match -> match.group(1)).toList();
         final String chosen = voters.isEmpty() ?
             Integer.toString(rig.anyMember().id()) : voters.get(rig.random().nextInt(voters.size()));
-        rig.synodUntilDone("member transfer " + chosen + " --log " + topic);
+        rig.synod("member transfer " + chosen + " --log " + topic);
         rig.await(() ->
         {
             final Outcome first = rig.cluster().synod("log describe " + topic + "/0 --json");
             return first.output().contains("\"leader\":" + chosen + ",") ? List.of() : List.of(first.toString());
         });
-        rig.synodUntilDone("log alter --prefix " + topic + "/ --leader auto");
+        rig.synod("log alter --prefix " + topic + "/ --leader auto");
     }
 }

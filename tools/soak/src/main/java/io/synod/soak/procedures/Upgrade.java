@@ -22,5 +22,6 @@ public final class Upgrade implements Procedure
         {
             new KillClients().apply(rig);
         }
+        rig.useNewFeatures();
     }
 }

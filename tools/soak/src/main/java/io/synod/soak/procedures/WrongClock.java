@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.procedures;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -21,36 +23,50 @@ final class WrongClock implements Procedure
     private static final int RECORDS = 100;
 
     @Override
+    public Optional<String> unmetNeed(final Rig rig)
+    {
+        return clockOf(rig).isPresent() && rig.cluster().installation().isAtLeast("0.3.0") ?
+            Optional.empty() : Optional.of("faketime, and members that compare their clocks");
+    }
+
+    private static Optional<FakeClock> clockOf(final Rig rig)
+    {
+        try
+        {
+            return FakeClock.create(rig.shell().directory().resolve("clock"));
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex);
+        }
+    }
+
+    @Override
     public void apply(final Rig rig) throws Exception
     {
-        final Optional<FakeClock> clock = FakeClock.create(rig.shell().directory().resolve("clock"));
-        if (clock.isEmpty() || rig.cluster().installation().isRelease())
-        {
-            rig.shell().print("  SKIPPED: needs faketime, and members that compare their clocks");
-            return;
-        }
+        final FakeClock clock = clockOf(rig).orElseThrow();
         final String topic = rig.newName("dated");
         final String text = "a record of " + topic + ".";
         Files.writeString(rig.shell().directory().resolve("dated"), (text + "\n").repeat(RECORDS));
         final String produce = "topic produce " + topic + " --file dated --quiet --timeout 120s";
-        rig.synodUntilDone("topic create " + topic + " --partitions 2 --retention-age 7d");
+        rig.synod("topic create " + topic + " --partitions 2 --retention-age 7d");
         rig.synod(produce);
 
         final Member member = rig.anyMember();
         final Duration first = rig.random().nextBoolean() ? ERROR : ERROR.negated();
         member.stop();
-        clock.get().set(first);
-        member.startWith(clock.get());
+        clock.set(first);
+        member.startWith(clock);
         for (final Duration error : List.of(first, first.negated()))
         {
-            clock.get().set(error);
+            clock.set(error);
             awaitFinding(rig, "member " + member.id() + " ", "30 days " + (error.isNegative() ? "behind" : "ahead"));
-            rig.synodUntilDone("member transfer " + member.id());
-            rig.synodUntilDone("member transfer " + member.id() + " --log " + topic);
+            rig.synod("member transfer " + member.id());
+            rig.synod("member transfer " + member.id() + " --log " + topic);
             rig.synod(produce);
             rig.idle(6, 10);
         }
-        clock.get().set(Duration.ZERO);
+        clock.set(Duration.ZERO);
         rig.awaitHealthy();
 
         rig.await(() ->

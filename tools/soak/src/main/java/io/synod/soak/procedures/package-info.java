@@ -5,3 +5,4 @@
  * May import: soak.rig, soak.cluster, soak.workloads, soak.ledger and testkit.
  */
 package io.synod.soak.procedures;
+

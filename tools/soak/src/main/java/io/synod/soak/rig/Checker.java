@@ -4,17 +4,18 @@ package io.synod.soak.rig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.ledger.Ledger;
+import io.synod.soak.workloads.Parallel;
 import io.synod.soak.workloads.XaTransfers;
 
 /**
@@ -24,6 +25,10 @@ import io.synod.soak.workloads.XaTransfers;
  */
 public final class Checker
 {
+    static final String UNEXPLAINED = "no loss explains an error";
+
+    /** After a restore or recovery, the manual lets a Kafka transaction hold its readers back for this long. */
+    private static final Duration HELD_READERS = Duration.ofSeconds(150);
     private static final Pattern RESTORED_BRANCH =
         Pattern.compile("\"branch\":\"([^\"]+)\",\"resource\":\"([^\"]+)\".*\"why\":\"restored\"");
 
@@ -31,13 +36,6 @@ public final class Checker
     private final Ledger ledger;
     /** The recovery steps that the current check has printed, so that none is printed twice. */
     private final Set<String> printed = new HashSet<>();
-    /**
-     * The count of drops and restores at the end of the check before last. A stopped client is excused only if the
-     * count has grown since. The excuse lasts for two checks, because a client may notice a loss only after a lease has
-     * expired.
-     */
-    private int lossesBeforePreviousCheck;
-    private int lossesBeforeThisCheck;
 
     public Checker(final Rig rig)
     {
@@ -45,23 +43,23 @@ public final class Checker
         ledger = rig.ledger();
     }
 
-    /** Throws if a rule is broken. */
+    /** Throws if the cluster or its clients do not recover. The ledger collects the other violations. */
     public void check() throws Exception
     {
         final long startNs = System.nanoTime();
         printed.clear();
+        // The procedures repair the topics of Kafka clients themselves.
+        ledger.announceRepair(startNs);
         rig.await(() -> withStops(ledger.silentSince(startNs)));
         final long dueNs = System.nanoTime();
         rig.await(this::resolveBranches);
-        rig.await(() -> withStops(audit(dueNs)));
+        final boolean mayHoldReaders =
+            rig.conditions().hasTransactions() && ledger.recentLosses().stream().anyMatch(loss -> !loss.isDrop());
+        rig.await(mayHoldReaders ? HELD_READERS : Duration.ZERO, () -> withStops(audit(dueNs)));
         rig.awaitHealthy();
+        rig.await(() -> withStops(List.of()));
         rig.requireNoDeaths();
-        if (!ledger.violations().isEmpty())
-        {
-            throw new IllegalStateException("the ledger has violations");
-        }
-        lossesBeforePreviousCheck = lossesBeforeThisCheck;
-        lossesBeforeThisCheck = rig.losses();
+        ledger.onChecked(startNs, System.nanoTime());
     }
 
     private List<String> audit(final long dueNs) throws IOException, InterruptedException
@@ -85,49 +83,63 @@ public final class Checker
     {
         final List<String> all = new ArrayList<>(problems);
         final Set<String> commands = new HashSet<>();
-        for (final Stop stop : List.copyOf(rig.clients().stops.values()))
+        for (final ClientProcess process : rig.clientProcesses())
         {
-            all.add(stop.toString());
-            if (!stop.namesALoss() || rig.losses() == lossesBeforePreviousCheck)
+            for (final Stop stop : List.copyOf(process.stops.values()))
             {
-                throw new IllegalStateException("no procedure explains that " + stop);
+                all.add(stop.toString());
+                if (ledger.recentLosses().stream().noneMatch(stop::follows))
+                {
+                    ledger.violate(UNEXPLAINED, stop);
+                }
+                // Several tasks may recommend the same command.
+                followAdvice(stop, stop.command().filter(commands::add));
+                process.stops.remove(stop.task());
+                process.require("resume " + stop.task());
             }
-            // Several tasks may recommend the same command.
-            final Optional<String> command = stop.command().filter(commands::add);
-            rig.shell().note(stop.toString());
-            final String step = "  " + stop.task() + " has stopped with " + stop.reason() + "; " +
-                command.map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
-            if (printed.add(step))
-            {
-                rig.shell().print(step);
-            }
-            if (command.isPresent())
-            {
-                all.addAll(Rig.problemOf(rig.cluster().synod(command.get())));
-            }
-            else if (stop.statement().isPresent())
-            {
-                rig.database("postgres").execute(stop.statement().get());
-            }
-            rig.clients().stops.remove(stop.task());
-            rig.clients().require("resume " + stop.task());
         }
         return all;
+    }
+
+    private void followAdvice(final Stop stop, final Optional<String> command) throws Exception
+    {
+        rig.shell().note(stop.toString());
+        final String step = "  " + stop.task() + " has stopped with " + stop.reason() + "; " +
+            command.map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
+        if (printed.add(step))
+        {
+            rig.shell().print(step);
+        }
+        if (command.isPresent())
+        {
+            // If the group still has a consumer, the task stops again with the same advice.
+            final Outcome outcome = rig.cluster().synod(command.get());
+            if (!outcome.isSuccess() && !outcome.isRejectedForNow())
+            {
+                ledger.violate("the command that an error recommends has failed", outcome);
+            }
+        }
+        else if (stop.statement().isPresent())
+        {
+            rig.database("postgres").execute(stop.statement().get());
+        }
     }
 
     /**
      * Commits or rolls back the XA branches whose decision a restore may have lost. Returns a problem if any branch was
      * in doubt.
      */
-    private List<String> resolveBranches() throws IOException
+    private List<String> resolveBranches() throws Exception
     {
         final Outcome list = rig.cluster().synod("xa list --json");
-        for (final MatchResult branch : RESTORED_BRANCH.matcher(list.output()).results().toList())
+        final List<String> commands = RESTORED_BRANCH.matcher(list.output()).results().map(branch ->
+            "xa resolve " + branch.group(1) + (isCommittedElsewhere(branch.group(2)) ? " commit" : " rollback"))
+            .toList();
+        Parallel.forEach(commands, command ->
         {
-            final String action = isCommittedElsewhere(branch.group(2)) ? " commit" : " rollback";
-            rig.shell().print("  synod xa resolve " + branch.group(1) + action);
-            rig.cluster().synod("xa resolve " + branch.group(1) + action);
-        }
+            rig.shell().print("  synod " + command);
+            rig.cluster().synod(command);
+        });
         return Rig.problemOf(list);
     }
 

@@ -52,6 +52,7 @@ public final class ClientProcess extends JavaProcess
     {
         kill();
         reader.join();
+        stops.values().forEach(stop -> ledger.violate(Checker.UNEXPLAINED, stop));
     }
 
     /** Sends one of the {@link Application}'s orders, such as {@code audit}, and returns its failure, if any. */
@@ -105,18 +106,29 @@ public final class ClientProcess extends JavaProcess
         {
             case EXPECT -> ledger.expect(name, fields.get(1), Guarantee.valueOf(fields.get(2)));
             case SENT -> ledger.onSent(name, fields.get(1), fields.get(2), timeNs);
-            case TRANSACTION -> ledger.onTransaction(IntStream.iterate(0, at -> at < fields.size(), at -> at + 4)
-                .mapToObj(at -> new Write(fields.get(at), fields.get(at + 1), fields.get(at + 2), fields.get(at + 3)))
-                .toList(), timeNs);
+            case RESENDS -> ledger.expectResends(name);
+            case TRANSACTION -> ledger.onTransaction(IntStream.iterate(0, at -> at < fields.size(), at -> at + 5)
+                .mapToObj(at -> new Write(fields.get(at), fields.get(at + 1), fields.get(at + 2), fields.get(at + 3),
+                    fields.get(at + 4))).toList(), timeNs);
             case ACKNOWLEDGED -> ledger.onAcknowledged(name, fields.get(1), timeNs);
             case REFUSED -> ledger.onRefused(name, fields.get(1));
-            case DELIVERED -> ledger.onDelivered(name, List.of(fields.get(1).split(",")), timeNs);
-            case FOUND -> ledger.onAudit(name, fields.get(2).isEmpty() ? List.of() : List.of(fields.get(2).split(",")),
-                Long.parseLong(fields.get(1)), timeNs);
+            case DELIVERED -> ledger.onDelivered(name, listOf(fields.get(1)), timeNs);
+            case HANDLING -> ledger.onHandling(name, listOf(fields.get(1)), timeNs);
+            case LISTED -> ledger.onListed(name, listOf(fields.get(1)), timeNs);
+            case STARTED_AT_END -> ledger.onStartedAtEnd(name, fields.get(1), timeNs);
+            case REPEATABLE -> ledger.announceRepeats(name, listOf(fields.get(1)));
+            case RETRIED -> ledger.onRetried(name, fields.get(1), timeNs);
+            case FOUND -> ledger.onAudit(
+                name, listOf(fields.get(3)), Long.parseLong(fields.get(1)), Long.parseLong(fields.get(2)));
             case VIOLATION -> ledger.violate(name, fields.get(1));
-            case STOPPED -> stops.put(name, new Stop(name, fields.get(1), fields.get(2)));
+            case STOPPED -> stops.put(name, new Stop(name, fields.get(1), fields.get(2), listOf(fields.get(3))));
             case DONE -> answers.add(name);
             default -> throw new IllegalArgumentException(event.name());
         }
+    }
+
+    private static List<String> listOf(final String field)
+    {
+        return field.isEmpty() ? List.of() : List.of(field.split(","));
     }
 }

@@ -8,9 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -23,9 +26,12 @@ import io.synod.soak.cluster.Member;
 import io.synod.soak.cluster.Outcome;
 import io.synod.soak.cluster.Shell;
 import io.synod.soak.ledger.Ledger;
+import io.synod.soak.ledger.Loss;
 import io.synod.soak.workloads.Application;
 import io.synod.soak.workloads.Grant;
+import io.synod.soak.workloads.KafkaClicks;
 import io.synod.soak.workloads.KafkaPayments;
+import io.synod.soak.workloads.Parallel;
 import io.synod.soak.workloads.SoakTopic;
 import io.synod.soak.workloads.Tickets;
 import io.synod.soak.workloads.Workload;
@@ -42,16 +48,18 @@ import io.synod.testkit.TestDatabase;
 public final class Rig
 {
     private static final Pattern LEADER = Pattern.compile("(?m)^(\\d+)=\\S+  leads");
+    private static final Pattern LOG = Pattern.compile("\"name\":\"([^\"]+)\",\"id\":(\\d+)");
     /** How long a member may take to notice a full disk or a missing log. */
     private static final Duration DETECTION = Duration.ofSeconds(20);
 
     private final Shell shell;
     private final Cluster cluster;
     private final Installation tested;
+    private final Installation release;
     private final Random random;
-    private final Duration timeout;
+    private final Conditions conditions;
     private final Ledger ledger = new Ledger();
-    private final List<SoakTopic> topics = new ArrayList<>(List.of(SoakTopic.ORDERS, SoakTopic.CLICKS));
+    private final Set<SoakTopic> topics = new LinkedHashSet<>(List.of(SoakTopic.ORDERS));
     private final Map<String, TestDatabase> databases = new ConcurrentHashMap<>();
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
@@ -61,58 +69,70 @@ public final class Rig
      * application is down, because an open client keeps its rights.
      */
     private boolean usesLeastRights;
-    private boolean wantsTransactions;
     private ClientProcess clients;
+    private ClientProcess oldReaders;
     private int names;
-    private int losses;
 
     /**
      * Creates the rig without starting anything. The cluster will be founded with the version {@code first}, and may be
-     * upgraded to {@code tested}.
+     * upgraded to {@code tested}. One process of consumers keeps the version {@code release}.
      */
     public Rig(
-        final Shell shell, final Installation first, final Installation tested, final long seed, final Duration timeout)
+        final Shell shell, final Installation first, final Installation tested, final Installation release,
+        final Random random, final Conditions conditions)
     {
         this.shell = shell;
         this.tested = tested;
-        this.timeout = timeout;
-        cluster = new Cluster(shell, first);
+        this.release = release;
+        this.random = random;
+        this.conditions = conditions;
+        cluster = new Cluster(shell, first, conditions.isProduction());
         applications = new ClusterLauncher<>(shell.directory());
         clientVersion = first;
-        areMembersUpgraded = !first.isRelease();
+        areMembersUpgraded = first.isAtLeast("0.3.0");
         usesLeastRights = areMembersUpgraded;
-        random = new Random(seed);
     }
 
-    /** With {@code withTransactions}, {@link KafkaPayments} runs once the cluster is upgraded. */
-    public void start(final boolean withTransactions) throws Exception
+    public void start() throws Exception
     {
-        wantsTransactions = withTransactions;
-        databases.put("postgres", Postgres.launch());
-        databases.put("mariadb", MariaDb.launch());
+        Parallel.forEach(List.of("postgres", "mariadb"),
+            name -> databases.put(name, name.equals("postgres") ? Postgres.launch() : MariaDb.launch()));
         // Let the synod script create its class data sharing archive, which speeds up all later commands.
         cluster.local("doctor --help").orThrow();
         cluster.local("keys new " + Cluster.KEYS).orThrow();
-        for (final Grant grant : grants())
-        {
-            issue(grant);
-        }
+        issueAll();
         cluster.found();
         awaitHealthy();
-        for (final Workload workload : Workload.all())
+        Parallel.forEach(Workload.all().stream().flatMap(workload -> workload.creationCommands().stream()).toList(),
+            command -> synod(command + " --timeout 120s"));
+        create(SoakTopic.CLICKS);
+        if (conditions.hasLoad())
         {
-            for (final String command : workload.creationCommands())
-            {
-                synod(command + " --timeout 120s");
-            }
+            create(SoakTopic.VISITS);
         }
         if (areMembersUpgraded)
         {
-            onMembersUpgraded();
+            useNewFeatures();
         }
-        clients = launch();
+        clients = launch(clientVersion, false);
         clients.require("create");
+        oldReaders = launch(release, true);
         clients.require("start");
+        oldReaders.require("start");
+    }
+
+    /** Creates a topic as its users would. Only since 0.3.0 does a gateway create topics that store batches. */
+    public void create(final SoakTopic topic) throws Exception
+    {
+        if (topic.isKafka() && areMembersUpgraded)
+        {
+            kafka().create(topic);
+        }
+        else
+        {
+            synod(topic.creation() + " --timeout 120s");
+        }
+        topics.add(topic);
     }
 
     /** Ends all processes. */
@@ -123,10 +143,16 @@ public final class Rig
         databases.values().forEach(TestDatabase::close);
     }
 
-    public static List<Grant> grants()
+    private static List<Grant> grants()
     {
         return Stream.concat(Stream.of(Grant.CREATOR, Grant.AUDITOR),
             Workload.all().stream().flatMap(workload -> workload.grants().stream())).distinct().toList();
+    }
+
+    /** Creates or replaces the key files of all workloads. */
+    public void issueAll() throws Exception
+    {
+        Parallel.forEach(grants(), this::issue);
     }
 
     /** Creates or replaces a client's key file. */
@@ -139,15 +165,16 @@ public final class Rig
             StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private ClientProcess launch() throws IOException
+    private ClientProcess launch(final Installation version, final boolean isOld) throws IOException
     {
         final String name = newName("app");
-        final Map<String, Object> settings = Map.of("instance", name, "members", cluster.memberList(),
+        final Map<String, Object> settings = new HashMap<>(Map.of("instance", name, "members", cluster.memberList(),
             "etcd", String.join(",", cluster.addresses("etcd")),
             "zookeeper", String.join(",", cluster.addresses("zookeeper")),
             "kafka", String.join(",", cluster.addresses("kafka")),
-            "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url(),
-            "released", clientVersion.isRelease());
+            "postgres", databases.get("postgres").url(), "mariadb", databases.get("mariadb").url()));
+        settings.putAll(Map.of("version", version.version(), "old", isOld, "defaults", conditions.isProduction(),
+            "load", conditions.hasLoad()));
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr",
             "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
@@ -155,7 +182,7 @@ public final class Rig
         // Take Synod's jars from the client version. Keep this module's classes and the third-party libraries.
         final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .filter(entry -> !Path.of(entry).getFileName().toString().startsWith("synod-"))
-            .collect(Collectors.joining(File.pathSeparator, clientVersion.clientClassPath() + File.pathSeparator, ""));
+            .collect(Collectors.joining(File.pathSeparator, version.clientClassPath() + File.pathSeparator, ""));
         final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
         // The application has many more busy threads than a member, and would starve the members on a slow machine.
         builder.command().addAll(0, List.of("nice", "-n", "5"));
@@ -168,13 +195,13 @@ public final class Rig
     /** Starts one more process of the application. The caller kills it. */
     public ClientProcess startClients() throws IOException, InterruptedException
     {
-        final ClientProcess process = launch();
+        final ClientProcess process = launch(clientVersion, false);
         process.require("start");
         return process;
     }
 
     /** Starts the application again after it has been killed. The new process uses the cluster's version of Synod. */
-    public void restartClients() throws IOException, InterruptedException
+    public void restartClients(final String... ordersBeforeStart) throws IOException, InterruptedException
     {
         clientVersion = cluster.installation();
         if (areMembersUpgraded && !usesLeastRights)
@@ -188,29 +215,45 @@ public final class Rig
                 }
             }
         }
-        clients = startClients();
+        clients = launch(clientVersion, false);
+        for (final String order : ordersBeforeStart)
+        {
+            clients.require(order);
+        }
+        clients.require("start");
     }
 
-    /** Creates what the last release lacks. From its next restart, the application uses its narrowest credentials. */
-    public void onMembersUpgraded() throws Exception
+    /** From its next restart, the application uses its narrowest credentials. */
+    public void onMembersUpgraded()
     {
-        final Path created = shell.directory().resolve(Tickets.LOG);
-        if (!tested.isRelease() && !Files.exists(created))
+        areMembersUpgraded = tested.isAtLeast("0.3.0");
+    }
+
+    /** Starts to use what 0.2.0 lacks, once the members and the application have it. */
+    public void useNewFeatures() throws Exception
+    {
+        if (!areMembersUpgraded || Files.exists(shell.directory().resolve(Tickets.LOG)))
         {
-            synod(
-                "log create " + Tickets.LOG + " --machine " + Tickets.LOG + " --snapshot-interval 64k --timeout 120s");
-            Files.createFile(created);
+            return;
         }
-        if (!tested.isRelease() && wantsTransactions && !topics.containsAll(SoakTopic.WITH_TRANSACTIONS))
+        if (clients != null)
+        {
+            kafka().configure(SoakTopic.CLICKS.name(), SoakTopic.CLICKS.configs());
+            synod("topic alter " + SoakTopic.CLICKS.name() + " --batches true --timeout 120s");
+            // Gateways notice the change within five seconds.
+            idle(5, 5);
+        }
+        Files.createFile(shell.directory().resolve(KafkaClicks.ACCEPTS_LARGE));
+        synod("log create " + Tickets.LOG + " --machine " + Tickets.LOG + " --snapshot-interval 64k --timeout 120s");
+        Files.createFile(shell.directory().resolve(Tickets.LOG));
+        if (conditions.hasTransactions())
         {
             for (final SoakTopic topic : SoakTopic.WITH_TRANSACTIONS)
             {
-                synodUntilDone(topic.creation() + " --timeout 120s");
-                topics.add(topic);
+                create(topic);
             }
             Files.createFile(shell.directory().resolve(KafkaPayments.CREATED));
         }
-        areMembersUpgraded = true;
     }
 
     /** The topics that have been created. */
@@ -222,6 +265,22 @@ public final class Rig
     public ClientProcess clients()
     {
         return clients;
+    }
+
+    List<ClientProcess> clientProcesses()
+    {
+        return List.of(clients, oldReaders);
+    }
+
+    public Conditions conditions()
+    {
+        return conditions;
+    }
+
+    public Gateways kafka()
+    {
+        return new Gateways(
+            String.join(",", cluster.addresses("kafka")), shell.directory().resolve(Grant.CREATOR.file()));
     }
 
     public Cluster cluster()
@@ -270,54 +329,62 @@ public final class Rig
         return cluster.synod(arguments).orThrow();
     }
 
-    /** Repeats a {@code synod} command until it succeeds, since the cluster may reject it for a while. */
-    public void synodUntilDone(final String arguments) throws Exception
+    /** Like {@link #synod}, but repeats the command while its rejection tells the operator to do so. */
+    public void synodWhenAccepted(final String arguments) throws Exception
     {
-        await(() -> problemOf(cluster.synod(arguments)));
+        await(() ->
+        {
+            final Outcome outcome = cluster.synod(arguments);
+            if (!outcome.isRejectedForNow())
+            {
+                outcome.orThrow();
+            }
+            return problemOf(outcome);
+        });
     }
 
     /** Removes a member from the cluster, and discards its machine once its process has exited. */
     public void remove(final Member member) throws Exception
     {
         member.process().expectExit();
-        synodUntilDone("member remove " + member.id());
+        synodWhenAccepted("member remove " + member.id());
         cluster.discard(member);
     }
 
-    /** Runs {@code synod log drop} or {@code synod topic drop}, and tells the ledger that the records may be lost. */
+    /** Runs {@code synod log drop} or {@code synod topic drop}, and tells the ledger what is lost. */
     public void drop(final String kind, final String name) throws IOException
     {
+        if (kind.equals("topic") || name.endsWith("/groups"))
+        {
+            ledger.announceLostOffsets(name.replace("/groups", ""));
+        }
+        final long fromNs = System.nanoTime();
         shell.print("  " + synod(kind + " drop " + name + " --timeout 120s").strip().replace("\n", "\n            "));
-        ledger.announceDrop(name, System.nanoTime());
-        losses++;
+        ledger.announce(Loss.drop(kind.equals("topic") ? name + "/" : name, fromNs, System.nanoTime()));
     }
 
-    /** Tells the ledger that a successful restore may have lost records. Call it before any member starts. */
-    public void onRestored(final long backupNs, final long stoppedNs) throws IOException, InterruptedException
+    /** Tells the ledger of a restore or recovery. Call it before the logs continue. */
+    public void announce(final Loss loss) throws IOException, InterruptedException
     {
-        clients.require("cut");
-        ledger.announceRestore(backupNs, stoppedNs);
-        losses++;
-    }
-
-    /** Recovers a log from a replica that has every acknowledged record. Clients may stop, but lose no record. */
-    public void recoverLog(final String name) throws IOException, InterruptedException
-    {
-        clients.require("cut");
-        shell.print("  " + synod("log recover " + name + " --yes").strip().replace("\n", "\n            "));
-        losses++;
+        ledger.announce(loss);
+        if (!areMembersUpgraded && clients.isRunning())
+        {
+            // Release 0.2.0 has no leader epochs, so its manual says to restart all Kafka clients.
+            clients.require("replace");
+            idle(4, 4);
+        }
     }
 
     public int idOf(final String log) throws IOException
     {
-        return Pattern.compile("\"name\":\"" + Pattern.quote(log) + "\",\"id\":(\\d+)")
-            .matcher(synod("log list --json " + log)).results().map(match -> Integer.valueOf(match.group(1)))
-            .findFirst().orElseThrow();
+        return logIds().get(log);
     }
 
-    int losses()
+    /** The ids of the named logs, by name. */
+    public Map<String, Integer> logIds() throws IOException
     {
-        return losses;
+        return LOG.matcher(synod("log list --json")).results()
+            .collect(Collectors.toMap(log -> log.group(1), log -> Integer.valueOf(log.group(2))));
     }
 
     public Member leader() throws Exception
@@ -360,34 +427,51 @@ public final class Rig
         });
     }
 
-    /** Records a violation if {@code synod doctor} finds no problem. For faults that are visible at once. */
-    public void expectUnhealthy(final String fault) throws IOException, InterruptedException
+    /** Waits until each log whose name contains the text has acknowledged a record that is sent from now on. */
+    public void awaitNewRecords(final String log) throws Exception
     {
-        expectUnhealthy(fault, Duration.ZERO);
+        final long nowNs = System.nanoTime();
+        await(() -> ledger.silentSince(nowNs).stream().filter(line -> line.contains(log)).toList());
     }
 
-    /** Like {@link #expectUnhealthy(String)}, for a fault that the members need time to notice. */
-    public void expectUnhealthySoon(final String fault) throws IOException, InterruptedException
+    /** Records a violation unless {@code synod doctor} names these dead or paused members at once. */
+    public void expectDown(final List<Member> members) throws IOException, InterruptedException
     {
-        expectUnhealthy(fault, DETECTION);
+        expectFindings(Duration.ZERO,
+            members.stream().map(member -> "member " + member.id() + " at \\S+ does not answer").toList());
     }
 
-    private void expectUnhealthy(final String fault, final Duration delay) throws IOException, InterruptedException
+    /** Like {@link #expectFindingSoon}, for members with full disks. */
+    public void expectFull(final List<Member> members) throws IOException, InterruptedException
+    {
+        expectFindings(DETECTION, members.stream()
+            .map(member -> "member " + member.id() + " (has a full disk|is low on disk space)").toList());
+    }
+
+    /** Records a violation unless {@code synod doctor} soon has a finding that begins with a regular expression. */
+    public void expectFindingSoon(final String pattern) throws IOException, InterruptedException
+    {
+        expectFindings(DETECTION, List.of(pattern));
+    }
+
+    private void expectFindings(final Duration delay, final List<String> patterns)
+        throws IOException, InterruptedException
     {
         final long deadlineNs = System.nanoTime() + delay.toNanos();
         while (true)
         {
             final boolean isLast = System.nanoTime() - deadlineNs >= 0;
-            if (!cluster.synod("doctor --timeout 2s --pause 500ms").isSuccess())
+            final Outcome doctor = cluster.synod("doctor --timeout 2s --pause 500ms");
+            if (patterns.stream().allMatch(doctor::hasFinding))
             {
                 return;
             }
             if (isLast)
             {
-                ledger.violate("doctor says \"healthy\"", "although " + fault);
+                ledger.violate("doctor does not name the fault " + patterns, doctor);
                 return;
             }
-            Thread.sleep(2000);
+            Thread.sleep(1000);
         }
     }
 
@@ -400,6 +484,12 @@ public final class Rig
     /** Repeats a check until it finds no problem. Fails if that takes too long, or if a process dies. */
     public void await(final Callable<List<String>> check) throws Exception
     {
+        await(Duration.ZERO, check);
+    }
+
+    void await(final Duration extra, final Callable<List<String>> check) throws Exception
+    {
+        final Duration timeout = conditions.patience().plus(extra);
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         long pauseMs = 500;
         for (List<String> problems = check.call(); !problems.isEmpty(); problems = check.call())

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.rig;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+
+import io.synod.soak.ledger.Loss;
 
 /**
  * A task of the application that has stopped with an error.
@@ -12,19 +15,27 @@ import java.util.regex.Pattern;
  * @param task    its name.
  * @param reason  the name of the error's {@code Reason}, or NONE.
  * @param message the messages of the error and its causes.
+ * @param logs    the logs that the error may concern. A name with a final slash stands for all that begin with it.
  */
-record Stop(String task, String reason, String message)
+record Stop(String task, String reason, String message, List<String> logs)
 {
-    /** The reasons that identify a drop or a restore as the cause of the error. */
-    private static final Set<String> AFTER_LOSS =
-        Set.of("NO_SUCH_LOG", "CLUSTER_REPLACED", "INVALID_POSITION", "TRUNCATED");
+    /** A watch of a store and a service's events end with {@code TRUNCATED} after a restore. */
+    private static final Set<String> WATCHERS = Set.of("settings-watch", "tickets-events");
     private static final Pattern COMMAND = Pattern.compile("['`]synod ((?:topic repair|group reset) [^'`]+)['`]");
     private static final Pattern STATEMENT = Pattern.compile(
         "update synod_offsets set .*? where .*?(last_time_ns = (case .*? end|\\d+)|partition_id = \\d+)");
 
-    boolean namesALoss()
+    /** Whether the manual announces this error for that loss. */
+    boolean follows(final Loss loss)
     {
-        return AFTER_LOSS.contains(reason);
+        return logs.stream().anyMatch(loss::touches) && switch (reason)
+        {
+            case "NO_SUCH_LOG" -> loss.isDrop();
+            case "CLUSTER_REPLACED" -> !loss.isDrop();
+            case "TRUNCATED" -> !loss.isDrop() && WATCHERS.contains(task);
+            case "INVALID_POSITION" -> loss.keptNs() != Loss.NEVER;
+            default -> false;
+        };
     }
 
     /** The arguments of the first command that the error recommends. */

@@ -4,6 +4,7 @@ package io.synod.soak.workloads;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -23,24 +24,28 @@ import jakarta.transaction.RollbackException;
 
 import io.synod.SynodException;
 import io.synod.failure.SynodFailure;
+import io.synod.node.ClientBuilder;
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Guarantee;
+import io.synod.soak.ledger.RecoveryReport;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * The soak test's client process, which runs all workloads. It takes the orders {@code create}, {@code start}, {@code
- * audit}, {@code cut}, {@code dropped} and {@code resume TASK} from its standard input, answers each with {@link
- * Event#DONE}, and exits when the input ends.
+ * A client process of the soak test, which runs either all workloads or the {@link OldReaders}. It takes the orders
+ * {@code create}, {@code correct FILE}, {@code start}, {@code audit}, {@code replace [TOPIC]} and {@code resume TASK}
+ * from its standard input, answers each with {@link Event#DONE}, and exits when the input ends.
  */
 public final class Application
 {
     private static final long TIMEOUT_SECONDS = 20;
 
-    private final List<Workload> workloads = Workload.all();
+    private final List<Workload> workloads = isSet("old") ? OldReaders.all() : Workload.all();
     private final Map<Grant, SynodClient> clients = new ConcurrentHashMap<>();
     private final Map<String, Task> tasks = new ConcurrentHashMap<>();
     private final AtomicLong lastId = new AtomicLong();
+    /** The workload that is starting its tasks. */
+    private Workload starting;
 
     private Application()
     {
@@ -62,6 +67,10 @@ public final class Application
             catch (final Exception ex)
             {
                 log(order + " has failed", ex);
+                if (!Task.isTransient(ex))
+                {
+                    Event.VIOLATION.report(order + " has met a permanent error", Task.describe(ex));
+                }
                 Event.DONE.report(order + " has failed: " + Task.describe(ex));
             }
         }
@@ -74,13 +83,14 @@ public final class Application
         {
             case "create" -> create();
             case "audit" -> audit();
-            case "cut" -> workloads.forEach(Workload::beforeCut);
-            case "dropped" -> workloads.forEach(Workload::onDropped);
+            case "correct" -> correct(new RecoveryReport(Files.readString(Path.of(order[1]))));
+            case "replace" -> workloads.forEach(each -> each.replaceKafkaClients(order.length > 1 ? order[1] : ""));
             case "resume" -> tasks.get(order[1]).resume();
             case "start" ->
             {
                 for (final Workload workload : workloads)
                 {
+                    starting = workload;
                     workload.start(this);
                 }
             }
@@ -92,9 +102,17 @@ public final class Application
     {
         try (SynodClient creator = connect(Grant.CREATOR, setting("members")))
         {
+            Parallel.forEach(workloads, workload -> workload.create(this, creator.logs()));
+        }
+    }
+
+    private void correct(final RecoveryReport report) throws Exception
+    {
+        try (SynodClient auditor = connect(Grant.AUDITOR, setting("members")))
+        {
             for (final Workload workload : workloads)
             {
-                workload.create(this, creator.logs());
+                workload.correct(auditor, report);
             }
         }
     }
@@ -103,25 +121,41 @@ public final class Application
     {
         try (SynodClient auditor = connect(Grant.AUDITOR, Files.readString(Path.of("members"))))
         {
-            for (final Workload workload : workloads)
+            Parallel.forEach(workloads, workload ->
             {
                 final long startNs = System.nanoTime();
-                workload.audit(this, auditor)
-                    .forEach((name, ids) -> Event.FOUND.report(name, startNs, String.join(",", ids)));
-            }
+                workload.audit(this, auditor).forEach(
+                    (name, ids) -> Event.FOUND.report(name, startNs, System.nanoTime(), String.join(",", ids)));
+            });
         }
     }
 
-    /** Returns one of the settings instance, members, etcd, zookeeper, kafka, postgres, mariadb and released. */
+    /** Returns one of the settings that the rig has passed to this process. */
     static String setting(final String name)
     {
         return Objects.requireNonNull(System.getProperty("soak." + name), name);
     }
 
-    /** Whether this process runs with the jars of the last release, and so must not call any newer API. */
-    static boolean isReleased()
+    private static boolean isSet(final String name)
     {
-        return Boolean.parseBoolean(setting("released"));
+        return Boolean.parseBoolean(setting(name));
+    }
+
+    /** Whether the jars of this process have the API of a release. */
+    static boolean isAtLeast(final String release)
+    {
+        return Version.parse(setting("version")).compareTo(Version.parse(release)) >= 0;
+    }
+
+    /** Whether members and clients have their default timeouts and limits. */
+    static boolean hasDefaults()
+    {
+        return isSet("defaults");
+    }
+
+    static boolean hasLoad()
+    {
+        return isSet("load");
     }
 
     static <T> T await(final Future<T> future) throws InterruptedException, ExecutionException, TimeoutException
@@ -154,8 +188,9 @@ public final class Application
 
     private static SynodClient connect(final Grant grant, final String members)
     {
+        final ClientBuilder builder = SynodClient.builder(members).keys(Path.of(grant.file()));
         // Retry less often than by default, or the many clients would starve the members of CPU on a slow machine.
-        return SynodClient.builder(members).keys(Path.of(grant.file())).option("times.connectInterval", "500ms")
+        return hasDefaults() ? builder.connect() : builder.option("times.connectInterval", "500ms")
             .option("times.keepAliveInterval", "1s").option("times.retryInterval", "2s")
             .option("times.memberTimeout", "5s").connect();
     }
@@ -175,7 +210,7 @@ public final class Application
     /** Starts a task on a dedicated thread. */
     void run(final String name, final Task.Body body)
     {
-        final Task task = new Task(name, body);
+        final Task task = new Task(name, starting.logs(), body);
         tasks.put(name, task);
         new Thread(task, name).start();
     }
@@ -212,11 +247,7 @@ public final class Application
             {
                 Event.REFUSED.report(stream, id);
             }
-            if (!Task.isTransient(ex))
-            {
-                throw ex;
-            }
-            log(stream + " has not written " + id, ex);
+            Task.retryAfter(stream, ex);
         }
     }
 }

@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
 
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.node.SynodClient;
+import io.synod.soak.ledger.RecoveryReport;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.transactions.PartitionedStore;
@@ -24,8 +25,10 @@ import io.synod.transactions.Transaction;
 public final class Bank implements Workload
 {
     public static final String STORE = "bank";
+    /** A transfer writes to any of the store's logs. */
+    public static final String LOGS = STORE + "/";
 
-    static final Grant GRANT = new Grant(STORE, "--may append,read --logs " + STORE + "/");
+    static final Grant GRANT = new Grant(STORE, "--may append,read --logs " + LOGS);
 
     @Override
     public List<Grant> grants()
@@ -46,6 +49,12 @@ public final class Bank implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(LOGS);
+    }
+
+    @Override
     public void start(final Application application)
     {
         final Random random = new Random(Application.setting("instance").hashCode());
@@ -62,7 +71,7 @@ public final class Bank implements Workload
                 final String id = application.newId();
                 final String from = anyAccount(random);
                 final String to = anyAccount(random);
-                Application.write(STORE, id, STORE, () -> opened.get().transact(tx ->
+                Application.write(STORE, id, LOGS, () -> opened.get().transact(tx ->
                 {
                     add(tx, from, -1);
                     add(tx, to, 1);
@@ -82,7 +91,26 @@ public final class Bank implements Workload
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
         final PartitionedStore bank = Application.await(PartitionedStore.open(auditor.logs(), STORE));
-        return Map.of(STORE, checkedReceipts(bank.transact(tx -> tx.list(KeyRange.all()))));
+        final Map<Boolean, List<String>> ids = checkedReceipts(bank.transact(tx -> tx.list(KeyRange.all()))).stream()
+            .collect(Collectors.partitioningBy(id -> id.endsWith(BankReports.ADDS)));
+        return Map.of(STORE, ids.get(false), BankReports.ADDS, ids.get(true));
+    }
+
+    /** Each transfer that is applied only in part leaves one account wrong by one unit. */
+    @Override
+    public void correct(final SynodClient auditor, final RecoveryReport report) throws Exception
+    {
+        final Map<String, Long> corrected =
+            Application.await(PartitionedStore.open(auditor.logs(), STORE)).transact(tx ->
+            {
+                final Map<String, Long> unexplained = unexplainedBalances(tx.list(KeyRange.all()));
+                unexplained.forEach((account, amount) -> add(tx, account, -amount));
+                return unexplained;
+            });
+        if (corrected.values().stream().mapToLong(Math::abs).sum() > report.partialTransactionsOf(STORE))
+        {
+            Event.VIOLATION.report("more transfers are applied in part than the report lists", corrected);
+        }
     }
 
     /**
@@ -91,8 +119,17 @@ public final class Bank implements Workload
      */
     static List<String> checkedReceipts(final List<KeyValue> keys)
     {
+        final Map<String, Long> unexplained = unexplainedBalances(keys);
+        if (!unexplained.isEmpty())
+        {
+            Event.VIOLATION.report("the bank's balances differ from its receipts", unexplained);
+        }
+        return keys.stream().map(KeyValue::key).filter(key -> key.length() > 1).map(key -> key.substring(2)).toList();
+    }
+
+    private static Map<String, Long> unexplainedBalances(final List<KeyValue> keys)
+    {
         final Map<String, Long> unexplained = new TreeMap<>();
-        final List<String> ids = new ArrayList<>();
         for (final KeyValue found : keys)
         {
             final String account = found.key().substring(0, 1);
@@ -102,16 +139,11 @@ public final class Bank implements Workload
             }
             else
             {
-                ids.add(found.key().substring(2));
                 unexplained.merge(account, 1L, Long::sum);
                 unexplained.merge(found.text(), -1L, Long::sum);
             }
         }
         unexplained.values().removeIf(amount -> amount == 0);
-        if (!unexplained.isEmpty())
-        {
-            Event.VIOLATION.report("the bank's balances differ from its receipts", unexplained);
-        }
-        return ids;
+        return unexplained;
     }
 }

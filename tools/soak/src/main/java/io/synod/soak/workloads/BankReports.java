@@ -4,7 +4,6 @@ package io.synod.soak.workloads;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -20,9 +19,10 @@ import io.synod.transactions.Transaction;
  */
 public final class BankReports implements Workload
 {
+    /** The stream of its transfers, and the end of their ids. */
+    static final String ADDS = "bank-adds";
+
     private static final Grant READER = new Grant("bank-reader", "--may read --logs " + Bank.STORE + "/");
-    /** The failures after which a step is simply retried, for example because the members are not upgraded yet. */
-    private static final Set<Reason> EXPECTED = Set.of(Reason.UNSUPPORTED, Reason.TRUNCATED, Reason.CLUSTER_REPLACED);
 
     private interface Step
     {
@@ -36,15 +36,21 @@ public final class BankReports implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(Bank.LOGS);
+    }
+
+    @Override
     public void start(final Application application)
     {
         final Random random = new Random(Application.setting("instance").hashCode() + 1L);
-        repeat(application, "bank-adds", Bank.GRANT, bank ->
+        repeat(application, ADDS, Bank.GRANT, bank ->
         {
-            final String id = application.newId();
+            final String id = application.newId() + "-" + ADDS;
             final String from = Bank.anyAccount(random);
             final String to = Bank.anyAccount(random);
-            Application.write(Bank.STORE, id, Bank.STORE, () -> bank.transact(tx -> transfer(tx, from, to, id)));
+            Application.write(ADDS, id, Bank.LOGS, () -> bank.transact(tx -> transfer(tx, from, to, id)));
         });
         repeat(application, "bank-reports", READER, bank ->
         {
@@ -83,11 +89,15 @@ public final class BankReports implements Workload
                 }
                 catch (final SynodException ex)
                 {
-                    if (!EXPECTED.contains(ex.reason()))
+                    // After these two, the manual says to repeat a snapshot read with the same handle.
+                    if (ex.reason() == Reason.CLUSTER_REPLACED)
+                    {
+                        application.task(task).stop(ex);
+                    }
+                    else if (ex.reason() != Reason.TRUNCATED || task.equals(ADDS))
                     {
                         throw ex;
                     }
-                    Application.log(task + " tries again", ex);
                 }
             }
         });

@@ -11,6 +11,7 @@ import io.synod.NamedLogs;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Guarantee;
+import io.synod.soak.ledger.RecoveryReport;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Producer;
 import io.synod.topics.TopicListener;
@@ -19,9 +20,9 @@ import io.synod.topics.Topics;
 /**
  * Copies each order into another topic exactly once, with {@code Topic.transform}.
  */
-final class Copies implements Workload
+public final class Copies implements Workload
 {
-    static final String GROUP = "copier";
+    public static final String GROUP = "copier";
 
     private static final String APPENDER = "copying/appender";
     private static final String COPIES = "copying/copies";
@@ -42,6 +43,12 @@ final class Copies implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(Orders.TOPIC + "/", APPENDER, COPIES + "/");
+    }
+
+    @Override
     public void start(final Application application)
     {
         Event.EXPECT.report(COPIES, Orders.TOPIC, Guarantee.EXACTLY_ONCE);
@@ -57,6 +64,12 @@ final class Copies implements Workload
                 listener.completion().get();
             }
         });
+    }
+
+    @Override
+    public void correct(final SynodClient auditor, final RecoveryReport report) throws Exception
+    {
+        Processor.announceRepeats(auditor, COPIES, report);
     }
 
     @Override

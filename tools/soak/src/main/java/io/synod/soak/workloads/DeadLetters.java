@@ -6,7 +6,6 @@ import java.util.Map;
 
 import io.synod.Codec;
 import io.synod.node.SynodClient;
-import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicListener;
 
 /** A consumer group whose handler sometimes fails. Each order must be handled, or be in the dead-letter topic. */
@@ -16,7 +15,7 @@ final class DeadLetters implements Workload
 
     private static final String TOPIC = "rejects";
     private static final Grant GRANT = new Grant("inspector", "--may append,read --logs " + TOPIC + "/",
-        "--grant produce=" + TOPIC + " --grant consume=" + TOPIC);
+        "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
 
     @Override
     public List<Grant> grants()
@@ -28,6 +27,12 @@ final class DeadLetters implements Workload
     public List<String> creationCommands()
     {
         return List.of("topic create " + TOPIC + " --partitions 1");
+    }
+
+    @Override
+    public List<String> logs()
+    {
+        return List.of(Orders.TOPIC + "/", TOPIC + "/");
     }
 
     @Override
@@ -47,7 +52,7 @@ final class DeadLetters implements Workload
         application.run(TOPIC, () ->
         {
             try (TopicListener listener = Orders.open(application.client(GRANT), TOPIC).listen(
-                ConsumerOptions.noGroup(), Codec.utf8(), letter -> Event.DELIVERED.report(GROUP, letter.value())))
+                GROUP, Codec.utf8(), letter -> Event.DELIVERED.report(GROUP, letter.value())))
             {
                 listener.completion().get();
             }

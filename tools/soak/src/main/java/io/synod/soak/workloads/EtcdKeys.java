@@ -2,6 +2,8 @@
 package io.synod.soak.workloads;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.synod.node.SynodClient;
+import io.synod.soak.ledger.Ledger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -57,18 +60,19 @@ final class EtcdKeys implements Workload
             while (true)
             {
                 final String id = application.newId();
-                Application.write(STREAM, id, "main", () -> call("kv/put", "\"key\":\"" + encode(PREFIX + id) + "\""));
+                Application.write(STREAM, id, Ledger.MAIN_LOG,
+                    () -> call("kv/put", "\"key\":\"" + encode(PREFIX + id) + "\""));
             }
         });
         application.consume(WATCH, STREAM, this::watch);
     }
 
-    private void watch() throws IOException, InterruptedException
+    private void watch() throws Task.Retry, InterruptedException
     {
         if (watchedRevision == 0)
         {
             final String all = call("kv/range", RANGE);
-            KEY.matcher(all).results().forEach(key -> Event.DELIVERED.report(WATCH, idOf(key)));
+            KEY.matcher(all).results().forEach(key -> Event.LISTED.report(WATCH, idOf(key)));
             watchedRevision = Long.parseLong(REVISION.matcher(all).results().findFirst().orElseThrow().group(1));
         }
         try (Stream<String> lines = post("watch",
@@ -89,17 +93,25 @@ final class EtcdKeys implements Workload
                 }
             }
         }
+        catch (final UncheckedIOException ex)
+        {
+            throw new Task.Retry("the connection has ended", ex);
+        }
     }
 
-    private String call(final String method, final String fields) throws IOException, InterruptedException
+    private String call(final String method, final String fields) throws Task.Retry, InterruptedException
     {
         try (Stream<String> lines = post(method, fields))
         {
             return lines.collect(Collectors.joining());
         }
+        catch (final UncheckedIOException ex)
+        {
+            throw new Task.Retry("the connection has ended", ex);
+        }
     }
 
-    private Stream<String> post(final String method, final String fields) throws IOException, InterruptedException
+    private Stream<String> post(final String method, final String fields) throws Task.Retry, InterruptedException
     {
         final List<String> gateways = List.of(Application.setting("etcd").split(","));
         final int chosen = gateway.get();
@@ -109,16 +121,20 @@ final class EtcdKeys implements Workload
                 HttpRequest.newBuilder(URI.create("http://" + gateways.get(chosen) + "/v3/" + method))
                     .timeout(Duration.ofSeconds(30)).POST(HttpRequest.BodyPublishers.ofString("{" + fields + "}"))
                     .build(), HttpResponse.BodyHandlers.ofLines());
-            if (response.statusCode() != 200)
+            if (response.statusCode() == HttpURLConnection.HTTP_UNAVAILABLE)
             {
-                throw new IOException(response.statusCode() + " " + response.body().toList());
+                throw new IOException(response.body().toList().toString());
+            }
+            if (response.statusCode() != HttpURLConnection.HTTP_OK)
+            {
+                throw new IllegalStateException(response.statusCode() + " " + response.body().toList());
             }
             return response.body();
         }
         catch (final IOException ex)
         {
             gateway.compareAndSet(chosen, (chosen + 1) % gateways.size());
-            throw ex;
+            throw new Task.Retry("the gateway is unavailable", ex);
         }
     }
 

@@ -17,9 +17,11 @@ public enum Event
 {
     /** Consumer, stream, guarantee. */
     EXPECT,
+    /** The logs of a Kafka producer. */
+    RESENDS,
     /** Stream, id, log. */
     SENT,
-    /** Stream, id, log and key, for each write. */
+    /** The components of each {@code Write}. */
     TRANSACTION,
     /** Stream, id. */
     ACKNOWLEDGED,
@@ -27,11 +29,21 @@ public enum Event
     REFUSED,
     /** Consumer, ids separated by commas. */
     DELIVERED,
-    /** Stream or consumer, the time at which the audit began, ids separated by commas. */
+    /** Consumer, ids separated by commas. Its transaction begins. */
+    HANDLING,
+    /** Consumer, ids separated by commas. It has read them from the current state. */
+    LISTED,
+    /** Consumer, log. */
+    STARTED_AT_END,
+    /** Consumer, ids separated by commas. The report of a recovery says that it may copy them again. */
+    REPEATABLE,
+    /** Task, transient failure. */
+    RETRIED,
+    /** Stream or consumer, the times at which the audit began and ended, ids separated by commas. */
     FOUND,
     /** Description, example. */
     VIOLATION,
-    /** Task, reason, message. The task waits for the order to resume. */
+    /** Task, reason, message, the logs concerned, separated by commas. The task waits for the order to resume. */
     STOPPED,
     /** The failure of an order, or an empty field. */
     DONE;

@@ -30,8 +30,6 @@ final class Imports implements Workload
     private static final Grant GRANT = new Grant(LOG, "--may append --logs " + LOG);
     /** Precedes the id in the first command of a pair. */
     private static final String FIRST = "first:";
-    /** Precedes the id in an unpaired command, used while the client or a member does not support producers. */
-    private static final String ALONE = "alone:";
     private static final int PAIRS_PER_EPOCH = 20;
     private static final int RESENT = 6;
 
@@ -48,6 +46,12 @@ final class Imports implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(LOG);
+    }
+
+    @Override
     public void start(final Application application)
     {
         application.run(LOG, () ->
@@ -55,54 +59,33 @@ final class Imports implements Workload
             final OrderedLog log = Application.await(application.client(GRANT).logs().logAsync(LOG));
             while (true)
             {
-                if (!Epoch.tryRun(application, log))
+                try (LogProducer producer = log.openProducer(LOG).get())
                 {
-                    final String id = application.newId();
-                    Application.write(LOG, id, LOG, () -> Application.await(log.append(ALONE + id, Codec.utf8())));
+                    produce(application, producer);
+                }
+                catch (final ExecutionException | SynodException ex)
+                {
+                    // While two application processes run, each fences the other's producer.
+                    Task.retryAfter(LOG,
+                        Causes.hasReason(ex, Reason.PRODUCER_FENCED) ? new Task.Retry("it is fenced", ex) : ex);
                 }
             }
         });
     }
 
-    /** One opening of the producer. */
-    private static final class Epoch
+    private static void produce(final Application application, final LogProducer producer) throws Exception
     {
-        /** Opens the producer, appends pairs and closes it. Returns false if a member is too old for producers. */
-        static boolean tryRun(final Application application, final OrderedLog log) throws Exception
+        final long last = producer.lastNumber();
+        for (long number = Math.max(1, last - RESENT + 1); number <= last; number++)
         {
-            try (LogProducer producer = log.openProducer(LOG).get())
-            {
-                produce(application, producer);
-                return true;
-            }
-            catch (final ExecutionException | SynodException ex)
-            {
-                // While two application processes run, each fences the other's producer. The fenced one reopens its
-                // own.
-                final boolean isFenced = Causes.hasReason(ex, Reason.PRODUCER_FENCED);
-                if (!isFenced && !Causes.hasReason(ex, Reason.UNSUPPORTED))
-                {
-                    throw ex;
-                }
-                return isFenced;
-            }
+            Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
         }
-
-        private static void produce(final Application application, final LogProducer producer) throws Exception
+        // The loop ends early after a timeout, which leaves lastNumber() out of date until the producer is reopened.
+        for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
         {
-            final long last = producer.lastNumber();
-            for (long number = Math.max(1, last - RESENT + 1); number <= last; number++)
-            {
-                Application.await(producer.append(number, ("duplicate-" + number).getBytes(UTF_8)));
-            }
-            // The loop ends early after a timeout, which leaves lastNumber() out of date until the producer is
-            // reopened.
-            for (int pair = 0; pair < PAIRS_PER_EPOCH && producer.lastNumber() == last + 2L * pair; pair++)
-            {
-                final String id = application.newId();
-                Application.write(LOG, id, LOG, () -> Application.await(producer.appendAll(
-                    producer.lastNumber() + 1, List.of((FIRST + id).getBytes(UTF_8), id.getBytes(UTF_8)))));
-            }
+            final String id = application.newId();
+            Application.write(LOG, id, LOG, () -> Application.await(producer.appendAll(
+                producer.lastNumber() + 1, List.of((FIRST + id).getBytes(UTF_8), id.getBytes(UTF_8)))));
         }
     }
 
@@ -134,7 +117,7 @@ final class Imports implements Workload
             }
             else
             {
-                ids.add(command.startsWith(ALONE) ? command.substring(ALONE.length()) : "stray-" + command);
+                ids.add("stray-" + command);
             }
         }
         return ids;

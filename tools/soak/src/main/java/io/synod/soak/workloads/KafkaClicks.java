@@ -1,59 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 
-import org.apache.kafka.clients.consumer.CloseOptions;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.errors.WakeupException;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 
 import io.synod.node.SynodClient;
-import io.synod.transport.keys.KeyFile;
-import io.synod.transport.keys.SaslLogin;
+import io.synod.soak.ledger.Offsets;
 
 /**
- * Runs an idempotent Kafka producer, and two Kafka consumers in a group. They continue through restores and
- * recoveries. As the manual requires, they are replaced when their password is retired or their topic is dropped.
+ * Runs an idempotent Kafka producer of compressed batches and large records, and two Kafka consumers in a group. They
+ * continue through restores and recoveries. A record's key is its id, from which its value follows.
  */
-final class KafkaClicks implements Workload
+public final class KafkaClicks implements Workload
 {
-    private static final String TOPIC = SoakTopic.CLICKS.name();
+    /** The name of a file that exists once the topic accepts large records. */
+    public static final String ACCEPTS_LARGE = "clicks.large";
+
+    static final String TOPIC = SoakTopic.CLICKS.name();
+
     private static final String GROUP = SoakTopic.CLICKS.groups().get(0);
-    /**
-     * The records that were in flight at a cut, and that the manual therefore allows to be stored twice. A later
-     * process audits them too.
-     */
-    private static final Path REPEATABLE = Path.of(TOPIC + ".repeatable");
     private static final Grant GRANT = new Grant("kafka", "--may append,read --logs " + TOPIC,
         "--grant produce=" + TOPIC + " --grant consume=" + TOPIC + ":" + GROUP);
+    private static final int BATCH = 4;
+    /** Odd, so that the large records go to all partitions. */
+    private static final int BATCHES_PER_LARGE_RECORD = 29;
+    private static final String LARGE = "-large";
 
-    private final Map<String, Receipt> receipts = new ConcurrentHashMap<>();
-    private final Set<KafkaConsumer<?, ?>> consumers = ConcurrentHashMap.newKeySet();
-    private final Set<String> inFlight = ConcurrentHashMap.newKeySet();
-    private volatile CompletableFuture<Void> producerEnd = new CompletableFuture<>();
+    private final KafkaClients clients = new KafkaClients(GRANT, GROUP, TOPIC);
+    private final Map<String, Offsets.Receipt> receipts = new ConcurrentHashMap<>();
+    private long batches;
     private long sent;
-
-    /** An acknowledged record: its number in the order of sending, and the offset that the producer was told. */
-    private record Receipt(long number, long offset)
-    {
-    }
 
     @Override
     public List<Grant> grants()
@@ -62,64 +52,63 @@ final class KafkaClicks implements Workload
     }
 
     @Override
-    public List<String> creationCommands()
-    {
-        return List.of(SoakTopic.CLICKS.creation());
-    }
-
-    @Override
     public void start(final Application application)
     {
+        Event.RESENDS.report(TOPIC + "/");
+        final Task.Body consume = () -> clients.consume(
+            () -> record -> Event.DELIVERED.report(GROUP, idOf(record.key(), record.value())));
         application.run(TOPIC, () -> produce(application));
-        application.consume(GROUP, TOPIC, this::consume);
-        application.run(GROUP + "-2", this::consume);
+        application.consume(GROUP, TOPIC, consume);
+        application.run(GROUP + "-2", consume);
     }
 
-    static Map<String, Object> settings(final Grant grant, final String group)
+    /** A large value exceeds {@code limits.maxCommandLength} even if it is compressed, and so needs fragments. */
+    private static String valueOf(final String id)
     {
-        final SaslLogin login = SaslLogin.of(KeyFile.read(Path.of(grant.file())));
-        final Map<String, Object> settings = new HashMap<>(Map.of("bootstrap.servers", Application.setting("kafka"),
-            "security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "SCRAM-SHA-256",
-            "sasl.jaas.config", "org.apache.kafka.common.security.scram.ScramLoginModule required username=\"" +
-            login.user() + "\" password=\"" + login.password() + "\";",
-            "group.id", group, "auto.offset.reset", "earliest", "session.timeout.ms", 15_000,
-            "metadata.max.age.ms", 20_000));
-        // Retry slowly, or the clients would starve the members of CPU on a slow machine.
-        settings.putAll(Map.of("retry.backoff.ms", 1000, "reconnect.backoff.ms", 1000, "fetch.max.wait.ms", 2000));
-        return settings;
+        if (!id.endsWith(LARGE))
+        {
+            return (id + " ").repeat(10);
+        }
+        final byte[] bytes = new byte[Application.hasDefaults() ? 1100 << 10 : 140 << 10];
+        new Random(id.hashCode()).nextBytes(bytes);
+        return Base64.getEncoder().encodeToString(bytes);
+    }
+
+    /** Returns the id of a record, and checks its value. */
+    static String idOf(final String key, final String value)
+    {
+        if (!valueOf(key).equals(value))
+        {
+            Event.VIOLATION.report("a Kafka record has another value than was sent", key);
+        }
+        return key;
     }
 
     /** Sends records without waiting for acknowledgements, so that several batches are in flight during a fault. */
     private void produce(final Application application) throws Exception
     {
-        final CompletableFuture<Void> end = new CompletableFuture<>();
-        producerEnd = end;
-        final var producer = new KafkaProducer<>(
-            settings(GRANT, GROUP), new StringSerializer(), new StringSerializer());
+        final BooleanSupplier isCurrent = clients.lifetime();
+        final CompletableFuture<Void> failure = new CompletableFuture<>();
+        final String codec = KafkaClients.CODECS.get(ThreadLocalRandom.current().nextInt(KafkaClients.CODECS.size()));
+        final KafkaProducer<String, String> producer = clients.newProducer(
+            Map.of("compression.type", codec, "linger.ms", 20, "max.request.size", SoakTopic.MAX_MESSAGE_BYTES));
         try
         {
-            while (!end.isDone())
+            while (isCurrent.getAsBoolean() && !failure.isDone())
             {
-                final String id = application.newId();
-                final long number = ++sent;
-                final int partition = (int)(number % producer.partitionsFor(TOPIC).size());
-                Event.SENT.report(TOPIC, id, TOPIC + "/" + partition);
-                final ProducerRecord<String, String> record = new ProducerRecord<>(TOPIC, partition, id, id);
-                inFlight.add(id);
-                final Future<?> unused = producer.send(record, (stored, failure) ->
+                final int partition = (int)(++batches % producer.partitionsFor(TOPIC).size());
+                for (int i = 0; i < BATCH; i++)
                 {
-                    inFlight.remove(id);
-                    if (failure != null)
-                    {
-                        end.completeExceptionally(failure);
-                        return;
-                    }
-                    receipts.put(id, new Receipt(number, stored.offset()));
-                    Event.ACKNOWLEDGED.report(TOPIC, id);
-                });
+                    final boolean isLarge =
+                        i == 2 && batches % BATCHES_PER_LARGE_RECORD == 5 && Files.exists(Path.of(ACCEPTS_LARGE));
+                    send(producer, partition, application.newId() + (isLarge ? LARGE : ""), failure);
+                }
                 Thread.sleep(700);
             }
-            end.get();
+            if (isCurrent.getAsBoolean())
+            {
+                failure.get();
+            }
         }
         finally
         {
@@ -127,75 +116,46 @@ final class KafkaClicks implements Workload
         }
     }
 
-    private void consume()
+    private void send(
+        final KafkaProducer<String, String> producer, final int partition, final String id,
+        final CompletableFuture<Void> failure)
     {
-        final var consumer = new KafkaConsumer<>(
-            settings(GRANT, GROUP), new StringDeserializer(), new StringDeserializer());
-        consumers.add(consumer);
-        try
+        final long number = ++sent;
+        Event.SENT.report(TOPIC, id, TOPIC + "/" + partition);
+        final Future<?> unused = producer.send(new ProducerRecord<>(TOPIC, partition, id, valueOf(id)), (stored, ex) ->
         {
-            consumer.subscribe(List.of(TOPIC));
-            while (true)
+            if (ex != null)
             {
-                consumer.poll(Duration.ofMinutes(1)).forEach(record -> Event.DELIVERED.report(GROUP, record.value()));
+                failure.completeExceptionally(ex);
+                return;
             }
-        }
-        catch (final WakeupException ex)
-        {
-            // The task starts a new consumer.
-        }
-        finally
-        {
-            consumers.remove(consumer);
-            consumer.close(CloseOptions.timeout(Duration.ZERO));
-        }
+            receipts.put(id, new Offsets.Receipt(number, stored.offset()));
+            Event.ACKNOWLEDGED.report(TOPIC, id);
+        });
     }
 
     @Override
-    public void beforeCut()
+    public void replaceKafkaClients(final String topic)
     {
-        try
-        {
-            Files.write(REPEATABLE, List.copyOf(inFlight), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
-        if (Application.isReleased())
-        {
-            // The last release has no leader epochs, so its manual says to replace all clients.
-            onDropped();
-        }
-    }
-
-    @Override
-    public void onDropped()
-    {
-        producerEnd.complete(null);
-        consumers.forEach(KafkaConsumer::wakeup);
+        clients.replace(topic);
     }
 
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        final Set<String> repeatable = Files.exists(REPEATABLE) ? Set.copyOf(Files.readAllLines(REPEATABLE)) : Set.of();
-        final Map<Integer, Long> lastNumbers = new HashMap<>();
+        final Offsets offsets = new Offsets(receipts);
+        final Map<Integer, Long> lastSequences = new HashMap<>();
         final List<String> ids = Orders.readAll(auditor, TOPIC, record ->
         {
-            final Receipt receipt = receipts.get(record.value());
-            if (receipt != null && !repeatable.contains(record.value()))
+            offsets.onRead(record.key(), record.partition(), record.sequence() - 1);
+            final Long last = lastSequences.put(record.partition(), record.sequence());
+            if (record.key().endsWith(LARGE) && last != null && last + 1 == record.sequence())
             {
-                final Long before = lastNumbers.put(record.partition(), receipt.number());
-                if (receipt.offset() != record.sequence() - 1 || (before != null && receipt.number() < before))
-                {
-                    Event.VIOLATION.report("a Kafka record is out of order, or not at its reported offset",
-                        record.value() + " has the sequence " + record.sequence() + " and " + receipt);
-                }
+                Event.VIOLATION.report("a large record has no fragments", record.key());
             }
-            return record.value();
+            return idOf(record.key(), record.value());
         });
-        final Set<String> seen = new HashSet<>();
-        return Map.of(TOPIC, ids.stream().filter(id -> seen.add(id) || !repeatable.contains(id)).toList());
+        offsets.problems().forEach(problem -> Event.VIOLATION.report("a Kafka record is misplaced", problem));
+        return Map.of(TOPIC, ids);
     }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -13,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,9 +24,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.AuthorizationException;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
+import org.apache.kafka.common.errors.InvalidPidMappingException;
+import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.ProducerFencedException;
+import org.apache.kafka.common.errors.UnknownProducerIdException;
 
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Write;
@@ -53,12 +53,12 @@ public final class KafkaPayments implements Workload
 
     /** The ledger gets these with the next audit, because only then does it know of a drop or a restore. */
     private final Queue<Reading> readings = new ConcurrentLinkedQueue<>();
-    private volatile boolean isReplaced;
+    private final KafkaClients clients = new KafkaClients(GRANT, WRITER, TOPIC, COMPACTED);
     private long transactions;
     private boolean isNativeAudit;
 
     /** The transaction whose offset the group had; empty for none. */
-    private record Reading(long startNs, String id)
+    private record Reading(long startNs, long endNs, String id)
     {
     }
 
@@ -70,7 +70,7 @@ public final class KafkaPayments implements Workload
 
     private static boolean isCreated()
     {
-        return !Application.isReleased() && Files.exists(Path.of(CREATED));
+        return Application.isAtLeast("0.3.0") && Files.exists(Path.of(CREATED));
     }
 
     @Override
@@ -85,40 +85,37 @@ public final class KafkaPayments implements Workload
         });
     }
 
-    private static KafkaConsumer<String, String> newConsumer()
+    private KafkaConsumer<String, String> newConsumer()
     {
-        final Map<String, Object> settings = KafkaClicks.settings(GRANT, WRITER);
-        settings.putAll(Map.of("isolation.level", "read_committed", "enable.auto.commit", false));
-        return new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+        return clients.newConsumer(Map.of("isolation.level", "read_committed", "enable.auto.commit", false));
     }
 
-    /** After an error it returns, and the task's next producer ends the transaction, as in Kafka's own applications. */
+    /** After an error, the task's next producer ends the transaction, as in Kafka's own applications. */
     private void write(final Application application) throws Exception
     {
-        isReplaced = false;
-        final Map<String, Object> settings = KafkaClicks.settings(GRANT, WRITER);
-        settings.put("transactional.id", WRITER);
-        final var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+        final BooleanSupplier isCurrent = clients.lifetime();
+        final KafkaProducer<String, String> producer =
+            clients.newProducer(Map.of("transactional.id", WRITER, "compression.type", "lz4"));
         final KafkaConsumer<String, String> consumer = newConsumer();
         try
         {
             producer.initTransactions();
-            while (!isReplaced)
+            while (isCurrent.getAsBoolean())
             {
                 final long startNs = System.nanoTime();
                 final OffsetAndMetadata offset = consumer.committed(Set.of(OFFSET)).get(OFFSET);
-                readings.add(new Reading(startNs, offset == null ? "" : offset.metadata()));
+                readings.add(new Reading(startNs, System.nanoTime(), offset == null ? "" : offset.metadata()));
                 transact(producer, consumer, application.newId());
                 Thread.sleep(1000);
             }
         }
         catch (final KafkaException ex)
         {
-            if (Task.causesOf(ex).anyMatch(AuthorizationException.class::isInstance))
-            {
-                throw ex;
-            }
-            Application.log(WRITER + " replaces its producer", ex);
+            // A successor, a timeout or a restore has fenced the producer, or its partition was recovered.
+            throw Task.causesOf(ex).anyMatch(cause -> cause instanceof ProducerFencedException ||
+                cause instanceof InvalidProducerEpochException || cause instanceof InvalidPidMappingException ||
+                cause instanceof UnknownProducerIdException) ?
+                new Task.Retry("the producer must be created again", ex) : ex;
         }
         finally
         {
@@ -140,11 +137,11 @@ public final class KafkaPayments implements Workload
             new ProducerRecord<>(TOPIC, (int)((number + 1) % partitions), "", id + "-credit"),
             new ProducerRecord<>(COMPACTED, (int)(number % keyed), key, id));
         final List<Write> writes = Stream.concat(
-            records.stream()
-                .map(each -> new Write(each.topic(), each.value(), each.topic() + "/" + each.partition(), each.key())),
-            Stream.of(new Write(WRITER, id, TOPIC + "/0," + TOPIC + "/groups", WRITER))).toList();
-        Event.TRANSACTION.report(
-            writes.stream().flatMap(each -> Stream.of(each.stream(), each.id(), each.log(), each.key())).toArray());
+            records.stream().map(
+                each -> new Write(each.topic(), each.value(), each.topic() + "/" + each.partition(), each.key(), "")),
+            Stream.of(new Write(WRITER, id, TOPIC + "/groups", WRITER, TOPIC + "/0"))).toList();
+        Event.TRANSACTION.report(writes.stream()
+            .flatMap(each -> Stream.of(each.stream(), each.id(), each.log(), each.key(), each.needs())).toArray());
         final boolean isAborted = ThreadLocalRandom.current().nextInt(ABORT_ODDS) == 0;
         if (isAborted)
         {
@@ -172,9 +169,9 @@ public final class KafkaPayments implements Workload
     }
 
     @Override
-    public void onDropped()
+    public void replaceKafkaClients(final String topic)
     {
-        isReplaced = true;
+        clients.replace(topic);
     }
 
     /** Native and Kafka consumers take turns. */
@@ -187,28 +184,19 @@ public final class KafkaPayments implements Workload
         }
         for (Reading reading = readings.poll(); reading != null; reading = readings.poll())
         {
-            Event.FOUND.report(WRITER, reading.startNs, reading.id);
+            Event.FOUND.report(WRITER, reading.startNs, reading.endNs, reading.id);
         }
         isNativeAudit = !isNativeAudit;
-        final List<String> payments = new ArrayList<>();
-        final Map<String, String> latest = new HashMap<>();
-        readAll(auditor, TOPIC, (key, id) -> payments.add(id));
-        readAll(auditor, COMPACTED, latest::put);
-        return Map.of(TOPIC, payments, COMPACTED, List.copyOf(latest.values()));
+        return Map.of(TOPIC, readAll(auditor, TOPIC), COMPACTED, readAll(auditor, COMPACTED));
     }
 
-    private void readAll(
-        final SynodClient auditor, final String name, final BiConsumer<String, String> handler) throws Exception
+    private List<String> readAll(final SynodClient auditor, final String name) throws Exception
     {
         if (isNativeAudit)
         {
-            Orders.readAll(auditor, name, record ->
-            {
-                handler.accept(record.key(), record.value());
-                return record.value();
-            });
-            return;
+            return Orders.readAll(auditor, name);
         }
+        final List<String> ids = new ArrayList<>();
         // The last stable offset may still be before a transaction whose commit is acknowledged.
         final Topic topic = Orders.open(auditor, name);
         final Map<TopicPartition, Long> ends = IntStream.range(0, topic.partitions()).boxed().collect(Collectors.toMap(
@@ -222,9 +210,10 @@ public final class KafkaPayments implements Workload
                 () -> ends.keySet().stream().allMatch(each -> consumer.position(each) >= ends.get(each)), () ->
             {
                 final var records = consumer.poll(Duration.ofMillis(100));
-                records.forEach(record -> handler.accept(record.key(), record.value()));
+                records.forEach(record -> ids.add(record.value()));
                 return records.count();
             });
+            return ids;
         }
         finally
         {

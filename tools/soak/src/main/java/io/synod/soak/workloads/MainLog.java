@@ -13,13 +13,14 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.node.SynodClient;
+import io.synod.soak.ledger.Ledger;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** Appends to the main log, and reads it through a named subscription that skips others' commands. */
 final class MainLog implements Workload
 {
-    private static final String STREAM = "main";
+    private static final String STREAM = Ledger.MAIN_LOG;
     private static final String READER = "main-reader";
     private static final String MARK = "soak:";
     /** Includes {@code read}: in release 0.1.0, the main log's key-value store rejects appends without that right. */
@@ -29,6 +30,12 @@ final class MainLog implements Workload
     public List<Grant> grants()
     {
         return List.of(GRANT);
+    }
+
+    @Override
+    public List<String> logs()
+    {
+        return List.of(STREAM);
     }
 
     @Override

@@ -33,6 +33,12 @@ public final class NamedStore implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(LOG);
+    }
+
+    @Override
     public void start(final Application application)
     {
         application.run(LOG, () ->
@@ -51,7 +57,7 @@ public final class NamedStore implements Workload
             try (Store store = open(application.client(GRANT)))
             {
                 final ReadResult all = Application.await(store.read(Op.list(KeyRange.all()), Consistency.LINEARIZABLE));
-                all.keys().forEach(found -> Event.DELIVERED.report(WATCH, found.key()));
+                all.keys().forEach(found -> Event.LISTED.report(WATCH, found.key()));
                 store.watch(KeyRange.all(), all.revision() + 1,
                     changes -> changes.forEach(change -> Event.DELIVERED.report(WATCH, change.key()))).end().get();
             }

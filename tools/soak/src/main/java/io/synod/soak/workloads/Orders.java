@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,6 +61,12 @@ public final class Orders implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(TOPIC + "/");
+    }
+
+    @Override
     public void start(final Application application)
     {
         application.run(TOPIC, () ->
@@ -107,18 +114,24 @@ public final class Orders implements Workload
     static List<String> readAll(
         final SynodClient client, final String name, final Function<TopicRecord<String>, String> toId) throws Exception
     {
+        final List<String> ids = new ArrayList<>();
+        read(client, name, record -> ids.add(toId.apply(record)));
+        return ids;
+    }
+
+    /** Reads each partition at least up to its current end. */
+    static void read(final SynodClient client, final String name, final Consumer<TopicRecord<String>> handler)
+        throws Exception
+    {
         final Topic topic = open(client, name);
         final long[] ends = IntStream.range(0, topic.partitions())
             .mapToLong(partition -> MainLog.endOf(topic.partitionLog(partition))).toArray();
-        final List<String> values = new ArrayList<>();
-        try (TopicConsumer all =
-            topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), record -> values.add(toId.apply(record))))
+        try (TopicConsumer all = topic.consumer(ConsumerOptions.noGroup(), Codec.utf8(), handler))
         {
             Application.pollUntil(() -> ends.length == all.assignments().stream()
                 .filter(each -> each.partition() < ends.length && each.nextSequence() >= ends[each.partition()])
                 .count(), () -> all.poll(1000, Duration.ofMillis(100)));
         }
-        return values;
     }
 
     @Override

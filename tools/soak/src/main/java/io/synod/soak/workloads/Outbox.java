@@ -8,12 +8,12 @@ import java.util.TreeMap;
 import java.util.concurrent.Future;
 
 import io.synod.Codec;
-import io.synod.SynodException;
-import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.topics.NumberedProducer;
 import io.synod.topics.ProducerRecord;
 import io.synod.topics.Topic;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
  * Runs a numbered producer that repeatedly simulates a crash. The producer closes with a record in flight, is opened
@@ -36,6 +36,12 @@ final class Outbox implements Workload
     public List<String> creationCommands()
     {
         return List.of("topic create " + TOPIC + " --partitions 2");
+    }
+
+    @Override
+    public List<String> logs()
+    {
+        return List.of(TOPIC + "/");
     }
 
     @Override
@@ -74,23 +80,18 @@ final class Outbox implements Workload
                 try (NumberedProducer<String> producer =
                     topic.openProducer(Application.setting("instance"), Codec.utf8()))
                 {
-                    sendRound(producer, recent);
+                    sendRound(topic, producer, recent);
                 }
                 catch (final Exception ex)
                 {
-                    // Also retry after UNSUPPORTED, because the clients may be upgraded before the members.
-                    if (!Task.isTransient(ex) &&
-                        SynodException.failureOf(ex).filter(each -> each.reason() == Reason.UNSUPPORTED).isEmpty())
-                    {
-                        throw ex;
-                    }
-                    Application.log(TOPIC + " opens its producer again", ex);
+                    Task.retryAfter(TOPIC, ex);
                     Thread.sleep(1000);
                 }
             }
         }
 
-        private void sendRound(final NumberedProducer<String> producer, final NavigableMap<Long, String> recent)
+        private void sendRound(
+            final Topic topic, final NumberedProducer<String> producer, final NavigableMap<Long, String> recent)
             throws Exception
         {
             for (final Map.Entry<Long, String> each : recent.entrySet())
@@ -103,7 +104,7 @@ final class Outbox implements Workload
                 Thread.sleep(700);
                 final String id = application.newId();
                 recent.put(++lastNumber, id);
-                Event.SENT.report(TOPIC, id, TOPIC);
+                Event.SENT.report(TOPIC, id, TOPIC + "/" + topic.partitionOf(id.getBytes(UTF_8)));
                 final Future<?> sent = send(producer, lastNumber, id);
                 if (count < ROUND)
                 {

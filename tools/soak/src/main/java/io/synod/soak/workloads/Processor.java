@@ -12,6 +12,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
 import io.synod.soak.ledger.Guarantee;
+import io.synod.soak.ledger.RecoveryReport;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.Producer;
 import io.synod.topics.Topics;
@@ -40,6 +41,12 @@ final class Processor implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(Orders.TOPIC + "/", APPENDER, INVOICES + "/");
+    }
+
+    @Override
     public void start(final Application application)
     {
         Event.EXPECT.report(INVOICES, Orders.TOPIC, Guarantee.EXACTLY_ONCE);
@@ -48,12 +55,32 @@ final class Processor implements Workload
             final SynodClient client = application.client(GRANT);
             final AtomicAppender appender = Application.await(AtomicAppender.open(client.logs(), APPENDER));
             final Producer<String> invoices = Orders.open(client, INVOICES).producer(Codec.utf8());
-            final OrderHandler<?> handler = Application.isReleased() ?
+            final OrderHandler<?> handler = !Application.isAtLeast("0.3.0") ?
                 OrderHandler.bySequence(appender::offset, (ids, log, expected, next) ->
                     Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next)))) :
                 OrderHandler.byPosition(appender::position, (ids, log, expected, next) ->
                     Application.await(appender.append(batchOf(ids, invoices).moveOffset(log, expected, next))));
             handler.consume(application, GROUP);
+        });
+    }
+
+    @Override
+    public void correct(final SynodClient auditor, final RecoveryReport report) throws Exception
+    {
+        announceRepeats(auditor, INVOICES, report);
+    }
+
+    /** Tells the ledger which records of an appender's target are in the batches that the report lists as a gap. */
+    static void announceRepeats(final SynodClient auditor, final String target, final RecoveryReport report)
+        throws Exception
+    {
+        final Map<String, Long> firstSequences = report.repeatableFrom();
+        Orders.read(auditor, target, record ->
+        {
+            if (record.sequence() >= firstSequences.getOrDefault(target + "/" + record.partition(), Long.MAX_VALUE))
+            {
+                Event.REPEATABLE.report(target, record.value());
+            }
         });
     }
 

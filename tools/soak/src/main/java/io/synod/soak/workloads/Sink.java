@@ -35,6 +35,12 @@ final class Sink implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(Orders.TOPIC + "/");
+    }
+
+    @Override
     public void start(final Application application)
     {
         final PGSimpleDataSource database = new PGSimpleDataSource();

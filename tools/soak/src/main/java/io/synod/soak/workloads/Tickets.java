@@ -33,7 +33,13 @@ public final class Tickets implements Workload
 
     private static boolean isCreated()
     {
-        return !Application.isReleased() && Files.exists(Path.of(LOG));
+        return Application.isAtLeast("0.3.0") && Files.exists(Path.of(LOG));
+    }
+
+    @Override
+    public List<String> logs()
+    {
+        return List.of(LOG);
     }
 
     @Override
@@ -84,7 +90,7 @@ public final class Tickets implements Workload
             Event.DELIVERED.report(EVENTS, event.value().id());
         }))
         {
-            office.blocking().ids().forEach(id -> Event.DELIVERED.report(EVENTS, id));
+            office.blocking().ids().forEach(id -> Event.LISTED.report(EVENTS, id));
             events.completion().get();
         }
     }

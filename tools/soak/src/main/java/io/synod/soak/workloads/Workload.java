@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.synod.NamedLogs;
 import io.synod.node.SynodClient;
+import io.synod.soak.ledger.RecoveryReport;
 
 /** A set of clients that use one feature of Synod throughout the soak test. List each new workload in {@link #all}. */
 public interface Workload
@@ -14,7 +15,8 @@ public interface Workload
     {
         return List.of(new MainLog(), new NamedStore(), new Orders(), new Processor(), new Bank(), new Sink(),
             new BankReports(), new XaTransfers(), new EtcdKeys(), new ZooKeeperNodes(), new Imports(),
-            new DeadLetters(), new Copies(), new Outbox(), new KafkaClicks(), new Tickets(), new KafkaPayments());
+            new DeadLetters(), new Copies(), new Outbox(), new KafkaClicks(), new Tickets(), new KafkaPayments(),
+            new Visits());
     }
 
     /** The credentials of this workload's clients, with the least rights that the manual requires. */
@@ -38,16 +40,25 @@ public interface Workload
     /** Registers the workload's consumers with the ledger, and starts its tasks. */
     void start(Application application) throws Exception;
 
-    /** Called before logs continue from a restore or a recovery. */
-    default void beforeCut()
+    /**
+     * The logs whose drop, restore or recovery may stop this workload's tasks. A name with a final slash stands for all
+     * logs of a topic or store. Clients of gateways list none, because they must continue.
+     */
+    default List<String> logs()
     {
-        // Native clients notice that automatically.
+        return List.of();
     }
 
-    /** Does what the manual requires of Kafka clients whose topic has been dropped. */
-    default void onDropped()
+    /** Restarts the Kafka clients of a topic, or all of them if the name is empty. */
+    default void replaceKafkaClients(final String topic)
     {
-        // Native clients get an error that says what to do.
+        // Most workloads have none.
+    }
+
+    /** Checks the data against the report of a recovery, and corrects it. The tasks have not started yet. */
+    default void correct(final SynodClient auditor, final RecoveryReport report) throws Exception
+    {
+        // Most workloads write to one log at a time.
     }
 
     /**

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import jakarta.transaction.HeuristicMixedException;
 import jakarta.transaction.TransactionManager;
 import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.xa.PGXADataSource;
@@ -81,6 +81,12 @@ public final class XaTransfers implements Workload
     }
 
     @Override
+    public List<String> logs()
+    {
+        return List.of(Orders.TOPIC + "/");
+    }
+
+    @Override
     public void start(final Application application) throws Exception
     {
         final PGXADataSource postgres = new PGXADataSource();
@@ -104,7 +110,7 @@ public final class XaTransfers implements Workload
 
     private OrderHandler<?> newHandler()
     {
-        return Application.isReleased() ?
+        return !Application.isAtLeast("0.3.0") ?
             OrderHandler.bySequence(xa::offset,
                 (ids, log, expected, next) -> ship(ids, () -> xa.storeBranch().advance(log, expected, next))) :
             OrderHandler.byPosition(xa::position,
@@ -133,20 +139,26 @@ public final class XaTransfers implements Workload
         catch (final Exception ex)
         {
             manager.rollback();
-            throw ex instanceof SQLException ? new IOException("a database has failed", ex) : ex;
+            throw ex;
         }
-        manager.commit();
+        try
+        {
+            manager.commit();
+        }
+        catch (final HeuristicMixedException ex)
+        {
+            // A transfer is not repeated, and the consumer reads its stored position before it continues.
+            throw new Task.Retry("the outcome is unknown", ex);
+        }
     }
 
     private boolean ship(final List<String> ids, final Task.Body advance) throws Exception
     {
         // Report the delivery both before and after the commit. After a restore, the ledger uses the reports to tell
         // whether the backup may lack this commit, in which case the orders may be written again.
-        final Runnable report =
-            () -> tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), String.join(",", ids)));
-        report.run();
+        tables(SHIPMENTS).forEach(table -> Event.HANDLING.report(table.consumer(), String.join(",", ids)));
         insert(SHIPMENTS, ids, advance);
-        report.run();
+        tables(SHIPMENTS).forEach(table -> Event.DELIVERED.report(table.consumer(), String.join(",", ids)));
         return true;
     }
 

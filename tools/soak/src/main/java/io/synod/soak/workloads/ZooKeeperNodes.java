@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.soak.workloads;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 
 import io.synod.node.SynodClient;
+import io.synod.soak.ledger.Ledger;
 
 /** Creates and watches nodes with ZooKeeper's own client, which it replaces only when the session has expired. */
 final class ZooKeeperNodes implements Workload
@@ -43,7 +43,7 @@ final class ZooKeeperNodes implements Workload
         }
         catch (final KeeperException.SessionExpiredException ex)
         {
-            throw new IOException("the session has expired", ex);
+            throw new Task.Retry("the session has expired", ex);
         }
         finally
         {
@@ -60,8 +60,8 @@ final class ZooKeeperNodes implements Workload
             {
                 final String id = application.newId();
                 // The node is sequential, so that a request that is applied twice leaves two nodes.
-                Application.write(STREAM, id, "main", () -> session.create("/" + PREFIX + id + "_", new byte[0],
-                    ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
+                Application.write(STREAM, id, Ledger.MAIN_LOG, () -> session.create("/" + PREFIX + id + "_",
+                    new byte[0], ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT_SEQUENTIAL));
             }
         }));
         application.consume(WATCH, STREAM, () -> inSession(ZooKeeperNodes::watch));
@@ -82,7 +82,7 @@ final class ZooKeeperNodes implements Workload
             {
                 // List all nodes after connecting, because a persistent watch does not report what changed while its
                 // client was disconnected.
-                idsOf(session.getChildren("/", false)).forEach(id -> Event.DELIVERED.report(WATCH, id));
+                idsOf(session.getChildren("/", false)).forEach(id -> Event.LISTED.report(WATCH, id));
             }
         }
     }
