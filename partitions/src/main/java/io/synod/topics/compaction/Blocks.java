@@ -80,11 +80,14 @@ final class Blocks
     }
 
     /** Reads and verifies the header of the block at a position. */
-    void readHeader(final RandomAccessFile file, final long position) throws IOException
+    void readHeader(final RandomAccessFile file, final long position, final long fileLength) throws IOException
     {
         file.seek(position);
         read(file, position, header.array(), HEADER_LENGTH);
-        if (header.getInt(0) != headerChecksum(position))
+        final int length = header.getInt(STORED_OFFSET);
+        if (header.getInt(0) != headerChecksum(position) ||
+            length <= 0 || length > fileLength - position - HEADER_LENGTH ||
+            plainLength() < length || plainLength() > Math.max(length, MAX_COMPRESSED_LENGTH))
         {
             throw damageAt(position);
         }
@@ -143,7 +146,7 @@ final class Blocks
             byte[] buffer = Segment.NO_BYTES;
             for (long position = 0; position < fileLength; position += length())
             {
-                readHeader(file, position);
+                readHeader(file, position, fileLength);
                 buffer = readBody(file, position, buffer);
             }
         }
@@ -162,7 +165,7 @@ final class Blocks
         }
     }
 
-    private DamagedSegmentException damageAt(final long position) throws IOException
+    DamagedSegmentException damageAt(final long position) throws IOException
     {
         return new DamagedSegmentException(files.pathOf(number), "is damaged at byte " + position);
     }

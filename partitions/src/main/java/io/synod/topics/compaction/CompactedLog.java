@@ -158,7 +158,22 @@ final class CompactedLog
         spool.read(head);
         sealed.addAll(head.readAll(Segment::read));
         head.end();
+        checkOrder();
         files.read(sealed, in);
+    }
+
+    /** Searches and the cleaner rely on this order. */
+    private void checkOrder()
+    {
+        long last = 0;
+        for (final Segment segment : sealed)
+        {
+            FieldReader.require(last < segment.firstSequence() && segment.firstSequence() <= segment.lastSequence(),
+                "the files of the snapshot are not in order");
+            last = segment.lastSequence();
+        }
+        FieldReader.require(last < spool.endSequence(), "the files of the snapshot exceed its end");
+        FieldReader.require(SegmentFiles.numbersOf(sealed).size() == sealed.size(), "the snapshot has a file twice");
     }
 
     // Called by the cleaner.

@@ -80,6 +80,7 @@ record Segment(
             in.readLong(), in.readLong(), in.readLong(), in.readLong(), in.readLong(),
             in.readAll(FieldReader::readLong).stream().mapToLong(Long::longValue).toArray(), NO_BYTES);
         FieldReader.require(segment.index.length % 2 == 0, "the index of a file is incomplete");
+        FieldReader.require(Arrays.stream(segment.index).allMatch(value -> value > 0), "a file has an invalid index");
         return segment;
     }
 }
