@@ -110,11 +110,22 @@ final class NamedTimers
         byName.clear();
         byId.clear();
         lastId = in.readLong();
+        require(lastId >= 0 && lastId <= Long.MAX_VALUE / 4);
         for (int left = in.readInt(); left > 0; left--)
         {
             final long id = in.readLong();
             final String name = ByteBuffer.wrap(Blocks.read(in)).asCharBuffer().toString();
+            require(id >= 0 && id % 2 == firstId && id / 2 < lastId);
+            require(!byId.containsKey(id) && !byName.containsKey(name));
             put(new Timer(id, name, in.readLong(), Blocks.read(in)));
+        }
+    }
+
+    static void require(final boolean isValid) throws IOException
+    {
+        if (!isValid)
+        {
+            throw new IOException("the service's snapshot has a malformed timer or presence");
         }
     }
 }

@@ -22,6 +22,8 @@ final class Presences
 
     /** A timer that fires later than this has waited for a leader, and so has any renewal. */
     private static final long LATE_NS = 500_000_000L;
+    /** A timer's payload has the timeout, and whether this is the extra one after an outage. */
+    private static final int PAYLOAD_LENGTH = Long.BYTES + 1;
 
     private final NamedTimers timers = new NamedTimers(1);
     private final Map<String, Integer> holders = new HashMap<>();
@@ -103,7 +105,7 @@ final class Presences
     private void postpone(final String key, final long timeoutMs, final long timeNs, final boolean isGrace)
     {
         timers.schedule(key, timeNs + TimeUnit.MILLISECONDS.toNanos(timeoutMs),
-            ByteBuffer.allocate(Long.BYTES + 1).putLong(timeoutMs).put((byte)(isGrace ? 1 : 0)).array());
+            ByteBuffer.allocate(PAYLOAD_LENGTH).putLong(timeoutMs).put((byte)(isGrace ? 1 : 0)).array());
     }
 
     private static long timeoutMsOf(final NamedTimers.Timer timer)
@@ -147,6 +149,10 @@ final class Presences
     {
         timers.restore(in);
         holders.clear();
-        timers.all().forEach(timer -> holders.merge(nameOf(timer), 1, Integer::sum));
+        for (final NamedTimers.Timer timer : timers.all())
+        {
+            NamedTimers.require(timer.payload().length == PAYLOAD_LENGTH);
+            holders.merge(nameOf(timer), 1, Integer::sum);
+        }
     }
 }

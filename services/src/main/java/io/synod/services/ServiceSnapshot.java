@@ -65,6 +65,10 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
                 "the snapshot was not written by a service, but by another state machine: start a new log");
         }
         context.version = in.readInt();
+        if (context.version < 0)
+        {
+            throw new IOException("the service's snapshot has the invalid version " + context.version);
+        }
         context.encoding = encodings.apply(context.version, Schema.parse(Blocks.read(in)));
         context.restore(in);
         context.events.restore(in);
