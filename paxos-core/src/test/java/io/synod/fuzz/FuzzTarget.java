@@ -38,6 +38,12 @@ public abstract class FuzzTarget
      */
     protected abstract boolean accepts(byte[] input) throws Exception;
 
+    /** How much memory one input may allocate. Override this if the parser documents a higher limit. */
+    protected long maxAllocatedBytes()
+    {
+        return MAX_ALLOCATED_BYTES;
+    }
+
     /**
      * Parses an input, and fails if that allocates much more memory than any small input needs.
      *
@@ -52,7 +58,7 @@ public abstract class FuzzTarget
             final long before = THREADS.getCurrentThreadAllocatedBytes();
             final boolean isAccepted = accepts(input.clone());
             allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
-            if (allocated <= MAX_ALLOCATED_BYTES)
+            if (allocated <= maxAllocatedBytes())
             {
                 return isAccepted;
             }
