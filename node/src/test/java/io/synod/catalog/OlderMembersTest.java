@@ -15,7 +15,7 @@ class OlderMembersTest
     void aGatewayLearnsOfAnOlderMemberUntilThatIsUpgraded()
     {
         final Catalog catalog = new Catalog();
-        final LocalCatalog local = new CatalogCopy(() -> catalog, null);
+        final LocalCatalog local = new CatalogCopy(() -> catalog, () -> 0, null);
 
         catalog.onClusterVersion(4);
         assertTrue(local.hasMemberBefore(5));
