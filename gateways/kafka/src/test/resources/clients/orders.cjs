@@ -22,8 +22,7 @@ async function consumeOne() {
 async function main() {
     const admin = kafka.admin();
     await admin.connect();
-    // One replica has no elections, after which this producer could repeat its record.
-    await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 1 }], timeout: 25000 });
+    await admin.createTopics({ topics: [{ topic, numPartitions: 2, replicationFactor: 3 }], timeout: 25000 });
     const producer = kafka.producer();
     await producer.connect();
     const messages = [{ key: 'ann', value: 'pear', headers: { source: 'web' } }];

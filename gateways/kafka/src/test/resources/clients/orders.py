@@ -20,8 +20,7 @@ def consume(servers: str, topic: str, count: int) -> None:
 
 def main(servers: str, topic: str) -> None:
     admin = KafkaAdminClient(bootstrap_servers=servers, **PATIENT)
-    # One replica has no elections, after which this producer would not retry.
-    admin.create_topics([NewTopic(topic, 2, 1)])
+    admin.create_topics([NewTopic(topic, 2, 3)])
     producer = KafkaProducer(bootstrap_servers=servers, **PATIENT)
     producer.send(topic, key=b"ann", value=b"pear", headers=[("source", b"web")]).get()
     consume(servers, topic, 1)

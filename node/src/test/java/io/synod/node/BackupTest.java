@@ -194,7 +194,7 @@ final class BackupTest
     @Test
     void logWithoutStateMachineEndsWithTheCommandThatWasAskedFor() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             append(cluster.node(0), 3000);
             assertEquals(3000, backUp(cluster.members(), cluster.leader(), FAST, () -> false).lastSequence());

@@ -38,7 +38,7 @@ final class ClusterAdminTest
     @Test
     void theReplyToAChangeSaysThatItIsInForce() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady);
+        try (TestCluster cluster = new TestCluster(directory, 3, null);
             ClusterAdmin admin = ClusterAdmin.connect(ClientConfig.defaults(cluster.members())))
         {
             for (int priority = 1; priority <= 3; priority++)
@@ -70,7 +70,7 @@ final class ClusterAdminTest
     @Test
     void whoeverKnowsOneMemberFindsTheLeader() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final int follower = (cluster.leader() + 1) % 3;
             final String one = ClientConfig.defaults(cluster.members()).members().address(follower).toString();
@@ -105,7 +105,7 @@ final class ClusterAdminTest
     @Test
     void aLogHasOneConnectionForCommandsAndAdministration() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final int follower = (cluster.leader() + 1) % 3;
             final String one = ClientConfig.defaults(cluster.members()).members().address(follower).toString();
@@ -181,7 +181,7 @@ final class ClusterAdminTest
     @SuppressWarnings("deprecation")
     void theClassesBeforeThisOneStillWork() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 2, null, TestCluster::steady);
+        try (TestCluster cluster = new TestCluster(directory, 2, null);
             StatusClient status = StatusClient.open(ClientConfig.defaults(cluster.members()));
             MembersClient members = MembersClient.open(ClientConfig.defaults(cluster.members()));
             SubscriptionsClient subscriptions = SubscriptionsClient.open(ClientConfig.defaults(cluster.members())))

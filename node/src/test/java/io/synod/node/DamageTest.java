@@ -37,6 +37,7 @@ import io.synod.diagnosis.Probes;
 import io.synod.diagnosis.Symptom;
 import io.synod.failure.Reason;
 import io.synod.support.Causes;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.SnapshotOutcome;
 
 import static io.synod.node.TestCluster.await;
@@ -73,8 +74,8 @@ class DamageTest
     {
         final String members = TestCluster.membersOn(TestCluster.freePorts(count));
         // An election could store a command twice, and a test would then damage the copy that nobody reads.
-        IntStream.range(0, count).forEach(id -> nodes.add(options.apply(id, SynodNode.builder(id, members, home(id))
-            .option("timing.leaderTimeout", "4s").option("timing.diskStallLimit", "30s")
+        IntStream.range(0, count).forEach(id -> nodes.add(options.apply(id,
+            Steady.of(SynodNode.builder(id, members, home(id))::option)
             .option("durability", "WRITTEN").option("segmentLength", "4m")).start()));
         client = SynodClient.builder(members).connect();
         admin = ClusterAdmin.connect(nodes.get(0).clientConfig());

@@ -15,8 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.role.Timing;
-
 import static io.synod.node.MemberPagesTest.sampleOf;
 
 /** The log says why each leader was elected, and why the last one no longer leads. */
@@ -56,9 +54,7 @@ final class ElectionCausesTest
     @Test
     void tellsOfTheFirstElectionAndOfALeaderThatWasStopped() throws Exception
     {
-        // These heartbeats allow 2 s for the handover.
-        try (TestCluster cluster = new TestCluster(
-            directory, 3, null, config -> TestCluster.steady(config.withTiming(Timing.ofHeartbeat(200_000_000L)))))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             await("member \\d: this member leads, ballot \\S+: the first election of this cluster");
             final int first = cluster.leader();

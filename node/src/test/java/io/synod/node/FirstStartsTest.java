@@ -40,7 +40,7 @@ final class FirstStartsTest
 
     private NodeSetup setup(final int id, final String others)
     {
-        return NodeSetup.of(NodeConfig.defaults(id, others, directory.resolve("m" + id)));
+        return NodeSetup.of(TestCluster.steady(NodeConfig.defaults(id, others, directory.resolve("m" + id))));
     }
 
     private static long votersAt(final ClusterAdmin admin)

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.journal.Durability;
 import io.synod.protocol.ConfigException;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -41,7 +42,7 @@ final class ListenTest
 
     private NodeBuilder builder(final int id, final String members)
     {
-        return SynodNode.builder(id, members, directory.resolve("member" + id))
+        return Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))::option)
             .durability(Durability.WRITTEN).option("segmentLength", "4m");
     }
 

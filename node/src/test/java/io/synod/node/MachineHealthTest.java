@@ -38,6 +38,7 @@ import io.synod.diagnosis.Diagnosis;
 import io.synod.diagnosis.Probes;
 import io.synod.failure.Reason;
 import io.synod.protocol.Ballot;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.SnapshotOutcome;
 
@@ -112,9 +113,8 @@ final class MachineHealthTest
             ownFlaw.accept(machines[id]);
             return machines[id];
         };
-        final NodeBuilder builder = SynodNode.builder(id, members, directory.resolve("member" + id))
-            .option("durability", "WRITTEN").option("segmentLength", "4m").http("127.0.0.1:0")
-            .leaderTimeout(Duration.ofSeconds(2));
+        final NodeBuilder builder = Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))::option)
+            .option("durability", "WRITTEN").option("segmentLength", "4m").http("127.0.0.1:0");
         return where == Where.MAIN_LOG ? builder.stateMachineFactory(factory) :
             builder.namedLogs().machineKind(new Kind(factory));
     }

@@ -74,7 +74,8 @@ final class ManualPlacement implements AutoCloseable
         nodes = new NodeProcess[count];
         for (int id = 0; id < count; id++)
         {
-            final NodeSetup setup = setups.apply(NodeConfig.defaults(id, members, directory.resolve("member" + id))
+            final NodeSetup setup = setups.apply(
+            TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve("member" + id)))
                 .withSegmentLength(4 << 20).withDurability(Durability.WRITTEN)).with(NodeOptions.NAMED_LOGS, true);
             nodes[id] = NodeProcess.start(setup.config().processConfig(setup), null);
             nodes[id].replicaManager().start(log -> log.plan().options().machine().isEmpty() ? null : new Counter());

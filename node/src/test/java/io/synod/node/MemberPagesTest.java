@@ -147,7 +147,7 @@ final class MemberPagesTest
     void metricsTellWhatHasHappenedByTheRulesOfPrometheus() throws Exception
     {
         try (TestCluster cluster = new TestCluster(directory, 3, null,
-            config -> TestCluster.steady(config.withDurability(Durability.FLUSHED)).withHttp(ANY_PORT)))
+            config -> NodeSetup.of(config.withDurability(Durability.FLUSHED)).withHttp(ANY_PORT)))
         {
             assertTrue(cluster.node(0).awaitLeader(Duration.ofSeconds(30)));
             for (int i = 0; i < COMMANDS; i++)

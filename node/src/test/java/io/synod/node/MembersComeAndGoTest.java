@@ -71,7 +71,7 @@ class MembersComeAndGoTest
 
     private NodeSetup setup(final int id, final String members, final String life)
     {
-        return NodeSetup.of(NodeConfig.defaults(id, members, directory.resolve(id + life)));
+        return NodeSetup.of(TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve(id + life))));
     }
 
     private void start(final int id, final String members, final String life, final boolean isJoining)

@@ -33,6 +33,7 @@ import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.MemberChange;
 
 import static io.synod.node.TestCluster.await;
@@ -62,7 +63,7 @@ final class NamedLogsTest
 
     private NodeBuilder builder(final int id, final int count)
     {
-        return SynodNode.builder(id, TestCluster.membersOn(Arrays.copyOf(ports, count)), home(id))
+        return Steady.of(SynodNode.builder(id, TestCluster.membersOn(Arrays.copyOf(ports, count)), home(id))::option)
             .option("durability", "WRITTEN").option("segmentLength", "4m").machineKind(new Echo());
     }
 

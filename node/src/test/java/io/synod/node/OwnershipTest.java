@@ -57,7 +57,7 @@ final class OwnershipTest
     /** For tests with a raw client, which sends no request again after an election. */
     private TestCluster startSteady(final int count) throws Exception
     {
-        return start(count, config -> TestCluster.steady(config).config());
+        return start(count, config -> config);
     }
 
     private TestCluster start(final int count, final UnaryOperator<NodeConfig> timing) throws Exception

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.journal.Durability;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.MemberChange;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -50,8 +51,9 @@ final class ReadinessTest
     private void start(final int id)
     {
         final String members = TestCluster.membersOn(ports[0], ports[1], ports[id == 1 ? 3 : 2]);
-        nodes[id] = SynodNode.builder(id, members, directory.resolve("member" + id)).http("127.0.0.1:0")
-            .durability(Durability.WRITTEN).option("segmentLength", "4m").leaderTimeout(Duration.ofSeconds(2)).start();
+        nodes[id] = Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))::option)
+            .http("127.0.0.1:0")
+            .durability(Durability.WRITTEN).option("segmentLength", "4m").start();
     }
 
     private void openRoute() throws IOException

@@ -62,7 +62,8 @@ final class ReplicaManagerTest
 
     private NodeConfig config(final int id)
     {
-        return NodeConfig.defaults(id, members, directory.resolve("member" + id)).withSegmentLength(4 << 20);
+        return TestCluster.steady(NodeConfig.defaults(id, members, directory.resolve("member" + id)))
+            .withSegmentLength(4 << 20);
     }
 
     private void start(final int id)

@@ -107,7 +107,7 @@ final class SurvivorTest
     @Test
     void allThatWasAcknowledgedIsInTheNewCluster() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final Path left = crashOfTheLeader(cluster);
             try (Survivor survivor = Survivor.open(left))
@@ -138,7 +138,7 @@ final class SurvivorTest
     @Test
     void logEndsBeforeWhatIsLostOnTheDisk() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null, TestCluster::steady))
+        try (TestCluster cluster = new TestCluster(directory, 3, null))
         {
             final Path left = crashOfTheLeader(cluster);
             wipe(left.resolve("journal"), 1 << 20, 1 << 16);

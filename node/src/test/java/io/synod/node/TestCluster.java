@@ -21,12 +21,12 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.journal.Durability;
 import io.synod.protocol.Ballot;
-import io.synod.role.Timing;
 import io.synod.testkit.LoopbackPorts;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Members of one cluster in this process: real sockets, real files, real threads. */
+/** Members of one cluster in this process, on real sockets and files, with the options of {@link Steady}. */
 final class TestCluster implements AutoCloseable
 {
     static final long DEADLINE_NS = 30_000_000_000L;
@@ -34,7 +34,6 @@ final class TestCluster implements AutoCloseable
     {
     };
     private static final int SEGMENT_LENGTH = 4 << 20;
-    private static final long STALL_NS = 3_000_000_000L;
     private static final int BURST_CALLS = 1000;
     private static final long BURST_NS = 2_000_000L;
     private static final IdleStrategy BETWEEN_BURSTS = new SleepingMillisIdleStrategy(1);
@@ -71,13 +70,10 @@ final class TestCluster implements AutoCloseable
         }
     }
 
-    /** For tests that an unplanned election would fail: the leader survives stalls of its threads and its disk. */
-    static NodeSetup steady(final NodeConfig config)
+    /** Returns the configuration with the options of {@link Steady}. */
+    static NodeConfig steady(final NodeConfig config)
     {
-        final Timing usual = config.timing();
-        return NodeSetup.of(config.withTiming(new Timing(
-            usual.heartbeatIntervalNs(), STALL_NS, usual.retransmitIntervalNs(), DEADLINE_NS,
-            usual.handOverTimeoutNs())));
+        return Steady.of(SynodNode.builder(NodeSetup.of(config))::option).setup().config();
     }
 
     static int[] freePorts(final int count)
@@ -109,7 +105,7 @@ final class TestCluster implements AutoCloseable
 
     NodeConfig config(final int memberId)
     {
-        return NodeConfig.defaults(memberId, members, directory.resolve("member" + memberId))
+        return steady(NodeConfig.defaults(memberId, members, directory.resolve("member" + memberId)))
             .withSegmentLength(SEGMENT_LENGTH)
             .withDurability(Durability.WRITTEN);
     }

@@ -22,6 +22,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.logs.LogDirectories;
 import io.synod.protocol.ConfigException;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -52,8 +53,8 @@ final class ZonesTest
 
     private NodeBuilder builder(final int id)
     {
-        return SynodNode.builder(id, members, directory.resolve("member" + id)).namedLogs()
-            .option("durability", "WRITTEN").option("segmentLength", "4m").option("timing.leaderTimeout", "1s");
+        return Steady.of(SynodNode.builder(id, members, directory.resolve("member" + id))::option).namedLogs()
+            .option("durability", "WRITTEN").option("segmentLength", "4m");
     }
 
     @AfterEach

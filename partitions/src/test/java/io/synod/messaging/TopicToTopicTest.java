@@ -18,6 +18,7 @@ import io.synod.OrderedLog;
 import io.synod.PositionException;
 import io.synod.node.SynodClient;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
 import io.synod.topics.PartitionException;
@@ -43,7 +44,7 @@ class TopicToTopicTest
     @Test
     void eachRecordIsProcessedOnce() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).namedLogs().start())
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start())
         {
             final SynodClient client = cluster.newClient();
             final Topics topics = Topics.on(client.logs());

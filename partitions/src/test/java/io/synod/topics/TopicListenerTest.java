@@ -39,6 +39,7 @@ import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,7 +72,7 @@ class TopicListenerTest
     @BeforeAll
     static void start()
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         client = cluster.newClient();
         topics = Topics.on(client.logs());
     }

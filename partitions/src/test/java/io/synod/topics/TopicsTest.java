@@ -33,6 +33,7 @@ import io.synod.node.SynodClient;
 import io.synod.store.Store;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -60,7 +61,7 @@ class TopicsTest
     @BeforeAll
     static void start()
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         client = cluster.newClient();
         topics = Topics.on(client.logs());
     }

@@ -37,6 +37,7 @@ import io.synod.store.StoreException;
 import io.synod.store.Watch;
 import io.synod.store.WatchListener;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -55,7 +56,7 @@ class PartitionedStoreClusterTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         client = cluster.newClient();
     }
 

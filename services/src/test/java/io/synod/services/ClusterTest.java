@@ -33,6 +33,7 @@ import io.synod.node.SynodClient;
 import io.synod.store.StoreMachine;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -70,7 +71,7 @@ class ClusterTest
     @Test
     void eventsArriveInOrderAndOnceAcrossFailovers() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).stateMachine(Shop::create).start())
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option).stateMachine(Shop::create).start())
         {
             final ServiceClient<Shop> writer = clientOf(cluster.newClient());
             final ServiceClient<Shop> reader = clientOf(cluster.newClient());
@@ -191,7 +192,7 @@ class ClusterTest
                 return Shop.create();
             }
         };
-        try (LocalCluster cluster = LocalCluster.builder(3).machineKind(kind)
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option).machineKind(kind)
             .stateMachine(() -> new MainMachine(new StoreMachine()).add("shop", Shop.create())).start())
         {
             final SynodClient client = cluster.newClient();

@@ -23,6 +23,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
+import io.synod.testkit.Steady;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,7 +40,7 @@ final class ProducersTest
     @BeforeAll
     static void start()
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         client = cluster.newClient();
     }
 

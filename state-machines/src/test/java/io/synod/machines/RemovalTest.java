@@ -13,6 +13,7 @@ import io.synod.OrderedLog;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -37,7 +38,7 @@ final class RemovalTest
     @Test
     void noMemberStopsOrReportsADifference() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).stateMachine(this::newMachines).start())
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option).stateMachine(this::newMachines).start())
         {
             final SynodClient client = cluster.newClient();
             final OrderedLog retired = MachineLog.of(client, "retired");

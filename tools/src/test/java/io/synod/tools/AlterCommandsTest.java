@@ -15,6 +15,7 @@ import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.spi.LocalReplica;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,7 +32,7 @@ final class AlterCommandsTest
     @BeforeAll
     static void start()
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         logs = cluster.newClient().logs();
     }
 

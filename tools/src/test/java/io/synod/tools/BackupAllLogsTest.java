@@ -21,6 +21,7 @@ import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.PartitionException;
@@ -85,12 +86,11 @@ final class BackupAllLogsTest
     {
         final Path stream = directory.resolve("stream");
         final Path nightly = directory.resolve("nightly");
-        try (LocalCluster started = LocalCluster.builder(3).namedLogs().option("timing.leaderTimeout", "1s").start())
+        try (LocalCluster started = Steady.of(LocalCluster.builder(3)::option).namedLogs().start())
         {
             cluster = started;
             client = cluster.newClient();
             final int host = fill();
-            Processes.awaitReplicas(client.logs());
             streamTo(stream);
             final int other = (host + 1) % 3;
             final long startMs = System.currentTimeMillis();

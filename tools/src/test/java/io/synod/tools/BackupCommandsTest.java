@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.node.SynodNode;
 import io.synod.testkit.JavaProcess;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -76,7 +77,7 @@ final class BackupCommandsTest
             final List<String> args = new ArrayList<>(List.of("node", "--id", Integer.toString(id), "--members",
                 addresses, "--dir", dirOf(name, id), "--set", "segmentLength=4m"));
             args.addAll(List.of(more));
-            members.add(processes.start(name + id, null, args.toArray(new String[0])));
+            members.add(processes.start(name + id, null, Steady.arguments(args.toArray(new String[0]))));
         }
         Processes.await("no leader", () -> IntStream.range(0, count).allMatch(
             id -> processes.log(name + id).contains(" ballot ")));
@@ -195,7 +196,8 @@ final class BackupCommandsTest
         for (int id = 0; id < 3; id++)
         {
             nodes.add(
-                SynodNode.builder(id, addresses, Path.of(dirOf("old", id))).option("segmentLength", "4m").start());
+                Steady.of(SynodNode.builder(id, addresses, Path.of(dirOf("old", id)))::option)
+                .option("segmentLength", "4m").start());
         }
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
@@ -228,7 +230,7 @@ final class BackupCommandsTest
     void anotherMemberGivesTheBackupIfOneStopsInTheMiddle() throws IOException, InterruptedException
     {
         // The leader is asked last, so it must not change between the status and the backup.
-        start("old", 3, "--set", "timing.leaderTimeout=3s");
+        start("old", 3);
         assertEquals(0, Processes.synod(
             "append", "--members", addresses, "--file", lines().toString()).exitCode());
         final String status = Processes.synod("status", "--members", addresses, "--json", "--timeout", "20000").out();

@@ -37,6 +37,7 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.KeyRange;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
@@ -117,7 +118,7 @@ final class BackupSetTest
         }
         for (int id = 0; id < size; id++)
         {
-            keep(SynodNode.builder(id, members, directory.resolve(name + id)).namedLogs().start());
+            keep(Steady.of(SynodNode.builder(id, members, directory.resolve(name + id))::option).namedLogs().start());
         }
         return keep(SynodClient.builder(members).connect());
     }
@@ -125,7 +126,7 @@ final class BackupSetTest
     @Test
     void aRestoredClusterHasAllLogsAndTheBankHasItsTotal() throws IOException, InterruptedException
     {
-        final LocalCluster old = keep(LocalCluster.builder(3).namedLogs().start());
+        final LocalCluster old = keep(Steady.of(LocalCluster.builder(3)::option).namedLogs().start());
         final SynodClient client = old.newClient();
         final Path all = directory.resolve("all.synod");
         final Path one = directory.resolve("one.synod");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -45,8 +46,8 @@ final class ClusterCommandsTest
         addresses = Processes.addresses(3);
         for (int id = 0; id < 3; id++)
         {
-            members.add(processes.start(logOf(id), null, "node", "--id", Integer.toString(id), "--members", all(),
-                "--dir", dirOf(id), "--config", options().toString()));
+            members.add(processes.start(logOf(id), null, Steady.arguments("node", "--id", Integer.toString(id),
+                "--members", all(), "--dir", dirOf(id), "--config", options().toString())));
         }
         Processes.await("no leader", () -> IntStream.range(0, 3).allMatch(id -> processes.log(logOf(id))
             .contains(" ballot ")));

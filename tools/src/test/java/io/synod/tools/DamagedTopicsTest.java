@@ -20,6 +20,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
 import io.synod.node.SynodClient;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
@@ -39,7 +40,7 @@ final class DamagedTopicsTest
     @BeforeAll
     static void start()
     {
-        cluster = LocalCluster.builder(3).namedLogs().start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start();
         client = cluster.newClient();
     }
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.node.SynodClient;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -63,9 +64,9 @@ final class LogCommandsTest
 
     private void start(final int id)
     {
-        members[id] = processes.start("member-" + id + ".log", null, "node", "--id", Integer.toString(id), "--members",
-            membersUpTo(id), "--dir", home(id).toString(), "--set", "namedLogs=true", "--set", "join=" + (id == 3),
-            "--set", "segmentLength=4m");
+        members[id] = processes.start("member-" + id + ".log", null, Steady.arguments(
+            "node", "--id", Integer.toString(id), "--members", membersUpTo(id), "--dir", home(id).toString(),
+            "--set", "namedLogs=true", "--set", "join=" + (id == 3), "--set", "segmentLength=4m"));
     }
 
     private void killAndRestart(final int id)

@@ -38,6 +38,7 @@ import io.synod.node.NodeReport;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.store.Store;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -231,7 +232,7 @@ final class LogRepairTest
 
     private void start(final int id)
     {
-        nodes[id] = SynodNode.builder(id, members, directory.resolve("member-" + id)).namedLogs()
+        nodes[id] = Steady.of(SynodNode.builder(id, members, directory.resolve("member-" + id))::option).namedLogs()
             .machineKind(new Kind()).option("segmentLength", "4m").start();
     }
 

@@ -15,6 +15,7 @@ import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.TopicRecord;
 import io.synod.topics.Topics;
@@ -33,7 +34,7 @@ final class LostMemberTopicsTest
     void aBackupHasNoCutWithoutTheStoresLeaderAndACompactedPartitionIsRecovered(
         @TempDir final Path directory) throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).namedLogs().start())
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().start())
         {
             final NamedLogs logs = cluster.newClient().logs();
             final String members = " --members " + cluster.members();
@@ -44,7 +45,6 @@ final class LostMemberTopicsTest
             TopicFixture.run(
                 0, "topic compact latest --timeout 100s --backup " + directory.resolve("latest") + members);
             topics.open("latest").get().producer(Codec.utf8()).send("other", "new").get();
-            Processes.awaitReplicas(logs);
             logs.alter("latest/0", options -> options.withReplicas(2)).get();
             Processes.await("two replicas", () -> logs.find("latest/0").join()
                 .filter(log -> log.replicas().size() == 2 && log.state() == LogInfo.State.LIVE).isPresent());

@@ -35,6 +35,7 @@ import io.synod.protocol.ConfigException;
 import io.synod.simulator.VersionedHash;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.LoopbackPorts;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -110,7 +111,8 @@ final class MachineVersionsTest
     @Test
     void aRollingUpgradeUnderLoadSwitchesOnceAndThenRefusesOlderCode() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(3).stateMachine(() -> new VersionedHash(1)).start())
+        try (LocalCluster cluster =
+            Steady.of(LocalCluster.builder(3)::option).stateMachine(() -> new VersionedHash(1)).start())
         {
             final SynodClient client = cluster.newClient();
             assertEquals(1, submit(client), "the first command");
@@ -165,12 +167,11 @@ final class MachineVersionsTest
     @Test
     void inManualModeMembersRollBackUntilAnOperatorActivatesOnAllLogs() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(2).option("machineVersions", "manual")
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(2)::option).option("machineVersions", "manual")
             .stateMachine(parts(1)).machineKind(new HashKind(1)).start())
         {
             final SynodClient client = cluster.newClient();
             client.logs().create("named", LogOptions.defaults().withReplicas(2).withMachine("hash")).get();
-            Processes.awaitReplicas(client.logs());
             final OrderedLog named = client.logs().log("named");
             final OrderedLog part = MachineLog.of(client, "a");
             assertEquals(List.of(1, 1), List.of(submit(named), submit(part)), "the first commands");
@@ -236,12 +237,11 @@ final class MachineVersionsTest
     @Test
     void anIdleNamedLogIsUpgradedWithoutBeingWoken() throws Exception
     {
-        try (LocalCluster cluster = LocalCluster.builder(2).machineKind(new HashKind(1)).start())
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(2)::option).machineKind(new HashKind(1)).start())
         {
             try (SynodClient client = cluster.newClient())
             {
                 client.logs().create("named", LogOptions.defaults().withReplicas(2).withMachine("hash")).get();
-                Processes.awaitReplicas(client.logs());
                 assertEquals(1, submit(client.logs().log("named")));
             }
             final SynodNode first = cluster.restart(0, new HashKind(2));

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.member.Release;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.tools.cli.Exit;
 
@@ -56,8 +57,8 @@ final class MemberCommandsTest
 
     private Process startNode(final int id, final String name, final String... options)
     {
-        final String[] args = {"node", "--id", Integer.toString(id), "--members", all(), "--dir",
-            directory.resolve(name + "-" + id).toString()};
+        final String[] args = Steady.arguments("node", "--id", Integer.toString(id), "--members", all(), "--dir",
+            directory.resolve(name + "-" + id).toString());
         final String[] whole = Arrays.copyOf(args, args.length + options.length);
         System.arraycopy(options, 0, whole, args.length, options.length);
         return processes.start(name + id, null, whole);

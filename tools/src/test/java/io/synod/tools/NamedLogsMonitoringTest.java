@@ -33,6 +33,7 @@ import io.synod.node.ClusterAdmin;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -83,10 +84,9 @@ final class NamedLogsMonitoringTest
 
     private static void start(final int id)
     {
-        NODES[id] = SynodNode.builder(id, members, home(id)).namedLogs().http(httpAddresses.get(id))
+        NODES[id] = Steady.of(SynodNode.builder(id, members, home(id))::option).namedLogs().http(httpAddresses.get(id))
             .option("durability", "WRITTEN").option("segmentLength", "4m").option("autoReplace", "true")
-            .option("zone", "zone" + id).option("timing.handOverTimeout", "5s").leaderTimeout(Duration.ofSeconds(2))
-            .start();
+            .option("zone", "zone" + id).start();
     }
 
     private static void await(final String what, final Callable<Boolean> condition) throws Exception

@@ -170,7 +170,7 @@ final class Processes implements AutoCloseable
         new SleepingMillisIdleStrategy(Math.max(MIN_PAUSE_MS, Math.min(tookMs, MAX_PAUSE_MS))).idle();
     }
 
-    /** Waits until each log has all its replicas. A log that is created while a member is slow starts without it. */
+    /** Waits until each log has all its replicas. */
     static void awaitReplicas(final NamedLogs logs)
     {
         await("every log has all its replicas", () -> logs.list("").join().stream()

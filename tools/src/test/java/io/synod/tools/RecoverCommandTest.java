@@ -30,6 +30,7 @@ import io.synod.messaging.AtomicBatch;
 import io.synod.messaging.Messaging;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.Topic;
@@ -76,7 +77,7 @@ final class RecoverCommandTest
 
     private SynodNode start(final String name, final int id, final String members)
     {
-        return keep(SynodNode.builder(id, members, directory.resolve(name + id)).namedLogs()
+        return keep(Steady.of(SynodNode.builder(id, members, directory.resolve(name + id))::option).namedLogs()
             .option("segmentLength", "4m").start());
     }
 

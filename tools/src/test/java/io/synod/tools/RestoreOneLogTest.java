@@ -33,6 +33,7 @@ import io.synod.messaging.Messaging;
 import io.synod.node.SynodClient;
 import io.synod.store.Store;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.Producer;
 import io.synod.topics.Topic;
@@ -73,7 +74,7 @@ final class RestoreOneLogTest
     {
         keys = directory.resolve("cluster.keys");
         assertEquals(0, Processes.synod("keys", "new", keys.toString()).exitCode());
-        cluster = LocalCluster.builder(3).namedLogs().option("keys", keys.toString()).start();
+        cluster = Steady.of(LocalCluster.builder(3)::option).namedLogs().option("keys", keys.toString()).start();
         client = cluster.newClient();
         logs = client.logs();
         topics = Topics.on(logs);
@@ -97,7 +98,6 @@ final class RestoreOneLogTest
         {
             store.put("before", bytes("snapshot")).get();
             // A replica that has yet to learn of the first command takes none.
-            Processes.awaitReplicas(logs);
             Processes.awaitOutput(0, "", "snapshot", "take", "--log", "store", "--timeout", "100s",
                 "--members", cluster.members(), "--keys", keys.toString());
             store.put("after", bytes("log")).get();

@@ -29,6 +29,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.Producer;
 import io.synod.topics.RecordId;
@@ -99,7 +100,8 @@ final class RetentionCommandsTest
 
     private static void launch(final int id)
     {
-        NODES[id] = SynodNode.builder(id, members, disk(id).resolve("data")).option("namedLogs", "true")
+        NODES[id] = Steady.of(SynodNode.builder(id, members, disk(id).resolve("data"))::option)
+            .option("namedLogs", "true")
             .option("segmentLength", "1m").option("limits.maxCommandLength", "128k")
             .option("limits.maxBatchLength", "132k").retainAge(Duration.ofSeconds(1))
             .stateMachine(new Stateless()).start();

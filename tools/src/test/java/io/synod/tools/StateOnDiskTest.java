@@ -41,6 +41,7 @@ import io.synod.SnapshotFiles;
 import io.synod.node.NodeReport;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -173,7 +174,7 @@ class StateOnDiskTest
     private void start(final String cluster, final int id, final boolean hasNamedLogs)
     {
         final AtomicInteger created = new AtomicInteger();
-        nodes.put(id, SynodNode.builder(id, members, directory.resolve(cluster + id))
+        nodes.put(id, Steady.of(SynodNode.builder(id, members, directory.resolve(cluster + id))::option)
             .stateMachineFactory(() -> new Shelf("main" + id, created.getAndIncrement() == 0))
             .machineKind(new Shelves()).option("namedLogs", "" + hasNamedLogs).option("durability", "WRITTEN")
             .option("segmentLength", "4m").option("retention.snapshotInterval", "2m").start());

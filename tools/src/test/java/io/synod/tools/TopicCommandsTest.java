@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.LogInfo;
 import io.synod.node.SynodClient;
 import io.synod.testkit.LoopbackPorts;
+import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -134,8 +135,8 @@ class TopicCommandsTest
 
     private Process startMember(final int id)
     {
-        return processes.start("member" + id, null, args("node --id " + id + " --dir " + directory + "/data" + id +
-            " --set namedLogs=true --http 127.0.0.1:" + httpPorts[id]));
+        return processes.start("member" + id, null, Steady.arguments(args("node --id " + id + " --dir " + directory +
+            "/data" + id + " --set namedLogs=true --http 127.0.0.1:" + httpPorts[id])));
     }
 
     /** Both consumers append to one file, which therefore has the order in which the records were processed. */

@@ -65,7 +65,6 @@ class WrongClockTest
             try (SynodClient client = SynodClient.builder(members).connect())
             {
                 client.logs().create("orders", LogOptions.defaults().withRetentionAge(Duration.ofDays(7))).get();
-                Processes.awaitReplicas(client.logs());
                 final List<OrderedLog> logs = List.of(client, client.logs().log("orders"));
                 appendAndRead(logs);
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.StoreMachine;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -45,9 +46,8 @@ class MoveLeaderTest
         for (int i = 0; i < MEMBERS; i++)
         {
             // With the default timeouts, a stall on a busy machine would elect another leader.
-            nodes.add(SynodNode.builder(i, members, directory.resolve("member" + i)).stateMachine(new StoreMachine())
-                .option("timing.leaderTimeout", "3s").option("timing.handOverTimeout", "3s")
-                .option("timing.diskStallLimit", "30s").start());
+            nodes.add(Steady.of(SynodNode.builder(i, members, directory.resolve("member" + i))::option)
+                .stateMachine(new StoreMachine()).start());
             gateways.add(EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nodes.get(i)));
             callers.add(new Caller(gateways.get(i).port()));
         }

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import io.synod.LogOptions;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,7 +52,8 @@ class BusyGatewayTest
     static void start() throws Exception
     {
         cluster = new KafkaCluster(
-            LocalCluster.builder(3).namedLogs().option("limits.maxSessions", "" + MAX_SESSIONS).start(),
+            Steady.of(LocalCluster.builder(3)::option)
+            .namedLogs().option("limits.maxSessions", "" + MAX_SESSIONS).start(),
             UnaryOperator.identity());
     }
 

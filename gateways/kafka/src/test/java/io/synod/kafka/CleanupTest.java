@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.LogInfo;
 import io.synod.spi.LocalReplica;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -41,7 +42,7 @@ class CleanupTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = new KafkaCluster(LocalCluster.builder(3).namedLogs().start(),
+        cluster = new KafkaCluster(Steady.of(LocalCluster.builder(3)::option).namedLogs().start(),
             config -> config.withOffsetRetention(Duration.ofSeconds(2)));
     }
 
@@ -73,7 +74,6 @@ class CleanupTest
     void deletedRecordsAreGoneForClientsAtOnceAndFromAllMembersSoon() throws Exception
     {
         cluster.createTopic("purged", 1);
-        cluster.awaitReplicas();
         final TopicPartition partition = new TopicPartition("purged", 0);
         final LogInfo log = cluster.node(0).logs().find("purged/0").get().orElseThrow();
         final KafkaProducer<String, String> producer = cluster.producer();
@@ -87,7 +87,6 @@ class CleanupTest
         assertEquals(6, delete(admin, partition, 2));
         assertInstanceOf(OffsetOutOfRangeException.class,
             assertThrows(ExecutionException.class, () -> delete(admin, partition, 9)).getCause());
-        cluster.awaitCatalog();
         final KafkaConsumer<String, String> consumer = cluster.consumer("auto.offset.reset", "earliest");
         consumer.assign(List.of(partition));
         consumer.seek(partition, 5);

@@ -48,7 +48,7 @@ class ClusterAnswersTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.startWithFixedCoordinator(SIZE);
+        cluster = KafkaCluster.start(SIZE);
     }
 
     @AfterEach
@@ -77,7 +77,6 @@ class ClusterAnswersTest
     void manyClientsAtOnceLearnEveryLeaderOfANewTopic() throws Exception
     {
         Topics.on(logs()).create("single", 20, LogOptions.defaults().withReplicas(1)).get();
-        cluster.awaitCatalog();
         // A gateway learns of the others in the background, and until then names a stand-in as the leader.
         for (int id = 0; id < SIZE; id++)
         {

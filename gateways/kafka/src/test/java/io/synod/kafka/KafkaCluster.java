@@ -26,14 +26,11 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-import io.synod.LogInfo;
-import io.synod.LogOptions;
-import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.node.SynodNode;
-import io.synod.store.StoreKind;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 
@@ -66,25 +63,8 @@ public final class KafkaCluster implements AutoCloseable
 
     public static KafkaCluster start(final int size) throws Exception
     {
-        return new KafkaCluster(LocalCluster.builder(size).namedLogs().start(), UnaryOperator.identity());
-    }
-
-    /**
-     * Gives the gateways' store one replica, on member 0, before any gateway starts. It then has no elections, which
-     * would move the coordinator of groups.
-     */
-    public static LocalCluster withFixedCoordinator(final LocalCluster members) throws Exception
-    {
-        members.node(0).logs().create(GatewayStore.LOG_NAME,
-            LogOptions.defaults().withMachine(StoreKind.NAME).withRetentionBytes(0).withReplicas(1).withLeader(0))
-            .get();
-        return members;
-    }
-
-    public static KafkaCluster startWithFixedCoordinator(final int size) throws Exception
-    {
-        return new KafkaCluster(
-            withFixedCoordinator(LocalCluster.builder(size).namedLogs().start()), UnaryOperator.identity());
+        return new KafkaCluster(Steady.of(LocalCluster.builder(size)::option)
+            .namedLogs().start(), UnaryOperator.identity());
     }
 
     /** Starts a member's gateway on a new port. */
@@ -152,21 +132,13 @@ public final class KafkaCluster implements AutoCloseable
         return Topics.on(node(0).logs()).create(name, partitions).get(AWAIT_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Waits until every member's copy of the catalog is current. A gateway itself waits for that only briefly. */
+    /** Waits until every member's copy of the catalog is current. As in Kafka, brokers learn of changes later. */
     public void awaitCatalog() throws Exception
     {
         final long revision = node(0).localMember().catalog().latestRevision().get(AWAIT_SECONDS, TimeUnit.SECONDS);
         await("the copies of the catalog",
             () -> IntStream.range(0, ports.length)
             .allMatch(id -> node(id).localMember().catalog().revision() >= revision));
-    }
-
-    /** Waits until each log has all its replicas. A log that is created while a member is slow starts without it. */
-    public void awaitReplicas() throws Exception
-    {
-        await("all replicas", () -> node(0).logs().list("").get().stream().allMatch(log ->
-            log.state() == LogInfo.State.LIVE &&
-            log.replicas().size() == Math.min(log.options().replicas(), members.size())));
     }
 
     /** The settings alternate between names and values. */

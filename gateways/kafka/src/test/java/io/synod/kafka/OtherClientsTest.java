@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Codec;
-import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.topics.Topics;
 
@@ -41,7 +40,7 @@ class OtherClientsTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.startWithFixedCoordinator(3);
+        cluster = KafkaCluster.start(3);
     }
 
     @AfterAll
@@ -108,12 +107,10 @@ class OtherClientsTest
     {
         final List<String> lines = IntStream.range(0, 30_000).mapToObj(index -> index + "x".repeat(100)).toList();
         // One replica has no elections, after which kcat would repeat or reorder records.
-        Topics.on(cluster.node(0).logs()).create("lines", 1, LogOptions.defaults().withReplicas(1)).get();
+        cluster.createTopic("lines", 1);
         kcat(lines, "-P -t lines");
         assertEquals(lines, kcat(List.of(), "-C -t lines -e"));
-        // A gateway that has stalled is not listed until it has registered again.
-        KafkaCluster.await("the brokers and the topic",
-            () -> kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
+        assertTrue(kcat(List.of(), "-L").containsAll(List.of(" 3 brokers:", "  topic \"lines\" with 1 partitions:")));
     }
 
     @Test
@@ -131,7 +128,7 @@ class OtherClientsTest
     @Test
     void kcatResumesWhereItsGroupStopped() throws Exception
     {
-        Topics.on(cluster.node(0).logs()).create("grouped", 1, LogOptions.defaults().withReplicas(1)).get();
+        cluster.createTopic("grouped", 1);
         kcat(List.of("ann:pear"), "-P -t grouped -K : -H source=shell");
         final String consume = "-G kcat -X auto.offset.reset=earliest -e -f %o,%k,%s,%h\\n grouped";
         assertEquals(List.of("0,ann,pear,source=shell"), kcat(List.of(), consume));

@@ -170,7 +170,6 @@ class RecordRequestsTest
         final Uuid id = raw.call(Wire.metadata(topic), 12, MetadataResponseData.class).topics().find(topic).topicId();
         final MetadataRequestData byId =
             new MetadataRequestData().setTopics(List.of(new MetadataRequestTopic().setName(null).setTopicId(id)));
-        cluster.awaitCatalog();
         assertNotNull(raw.call(byId, 12, MetadataResponseData.class).topics().find(topic));
 
         for (final String name : List.of("missing", "a/b", "", "..", "x".repeat(194)))

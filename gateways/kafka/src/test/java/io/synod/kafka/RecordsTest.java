@@ -212,7 +212,6 @@ class RecordsTest
 
         final Topic escaped = Topics.on(cluster.node(1).logs()).open("kafka/x_schemas").get();
         assertEquals("v", readNatively(escaped, 1).get(0).value());
-        cluster.awaitCatalog();
         final Set<String> names = cluster.consumer().listTopics().keySet();
         assertTrue(names.contains("_schemas") && names.stream().noneMatch(name -> name.contains("/")), names::toString);
     }

@@ -201,7 +201,6 @@ class StoredBatchesTest
         produce("trimmed", CompressionType.LZ4, 0, 50);
         final TopicPartition partition = new TopicPartition("trimmed", 0);
         admin.deleteRecords(Map.of(partition, RecordsToDelete.beforeOffset(20))).all().get();
-        cluster.awaitCatalog();
 
         final KafkaConsumer<String, String> consumer = cluster.consumer("auto.offset.reset", "earliest");
         consumer.assign(List.of(partition));

@@ -25,6 +25,7 @@ import io.synod.ReplicaInfo;
 import io.synod.kafka.cluster.Broker;
 import io.synod.kafka.cluster.Brokers;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -59,10 +60,10 @@ class TakeOverTest
     void anotherGatewayServesAPartitionWhenItsGatewayOrMemberStops() throws Exception
     {
         try (KafkaCluster cluster =
-            new KafkaCluster(LocalCluster.builder(SIZE).namedLogs().start(), UnaryOperator.identity()))
+            new KafkaCluster(Steady.of(LocalCluster.builder(SIZE)::option)
+                .namedLogs().start(), UnaryOperator.identity()))
         {
             cluster.createTopic(TOPIC, 1);
-            cluster.awaitReplicas();
             final List<Integer> replicas = cluster.node(0).logs().find(TOPIC + "/0").get().orElseThrow().replicas();
             final List<Integer> running = new ArrayList<>(List.of(0, 1, 2, 3));
             KafkaCluster.await("the leader's gateway to be named", () -> awaitBroker(cluster, running) ==
@@ -110,7 +111,6 @@ class TakeOverTest
         {
             final NamedLogs logs = cluster.node(0).logs();
             cluster.createTopic(TOPIC, 1);
-            cluster.awaitReplicas();
             logs.alter(TOPIC + "/0", options -> options.withLeader(2)).get();
             cluster.stop(2);
             final int elected = awaitBroker(cluster, List.of(0, 1));

@@ -20,6 +20,7 @@ import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.Steady;
 import io.synod.transport.client.MemberChange;
 import io.synod.tree.Acl;
 import io.synod.tree.RecordWriter;
@@ -45,6 +46,7 @@ class OtherMembersTest
     {
         final NodeBuilder builder = SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
             NodeConfig.defaults(id, members, directory.resolve("member" + id)))));
+        Steady.of(builder::option);
         return (machine == null ? builder : builder.stateMachine(machine)).start();
     }
 

@@ -22,6 +22,7 @@ import io.synod.node.NodeSetup;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
+import io.synod.testkit.Steady;
 import io.synod.tree.TreeMachine;
 
 /**
@@ -100,9 +101,9 @@ final class SynodServer implements AutoCloseable
         final int id, final String members, final Path directory, final TreeMachine tree, final GatewayConfig config)
         throws IOException
     {
-        final SynodNode node = SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
+        final SynodNode node = Steady.of(SynodNode.builder(NodeSetup.of(ZooKeeperGateway.withLongRequests(
             NodeConfig.defaults(id, members, directory.resolve("member" + id)).withDurability(Durability.WRITTEN))))
-            .stateMachine(ZooKeeperGateway.host(tree)).start();
+            ::option).stateMachine(ZooKeeperGateway.host(tree)).start();
         if (IS_APART && config.tls == null)
         {
             final SynodClient client = SynodClient.connect(ClientConfig.defaults(members));

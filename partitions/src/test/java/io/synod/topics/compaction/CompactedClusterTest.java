@@ -23,11 +23,11 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Consistency;
-import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.retention.Survivor;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.format.RecordFormat;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -54,14 +54,11 @@ class CompactedClusterTest
     @Test
     void anIdlePartitionIsCleanedAndTruncatedAndALaggingReplicaGetsItsFiles() throws Exception
     {
-        try (LocalCluster started = LocalCluster.builder(3).namedLogs().start())
+        try (LocalCluster started = Steady.of(LocalCluster.builder(3)::option).namedLogs().start())
         {
             cluster = started;
             final NamedLogs logs = cluster.newClient().logs();
             logId = logs.create(LOG, FakeHost.options()).get().id();
-            // A log that is created while a member is slow starts without it, and would not survive the stop.
-            await(() -> logs.find(LOG).get()
-                .filter(info -> info.state() == LogInfo.State.LIVE && info.replicas().size() == 3).isPresent());
             final OrderedLog log = logs.log(LOG);
             write(log);
             await(

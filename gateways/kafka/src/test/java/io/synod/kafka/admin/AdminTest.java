@@ -55,6 +55,7 @@ import io.synod.kafka.KafkaCluster;
 import io.synod.kafka.RawKafka;
 import io.synod.kafka.protocol.Apis;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.Topics;
 import io.synod.topics.format.TopicLogs;
 
@@ -77,7 +78,7 @@ final class AdminTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = new KafkaCluster(LocalCluster.builder(2).namedLogs().start(),
+        cluster = new KafkaCluster(Steady.of(LocalCluster.builder(2)::option).namedLogs().start(),
             config -> config.withDefaultPartitions(2).withAcceptCompacted(true));
         admin = cluster.admin("default.api.timeout.ms", "120000");
         raw = cluster.raw(1);
@@ -229,11 +230,9 @@ final class AdminTest
     void anIdDeletesOnlyTheTopicThatItWasGivenTo() throws Exception
     {
         final Uuid first = create(small("again")).topicId("again").get();
-        cluster.awaitCatalog();
         admin.deleteTopics(TopicCollection.ofTopicIds(List.of(first))).all().get();
         assertEquals(List.of(), logsOf("again"));
         create(small("again")).all().get();
-        cluster.awaitCatalog();
         assertFails(Errors.UNKNOWN_TOPIC_ID, admin.deleteTopics(TopicCollection.ofTopicIds(List.of(first))).all());
         assertEquals(2, logsOf("again").size());
     }

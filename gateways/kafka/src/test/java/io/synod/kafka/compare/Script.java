@@ -152,7 +152,6 @@ final class Script
         return calls;
     }
 
-    /** Waits for the broker with the only replica. While a stalled gateway registers again, others name a stand-in. */
     private RawKafka brokerOf(final String topic, final int partition) throws Exception
     {
         final int[] id = {0};
@@ -160,8 +159,7 @@ final class Script
         {
             id[0] = raw.call(Wire.metadata(topic).setAllowAutoTopicCreation(false), 12, MetadataResponseData.class)
                 .topics().find(topic).partitions().stream().filter(each -> each.partitionIndex() == partition)
-                .mapToInt(each -> each.replicaNodes().contains(each.leaderId()) ? each.leaderId() : -1)
-                .findFirst().orElse(0);
+                .mapToInt(MetadataResponsePartition::leaderId).findFirst().orElse(0);
             return id[0] >= 0;
         });
         return brokers.get(id[0]);
@@ -247,13 +245,7 @@ final class Script
         }
         callUntil(Wire.metadata(topic).setAllowAutoTopicCreation(false), MetadataResponseData.class,
             version(ApiKeys.METADATA, 4, Short.MAX_VALUE),
-            response -> areOnline(response.topics().find(topic).partitions(), partitions.getOrDefault(topic, 0)));
-    }
-
-    /** A replica is offline while its gateway registers again after a stall. */
-    private static boolean areOnline(final List<MetadataResponsePartition> listed, final int count)
-    {
-        return listed.size() == count && listed.stream().allMatch(each -> each.offlineReplicas().isEmpty());
+            response -> response.topics().find(topic).partitions().size() == partitions.getOrDefault(topic, 0));
     }
 
     private void useRecords(final String topic, final int partition) throws Exception

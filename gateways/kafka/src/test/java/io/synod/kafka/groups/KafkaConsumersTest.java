@@ -301,7 +301,6 @@ class KafkaConsumersTest
     void theNextCoordinatorContinuesTheGeneration() throws Exception
     {
         final Topic topic = cluster.createTopic("failover", 4);
-        cluster.awaitReplicas();
         final KafkaConsumer<String, String> first = member("failover", "failover", "enable.auto.commit", "false");
         final KafkaConsumer<String, String> second = member("failover", "failover", "enable.auto.commit", "false");
         final List<KafkaConsumer<String, String>> both = List.of(first, second);

@@ -154,7 +154,6 @@ final class RequestRightsTest
     {
         prepare();
         call(Caller.ROOT, "DeleteTopics");
-        cluster.kafka().awaitCatalog();
         for (final Caller caller : List.of(Caller.PRODUCER, Caller.CONSUMER))
         {
             assertEquals(List.of(Errors.UNKNOWN_TOPIC_OR_PARTITION), errorsOf(call(caller, "Metadata")));

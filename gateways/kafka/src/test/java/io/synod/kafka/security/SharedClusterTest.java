@@ -36,6 +36,7 @@ import io.synod.kafka.KafkaCluster;
 import io.synod.kafka.RawKafka;
 import io.synod.kafka.Wire;
 import io.synod.testing.LocalCluster;
+import io.synod.testkit.Steady;
 import io.synod.topics.Topics;
 import io.synod.transport.keys.SaslLogin;
 
@@ -53,7 +54,8 @@ class SharedClusterTest
     static void start(@TempDir final Path directory) throws Exception
     {
         cluster = SecuredCluster.start(directory,
-            LocalCluster.builder(3).option("clients.commandsPerSecond", "slow=10"), UnaryOperator.identity());
+            Steady.of(LocalCluster.builder(3)::option)
+            .option("clients.commandsPerSecond", "slow=10"), UnaryOperator.identity());
         Topics.on(cluster.kafka().node(0).logs()).create("orders", 1, LogOptions.defaults().withReplicas(1)).get();
     }
 

@@ -157,7 +157,6 @@ class JavaTransactionsTest
         final KafkaConsumer<String, String> consumer = consumer("held", "read_committed");
         assertEquals(List.of("before"), poll(consumer, 1));
         assertEquals(List.of("before", "open", "after"), poll(consumer("held", "read_uncommitted"), 3));
-        cluster.awaitCatalog();
         assertEquals(Map.of(partition, 1L), consumer.endOffsets(List.of(partition)));
         final Admin admin = cluster.admin();
         final TransactionDescription described =

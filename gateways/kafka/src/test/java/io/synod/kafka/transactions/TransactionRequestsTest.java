@@ -363,7 +363,6 @@ class TransactionRequestsTest
         topic.producer(Codec.utf8()).send("key", "plain").get();
         init(LONG_MS);
         begin("a");
-        cluster.awaitCatalog();
         final ListOffsetsRequestData latest = new ListOffsetsRequestData().setIsolationLevel((byte)1).setTopics(List.of(
             new ListOffsetsTopic().setName(name).setPartitions(List.of(new ListOffsetsPartition().setTimestamp(-1)))));
         final Callable<Long> stableEnd =
