@@ -95,7 +95,7 @@ class LockTest
     @Test
     void whoeverLooksAtTheClockHoldsTheLockAlone()
     {
-        Simulation.of(Lock::new).programs(3, User::new).steadyClocks().run(Seeds.first(SEEDS));
+        Simulation.of(Lock::new).programs(3, User::new).steadyClocks().run(TestSeeds.first(SEEDS));
     }
 
     @Test

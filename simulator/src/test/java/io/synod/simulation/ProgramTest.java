@@ -78,7 +78,7 @@ class ProgramTest
     @Test
     void aRightProgramPasses()
     {
-        simulationOf(() -> host -> count(host, 0, 10)).run(Seeds.first(SEEDS));
+        simulationOf(() -> host -> count(host, 0, 10)).run(TestSeeds.first(SEEDS));
     }
 
     @Test
@@ -175,7 +175,7 @@ class ProgramTest
                 assertTrue(host.isAlive(), "a dead process gets answers");
                 task.cancel(false);
             });
-        }).run(Seeds.first(SEEDS));
+        }).run(TestSeeds.first(SEEDS));
         assertTrue(starts[0] > 3 * SEEDS, () -> "nobody has died: " + starts[0] + " starts");
     }
 
@@ -200,7 +200,7 @@ class ProgramTest
                 }
             }, 10, 10, TimeUnit.MILLISECONDS);
             return end;
-        }).run(Seeds.first(SEEDS));
+        }).run(TestSeeds.first(SEEDS));
         assertTrue(longest[0] > TimeUnit.MILLISECONDS.toNanos(100), () -> "no pause: " + longest[0]);
     }
 
@@ -217,7 +217,7 @@ class ProgramTest
                 .thenCompose(done -> log.query(ONE_MORE, Consistency.LINEARIZABLE))
                 .thenAccept(answer -> assertTrue(Counter.number(answer) >= sequence, "not linearizable"))
                 .thenCompose(done -> log.query(ONE_MORE, Consistency.LOCAL)));
-        }).run(Seeds.first(SEEDS));
+        }).run(TestSeeds.first(SEEDS));
     }
 
     /** Asks for more until there is enough. */
@@ -236,7 +236,7 @@ class ProgramTest
     {
         final List<String> lines = new ArrayList<>();
         simulationOf(() -> host -> host.number() == 1 ? watch(host, 0) : count(host, 0, 10)).withoutFaults()
-            .trace(lines::add).run(Seeds.first(SEEDS));
+            .trace(lines::add).run(TestSeeds.first(SEEDS));
         final long queries = lines.stream().filter(line -> line.contains("sends query")).count();
         assertTrue(queries < 15L * SEEDS, () -> queries + " queries");
     }

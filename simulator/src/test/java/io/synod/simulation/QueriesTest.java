@@ -85,7 +85,7 @@ class QueriesTest
     @Test
     void allKindsOfQueriesAreAnswered()
     {
-        asked(Simulation.of(Bank::new)).anyConsistency().run(Seeds.first(SEEDS));
+        asked(Simulation.of(Bank::new)).anyConsistency().run(TestSeeds.first(SEEDS));
     }
 
     @Test

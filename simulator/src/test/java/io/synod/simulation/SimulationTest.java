@@ -45,7 +45,7 @@ class SimulationTest
     @Test
     void aRightBankPasses()
     {
-        simulationOf(SlowBank::new).always(bank -> bank.total() == Bank.TOTAL).run(Seeds.first(RIGHT_SEEDS));
+        simulationOf(SlowBank::new).always(bank -> bank.total() == Bank.TOTAL).run(TestSeeds.first(RIGHT_SEEDS));
     }
 
     @Test

@@ -34,7 +34,7 @@ class SpecTest
     private static final int JVMS = 2;
     /** Against a run that hangs: two idle processors need a minute. */
     private static final int LIMIT_SECONDS = 600;
-    private static final int SEARCH_SECONDS = 300;
+    private static final int SEARCH_SECONDS = Integer.getInteger("synod.searchSeconds", 300);
     /** Scenarios and mistakes that a build tries, if not all are: each so many-th. */
     private static final int STEP = 5;
     /** Exhaustive too, and quick. */

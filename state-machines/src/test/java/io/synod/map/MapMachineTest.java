@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.machines.DirectLog;
-import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
+import io.synod.simulation.TestSeeds;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -79,7 +79,7 @@ class MapMachineTest
         Simulation.of(() -> new MapMachine(SMALL))
             .clients(4, MapMachineTest::command)
             .questions(2, MapMachineTest::question)
-            .run(Seeds.first(SEEDS));
+            .run(TestSeeds.first(SEEDS));
     }
 
     private static byte[] snapshotOf(final MapMachine machine) throws IOException

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import io.synod.UnknownOutcomeException;
 import io.synod.simulation.Program;
 import io.synod.simulation.ProgramHost;
-import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
+import io.synod.simulation.TestSeeds;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.StoreMachine;
@@ -38,7 +38,7 @@ class RecipesSimulationTest
 
     private static void run(final int count, final Supplier<Program> programs)
     {
-        Simulation.of(StoreMachine::new).programs(count, programs).run(Seeds.first(SEEDS));
+        Simulation.of(StoreMachine::new).programs(count, programs).run(TestSeeds.first(SEEDS));
     }
 
     /** What became of the elements of a queue. */

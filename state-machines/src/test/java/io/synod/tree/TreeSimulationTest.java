@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.simulation.ProgramHost;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
+import io.synod.simulation.TestSeeds;
 import io.synod.tree.TreeOp.Lifetime;
 import io.synod.tree.TreeRequest.Change;
 import io.synod.tree.TreeRequest.Origin;
@@ -97,13 +98,13 @@ class TreeSimulationTest
         final Simulation<TreeMachine> simulation = Simulation.of(TreeWitness::newMachine).programs(3, PipeUser::new);
         // There a process stands still until the log has forgotten it, and some of its changes are lost.
         simulation.run(Seeds.of(85));
-        simulation.run(Seeds.first(SEEDS));
+        simulation.run(TestSeeds.first(SEEDS));
     }
 
     @Test
     void allMembersHaveTheSameTree()
     {
         Simulation.of(TreeWitness::newMachine).programs(3, () -> TreeSimulationTest::work)
-            .always(TreeSimulationTest::isComplete).run(Seeds.first(SEEDS));
+            .always(TreeSimulationTest::isComplete).run(TestSeeds.first(SEEDS));
     }
 }

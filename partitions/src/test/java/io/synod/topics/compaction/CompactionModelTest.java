@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.simulation.TestSeeds;
+
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 @Tag("once")
@@ -16,7 +18,7 @@ class CompactionModelTest
     void readersOfAnyReplicaGetTheLatestValuesOrAnError() throws Exception
     {
         final int seeds = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 500 : 8);
-        for (long seed = 1; seed <= seeds; seed++)
+        for (final long seed : TestSeeds.numbers(seeds))
         {
             CompactionModel.run(seed);
         }
@@ -26,7 +28,7 @@ class CompactionModelTest
     void theyDoSoOnSimulatedNodes()
     {
         final int seeds = Integer.getInteger("synod.nodeSeeds", Boolean.getBoolean("synod.long") ? 50 : 1);
-        for (long seed = 1; seed <= seeds; seed++)
+        for (final long seed : TestSeeds.numbers(seeds))
         {
             assertEquals(Optional.empty(), CompactionSeeds.failureOnNodes(seed), "seed " + seed);
         }

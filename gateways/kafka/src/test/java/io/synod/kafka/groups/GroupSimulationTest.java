@@ -4,7 +4,7 @@ package io.synod.kafka.groups;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.synod.simulation.Seeds;
+import io.synod.simulation.TestSeeds;
 
 @Tag("once")
 @Tag("slow")
@@ -16,12 +16,12 @@ class GroupSimulationTest
     void groupsKeepTheirInvariantsUnderFaults()
     {
         GroupSeeds.simulation().withoutConsensus()
-            .run(Seeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 10)));
+            .run(TestSeeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 10)));
     }
 
     @Test
     void groupsKeepTheirInvariantsOverConsensus()
     {
-        GroupSeeds.simulation().run(Seeds.first(IS_LONG ? 30 : 1));
+        GroupSeeds.simulation().run(TestSeeds.first(IS_LONG ? 30 : 1));
     }
 }

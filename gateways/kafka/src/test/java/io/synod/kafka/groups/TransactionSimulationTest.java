@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-import io.synod.simulation.Seeds;
+import io.synod.simulation.TestSeeds;
 
 @Tag("once")
 @Tag("slow")
@@ -16,13 +16,13 @@ class TransactionSimulationTest
     @Test
     void transactionsKeepTheirInvariantsUnderFaults()
     {
-        TransactionSeeds.withoutConsensus().run(Seeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 6)));
+        TransactionSeeds.withoutConsensus().run(TestSeeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 6)));
     }
 
     @Test
     void transactionsKeepTheirInvariantsOverConsensus()
     {
         Assumptions.assumeTrue(IS_LONG, "a seed takes several seconds");
-        TransactionSeeds.withConsensus().run(Seeds.first(20));
+        TransactionSeeds.withConsensus().run(TestSeeds.first(20));
     }
 }
