@@ -2,14 +2,11 @@ name: ci
 on:
   push:
   pull_request:
-  schedule:
-    - cron: '17 2 * * *'
   workflow_dispatch:
 permissions:
   contents: read
 jobs:
   verify:
-    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -28,7 +25,6 @@ jobs:
   release:
     # What the tests do not make: Javadoc, jars of sources and the lists of what each artifact brings along. No test is
     # called "none", but projects outside of the checkout are built with all that, by Gradle too.
-    if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -39,14 +35,24 @@ jobs:
           java-version: 17
           cache: maven
       - run: ./mvnw --batch-mode --no-transfer-progress -Prelease -Drevision=0.0.1 -Dtest=none -Dsynod.gradle=gradle deploy
-  nightly:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+  release-steps:
+    # The release gate, on request and for each tag. Each of its steps gets a machine.
+    if: github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
     runs-on: ubuntu-latest
-    timeout-minutes: 360
+    outputs:
+      steps: ${{ steps.list.outputs.steps }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "steps=$(.ci/steps --list | jq -R . | jq -sc .)" >> "$GITHUB_OUTPUT"
+  release-gate:
+    needs: release-steps
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        command: [nightly mutants, nightly seeds, nightly long, nightly soak, nightly newer, fuzz]
+        step: ${{ fromJSON(needs.release-steps.outputs.steps) }}
     steps:
       - uses: actions/checkout@v4
         with:
@@ -57,4 +63,4 @@ jobs:
           java-version: |
             25
             17
-      - run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" "JAVA_HOME_25=$JAVA_HOME_25_X64" .ci/${{ matrix.command }}
+      - run: sudo env "PATH=$PATH" "JAVA_HOME_17=$JAVA_HOME_17_X64" "JAVA_HOME_25=$JAVA_HOME_25_X64" .ci/steps ${{ matrix.step }}

@@ -13,7 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 
-/** A few seeds of {@code synod simulate --scenario nodes}, which the nightly build runs at length. */
+/** A few seeds of {@code synod simulate --scenario nodes}, which the release gate runs at length. */
 @Tag("once")
 @Tag("slow")
 class NodeSeedsTest

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.tools;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** {@code .ci/release}, in a repository whose steps are scripted. */
+@Tag("once")
+@Tag("slow")
+final class ReleaseGateTest
+{
+    /** A step runs the file with its name beside the repository, if there is one. */
+    private static final String STEPS = """
+        #!/bin/sh
+        [ "$1" != --list ] || exec printf '%s\\n' first soak-a soak-b
+        echo "$1" >> ../ran
+        [ ! -f "../$1" ] || . "../$1"
+        """;
+
+    @TempDir
+    private Path directory;
+    private Path repository;
+    private String output;
+
+    @BeforeEach
+    void createRepository() throws Exception
+    {
+        repository = directory.resolve("repository");
+        final Path scripts = Files.createDirectories(repository.resolve(".ci"));
+        Files.copy(
+            SourceTree.root().resolve(".ci/release"), scripts.resolve("release"), StandardCopyOption.COPY_ATTRIBUTES);
+        assertTrue(Files.writeString(scripts.resolve("steps"), STEPS).toFile().setExecutable(true));
+        assertEquals(0, run("git init"), () -> output);
+        commit();
+    }
+
+    private void commit() throws Exception
+    {
+        assertEquals(0, run("git add . && git -c user.name=test -c user.email=test@synod.invalid " +
+            "-c commit.gpgsign=false commit --allow-empty -m change"), () -> output);
+    }
+
+    private int run(final String command) throws IOException, InterruptedException
+    {
+        Files.writeString(directory.resolve("ran"), "");
+        final ProcessBuilder builder =
+            new ProcessBuilder("sh", "-c", command).directory(repository.toFile()).redirectErrorStream(true);
+        builder.environment().put("XDG_STATE_HOME", directory.resolve("state").toString());
+        final Process shell = builder.start();
+        output = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8).replaceAll(" +", " ");
+        return shell.waitFor();
+    }
+
+    private void assertRun(final String command, final int exitCode, final String... steps) throws Exception
+    {
+        assertEquals(exitCode, run(command), () -> output);
+        assertEquals(List.of(steps), Files.readAllLines(directory.resolve("ran")), () -> output);
+    }
+
+    private void assertPrinted(final String pattern)
+    {
+        assertTrue(output.lines().anyMatch(line -> line.matches(pattern)), () -> output);
+    }
+
+    @Test
+    void runsOnlyTheStepsThatHaveNotPassedOnTheTree() throws Exception
+    {
+        Files.writeString(directory.resolve("soak-a"), "echo 'ci: it needs root'; exit 1");
+        assertRun(".ci/release", 1, "first", "soak-a", "soak-b");
+        assertPrinted("\\| soak-a \\| FAILED \\| .* \\| ci: it needs root \\|");
+        assertPrinted("2 of 3 steps have passed.* Do not release this commit.");
+
+        Files.delete(directory.resolve("soak-a"));
+        assertRun(".ci/release --table", 1);
+        commit();
+        assertRun(".ci/release", 0, "soak-a");
+        assertPrinted("3 of 3 steps have passed.* This commit can be released.");
+
+        Files.createFile(repository.resolve("change"));
+        assertRun(".ci/release", 2);
+        commit();
+        assertRun(".ci/release 'soak-*'", 0, "soak-a", "soak-b");
+        assertPrinted("\\| first \\| not run .*");
+        assertPrinted(".* Do not release this commit.");
+        assertRun(".ci/release soak", 2);
+    }
+
+    @Test
+    void aKnownFailureIsListedByItsCauseAndDoesNotPass() throws Exception
+    {
+        Files.writeString(directory.resolve("soak-a"), "echo 'known failure: restore: a lost record'; exit 3");
+        Files.writeString(directory.resolve("soak-b"), "exit 3");
+
+        assertRun(".ci/release", 1, "first", "soak-a", "soak-b");
+
+        assertPrinted("\\| soak-a \\| KNOWN FAILURE \\| .* \\| known failure: restore: a lost record \\|");
+        assertPrinted("\\| soak-b \\| FAILED \\| .* \\| exit code 3 \\|");
+        assertRun(".ci/release", 1, "soak-a", "soak-b");
+    }
+
+    @Test
+    void aStepFailsIfItTakesTooLongOrIfFilesChange() throws Exception
+    {
+        Files.writeString(directory.resolve("first"), "sleep 600");
+        assertRun("SYNOD_STEP_SECONDS=2 .ci/release first", 1, "first");
+        assertPrinted("\\| first \\| FAILED \\| .* \\| stopped after 2 s \\|");
+
+        Files.writeString(directory.resolve("first"), "touch change");
+        assertRun(".ci/release", 1, "first");
+        assertPrinted("\\| first \\| FAILED \\| .* \\| files changed while it ran \\|");
+    }
+}
