@@ -17,21 +17,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Nobody wants anything, and nothing happens: no election. Ten seconds in the build, ten minutes with
- * {@code -Dsynod.long=true}; {@code -Dsynod.idleMinutes=60} is an hour. Heartbeats are slow here, unless
- * {@code -Dsynod.heartbeatMs=60} is said, and where the machine stood still for so long that a leader had to be given
- * up, nothing is said of the protocol.
+ * An idle cluster with the default timeouts has no election, for {@code -Dsynod.idleMinutes}. The test skips itself if
+ * it sees both an election and a stall of the whole machine.
  */
 @Timeout(value = 25, unit = TimeUnit.HOURS, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("alone")
 @Tag("slow")
 final class IdleTest
 {
     private static final double MINUTES = Double.parseDouble(
         System.getProperty("synod.idleMinutes", Boolean.getBoolean("synod.long") ? "10" : "0.1"));
 
-    private static final int HEARTBEAT_MS = Integer.getInteger("synod.heartbeatMs", 500);
-
-    private static final long GAP_LIMIT_NS = HEARTBEAT_MS * 1_000_000L;
+    private static final long GAP_LIMIT_NS = ProcessCluster.HEARTBEAT_MS * 1_000_000L;
 
     @TempDir
     private Path directory;
@@ -47,7 +44,7 @@ final class IdleTest
     {
         final long durationNs = (long)(MINUTES * 60e9);
         try (ProcessCluster cluster = ProcessCluster.start(
-            directory, 3, ProcessCluster.SEGMENT_LENGTH, HEARTBEAT_MS))
+            directory, 3, ProcessCluster.SEGMENT_LENGTH, ProcessCluster.HEARTBEAT_MS))
         {
             // Members that begin at the same moment may campaign against each other once.
             ProcessCluster.await("all follow one", () -> allFollow(cluster, cluster.counter(0, "leaderBallot")));

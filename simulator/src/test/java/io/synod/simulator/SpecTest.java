@@ -45,6 +45,7 @@ class SpecTest
     private final List<SpecRun> runs = new ArrayList<>();
 
     @Test
+    @Tag("release")
     void eachRuleIsNeededAndTogetherTheyHold() throws Exception
     {
         Assumptions.assumeFalse(Boolean.getBoolean("synod.short"), "no other JVM changes the model");

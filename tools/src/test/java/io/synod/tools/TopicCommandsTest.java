@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import io.synod.LogInfo;
-import io.synod.node.SynodClient;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
@@ -70,13 +68,6 @@ class TopicCommandsTest
             final String shown = run("group show orders billing").out();
             return shown.contains("victim") && shown.contains("survivor");
         });
-
-        try (SynodClient client = SynodClient.builder(members).connect())
-        {
-            // A slow member may get its replicas late, and until then a log cannot lose another one.
-            Processes.await("every log has three replicas", () -> client.logs().list("").join().stream()
-                .allMatch(log -> log.state() == LogInfo.State.LIVE && log.replicas().size() == 3));
-        }
 
         final Process producer = processes.pipe(
             "producer", args("topic produce orders --separator : --quiet --timeout 100s"));

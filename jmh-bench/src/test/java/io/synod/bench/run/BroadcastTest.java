@@ -96,6 +96,7 @@ final class BroadcastTest
      */
     @Test
     @Tag("once")
+    @Tag("release")
     @Tag("slow")
     void subscribersReplayAndFollowARealCluster(@TempDir final Path out) throws IOException
     {

@@ -125,6 +125,7 @@ final class CompareTest
 
     @Test
     @Tag("once")
+    @Tag("release")
     @Tag("slow")
     void oneClusterRunsAllDefaultCasesAndTheReportStatesItsFlags(@TempDir final Path out) throws Exception
     {
