@@ -48,7 +48,7 @@ class ClusterAnswersTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.start(SIZE);
+        cluster = KafkaCluster.startWithFixedCoordinator(SIZE);
     }
 
     @AfterEach

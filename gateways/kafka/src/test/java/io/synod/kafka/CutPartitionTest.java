@@ -53,7 +53,7 @@ class CutPartitionTest
     @BeforeAll
     static void start() throws Exception
     {
-        cluster = KafkaCluster.start(3);
+        cluster = KafkaCluster.startWithFixedCoordinator(3);
     }
 
     @AfterEach
@@ -178,6 +178,7 @@ class CutPartitionTest
         final KafkaProducer<String, String> producer = cluster.producer();
         send(producer, "recovered", 3);
         final List<Integer> replicas = logs.find("recovered/0").get().orElseThrow().replicas();
+        // Member 0 must keep running, because it is the coordinator.
         final int kept = Collections.min(replicas);
         final int lost = Collections.max(replicas);
         final NamedLogs survivor = cluster.node(kept).logs();

@@ -26,9 +26,12 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
+import io.synod.LogOptions;
+import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.node.SynodNode;
+import io.synod.store.StoreKind;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.topics.Topic;
@@ -65,6 +68,20 @@ public final class KafkaCluster implements AutoCloseable
     {
         return new KafkaCluster(Steady.of(LocalCluster.builder(size)::option)
             .namedLogs().start(), UnaryOperator.identity());
+    }
+
+    /** Makes member 0 the wanted leader of the gateways' store, and so the coordinator, for clients that do not ask. */
+    public static LocalCluster withFixedCoordinator(final LocalCluster members) throws Exception
+    {
+        members.node(0).logs().create(GatewayStore.LOG_NAME,
+            LogOptions.defaults().withMachine(StoreKind.NAME).withRetentionBytes(0).withLeader(0)).get();
+        return members;
+    }
+
+    public static KafkaCluster startWithFixedCoordinator(final int size) throws Exception
+    {
+        return new KafkaCluster(withFixedCoordinator(Steady.of(LocalCluster.builder(size)::option).namedLogs().start()),
+            UnaryOperator.identity());
     }
 
     /** Starts a member's gateway on a new port. */

@@ -53,7 +53,7 @@ class SideBySideTest
         List<Script.Call> theirs = null;
         for (final int size : SIZES)
         {
-            try (KafkaCluster synod = KafkaCluster.start(size))
+            try (KafkaCluster synod = KafkaCluster.startWithFixedCoordinator(size))
             {
                 theirs = theirs == null ? callsOfKafka(directory, synod.apis()) : theirs;
                 final List<RawKafka> brokers = new ArrayList<>();

@@ -38,7 +38,7 @@ record SecuredCluster(KafkaCluster kafka, Path keyFile)
         final Path file = directory.resolve("cluster.keys");
         KeyFile.write(file, Keys.create());
         final LocalCluster member = members.namedLogs().option("keys", file.toString()).start();
-        return new SecuredCluster(new KafkaCluster(member, options), file);
+        return new SecuredCluster(new KafkaCluster(KafkaCluster.withFixedCoordinator(member), options), file);
     }
 
     SaslLogin login(final String name, final String grants)
