@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -12,8 +9,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
@@ -23,6 +18,7 @@ import io.synod.Subscription;
 import io.synod.backup.BackupWriter;
 import io.synod.backup.Restore;
 import io.synod.retention.Survivor;
+import io.synod.testkit.ReleasedData;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,7 +38,7 @@ class ReleasedDirectoryTest
     @Test
     void everyMemberOfTheReleasedClusterHasAllItsCommands() throws Exception
     {
-        unpack(Path.of("src/test/resources/released/cluster.zip"));
+        ReleasedData.unpack("cluster.zip", directory);
         final String members = TestCluster.membersOn(TestCluster.freePorts(3));
         final List<SynodNode> nodes = new ArrayList<>();
         try
@@ -68,7 +64,7 @@ class ReleasedDirectoryTest
     @Test
     void oneMemberOfTheReleasedClusterIsEnoughForANewOne() throws Exception
     {
-        unpack(Path.of("src/test/resources/released/cluster.zip"));
+        ReleasedData.unpack("cluster.zip", directory);
         final Path file = directory.resolve("left");
         long most = 0;
         for (int memberId = 0; memberId < 3 && most < COMMANDS; memberId++)
@@ -125,18 +121,5 @@ class ReleasedDirectoryTest
             assertEquals(COMMANDS + 1, subscription.nextSequence());
         }
         return HexFormat.of().formatHex(sha.digest());
-    }
-
-    private void unpack(final Path zip) throws IOException
-    {
-        try (InputStream file = Files.newInputStream(zip); ZipInputStream entries = new ZipInputStream(file))
-        {
-            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry())
-            {
-                final Path path = directory.resolve(entry.getName());
-                Files.createDirectories(path.getParent());
-                Files.copy(entries, path);
-            }
-        }
     }
 }

@@ -4,6 +4,8 @@ package io.synod.tools;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +17,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.IntStream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 
+import javax.tools.ToolProvider;
+
+import org.agrona.CloseHelper;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import io.synod.Codec;
 import io.synod.LogProducer;
+import io.synod.MachineKind;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
@@ -39,6 +45,7 @@ import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.store.KeyRange;
 import io.synod.testkit.LoopbackPorts;
+import io.synod.testkit.ReleasedData;
 import io.synod.tools.Processes.Run;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.EncodedRecord;
@@ -57,41 +64,51 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /**
  * Named logs that each release wrote open completely, and their readers and writers continue. The program
  * {@code released/LogsWriter.java} describes the data: the numbers 0 to 59, a third of them in snapshots. From 0.2.0
- * on, there is also the data of {@code released/ProducersWriter.java}.
+ * on, there is also the data of {@code ProducersWriter.java}, and from 0.3.0 on that of {@code ServicesWriter.java}.
+ * Each {@code writers-RELEASE.jar} has these programs as compiled against that release, and they must still run.
  */
 @Tag("slow")
 @Tag("once")
 @Timeout(value = 4, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReleasedLogsTest
 {
-    private static final Path RELEASED = Path.of("src/test/resources/released");
     private static final int WRITTEN = 60;
     private static final int PRODUCED = 20;
-    private static final Map<String, String> OPTIONS = Map.of("namedLogs", "true", "segmentLength", "2m",
-        "limits.maxBatchLength", "512k", "limits.maxCommandLength", "384k", "limits.windowBytes", "1m");
+    private static final String RESTORED = "restored";
+    /** Each release has added a writer. */
+    private static final List<String> WRITERS = List.of("LogsWriter", "ProducersWriter", "ServicesWriter");
 
     @TempDir
     private Path directory;
     private final String members = FreePorts.members(1);
     private final String http = "127.0.0.1:" + LoopbackPorts.find(1)[0];
+    private URLClassLoader writers;
 
     static List<String> releases()
     {
-        return List.of("0.1.0", "0.2.0");
+        return List.of("0.1.0", "0.2.0", "0.3.0");
+    }
+
+    private static List<String> writersOf(final String release)
+    {
+        return WRITERS.subList(0, releases().indexOf(release) + 1);
     }
 
     private void unpack(final String release) throws IOException
     {
-        final Path archive = RELEASED.resolve("logs-" + release + ".zip");
-        try (ZipInputStream entries = new ZipInputStream(Files.newInputStream(archive)))
-        {
-            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry())
-            {
-                final Path path = directory.resolve(entry.getName());
-                Files.createDirectories(path.getParent());
-                Files.copy(entries, path);
-            }
-        }
+        ReleasedData.unpack("logs-" + release + ".zip", directory);
+        load(ReleasedData.file("writers-" + release + ".jar"));
+    }
+
+    private void load(final Path classes) throws IOException
+    {
+        writers = new URLClassLoader(new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+    }
+
+    @AfterEach
+    void closeWriters()
+    {
+        CloseHelper.close(writers);
     }
 
     @ParameterizedTest
@@ -99,11 +116,11 @@ final class ReleasedLogsTest
     void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics(final String release) throws Exception
     {
         unpack(release);
-        try (SynodNode node = start("data"))
+        try (SynodNode node = start("data", release))
         {
             checkAll(node, release);
             final String page = get("/metrics") + get("/metrics/logs");
-            assertEquals(List.of(), Files.readAllLines(RELEASED.resolve("metrics.txt")).stream()
+            assertEquals(List.of(), Files.readAllLines(ReleasedData.file("metrics.txt")).stream()
                 .filter(metric -> !page.contains("# TYPE " + metric + "\n")).toList(), "metrics that are gone");
         }
     }
@@ -114,11 +131,12 @@ final class ReleasedLogsTest
     {
         unpack(release);
         final List<String> command = new ArrayList<>(List.of("restore", directory.resolve("backup").toString(),
-            "--id", "0", "--members", members, "--dir", directory.resolve("restored").toString()));
-        OPTIONS.forEach((name, value) -> command.addAll(List.of("--set", name + "=" + value)));
+            "--id", "0", "--members", members, "--dir", directory.resolve(RESTORED).toString()));
+        ReleasedData.NAMED_LOGS_OPTIONS.forEach(
+            (name, value) -> command.addAll(List.of("--set", name + "=" + value)));
         final Run run = Processes.synod(command.toArray(String[]::new));
         assertEquals(0, run.exitCode(), run::toString);
-        try (SynodNode node = start("restored"))
+        try (SynodNode node = start(RESTORED, release))
         {
             checkAll(node, release);
         }
@@ -126,10 +144,10 @@ final class ReleasedLogsTest
 
     @Test
     @EnabledIfSystemProperty(named = "synod.long", matches = "true")
-    void theTopicsOfTheLastReleaseAreConvertedIntoCompactedOnes() throws Exception
+    void theTopicsOfAReleaseWithoutCompactionAreConvertedIntoCompactedOnes() throws Exception
     {
         unpack("0.2.0");
-        try (SynodNode node = start("data"))
+        try (SynodNode node = start("data", "0.2.0"))
         {
             for (final String topic : List.of("orders", "customers"))
             {
@@ -140,10 +158,52 @@ final class ReleasedLogsTest
         }
     }
 
-    private SynodNode start(final String name)
+    @ParameterizedTest
+    @MethodSource("releases")
+    @EnabledIfSystemProperty(named = "synod.long", matches = "true")
+    void theClassFilesOfTheWritersRun(final String release) throws Exception
+    {
+        load(ReleasedData.file("writers-" + release + ".jar"));
+        writeAndCheck(release);
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "synod.long", matches = "true")
+    void theSourcesOfTheWritersCompileAndRun() throws Exception
+    {
+        final Path classes = Files.createDirectory(directory.resolve("classes"));
+        final List<String> arguments = new ArrayList<>(
+            List.of("-proc:none", "-cp", System.getProperty("java.class.path"), "-d", classes.toString()));
+        WRITERS.forEach(writer -> arguments.add(ReleasedData.file(writer + ".java").toString()));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)),
+            "the compiler's exit code; its messages are above");
+        load(classes);
+        writeAndCheck(releases().get(releases().size() - 1));
+    }
+
+    private void writeAndCheck(final String release) throws Exception
+    {
+        try (SynodNode node = start("data", release))
+        {
+            for (final String writer : writersOf(release))
+            {
+                writers.loadClass(writer).getMethod("main", String[].class)
+                    .invoke(null, (Object)new String[] {members});
+            }
+            checkAll(node, release);
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private SynodNode start(final String name, final String release) throws ReflectiveOperationException
     {
         final NodeBuilder builder = SynodNode.builder(0, members, directory.resolve(name)).http(http);
-        OPTIONS.forEach(builder::option);
+        ReleasedData.NAMED_LOGS_OPTIONS.forEach(builder::option);
+        if (writersOf(release).contains("ServicesWriter"))
+        {
+            final Object kinds = writers.loadClass("ServicesWriter").getConstructor().newInstance();
+            ((Function<Path, List<MachineKind>>)kinds).apply(directory).forEach(builder::machineKind);
+        }
         return builder.start();
     }
 
@@ -159,13 +219,17 @@ final class ReleasedLogsTest
         assertReads(orders, ConsumerOptions.group("billing"), 40);
         checkStore(node.logs());
         checkAppender(node.logs());
-        if (!"0.1.0".equals(release))
+        if (writersOf(release).contains("ProducersWriter"))
         {
             checkProducer(node);
             checkProducer(node.log("ledger"));
             checkCustomers(Topics.on(node.logs()).open("customers").get());
             assertEquals(OptionalLong.of(1L << 30),
                 Compaction.chosen(node.logs().find("customers/1").get().orElseThrow().options()).retentionMaxBytes());
+        }
+        if (writersOf(release).contains("ServicesWriter"))
+        {
+            ServicesWriterChecks.checkAll(node.logs(), node.config().dataDirectory().endsWith(RESTORED));
         }
     }
 
