@@ -70,8 +70,8 @@
     </modules>
 
     <properties>
-        <!-- The version of everything here. A release is built with -Drevision=0.3.0: see CONTRIBUTING.md. -->
-        <revision>0.3.0-SNAPSHOT</revision>
+        <!-- The version of everything here. A release is built with -Drevision=1.0.0: see CONTRIBUTING.md. -->
+        <revision>1.0.0-SNAPSHOT</revision>
         <!-- Where the project lives, for the poms that are published. It has no public address yet: this one belongs to
              nobody, by RFC 2606, and the profile "sign" refuses it. -->
         <synod.home>https://synod.invalid/synod</synod.home>
@@ -838,7 +838,7 @@
                                 <configuration>
                                     <rules>
                                         <requireReleaseVersion>
-                                            <message>${project.version} is no release: name one, as in -Drevision=0.3.0</message>
+                                            <message>${project.version} is no release: name one, as in -Drevision=1.0.0</message>
                                         </requireReleaseVersion>
                                         <requireProperty>
                                             <property>synod.home</property>
