@@ -31,6 +31,7 @@ import io.synod.store.Store;
 import io.synod.store.StoreMachine;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.testkit.ReleasedData;
+import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -109,7 +110,7 @@ final class ReleasedStoreTest
         final NodeBuilder builder = SynodNode.builder(id, members, directory.resolve(name)).clusterName("released")
             .stateMachine(new StoreMachine());
         ReleasedData.MAIN_LOG_OPTIONS.forEach(builder::option);
-        return builder;
+        return Steady.of(builder::option);
     }
 
     private static void checkKeys(final Store store) throws Exception

@@ -42,6 +42,7 @@ final class ReleasedKafkaDataTest
     private Path directory;
 
     @Test
+    @EnabledIfSystemProperty(named = "synod.long", matches = "true")
     void theDirectoryOfAKilledMemberOpensWithTheReleasedMetrics() throws Exception
     {
         try (ReleasedMembers members = new ReleasedMembers("kafka-0.3.0.zip", directory))
@@ -59,7 +60,6 @@ final class ReleasedKafkaDataTest
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "synod.long", matches = "true")
     void theBackupSetIsRestored() throws Exception
     {
         try (ReleasedMembers members = new ReleasedMembers("kafka-0.3.0.zip", directory))

@@ -29,6 +29,7 @@ import io.synod.node.SynodNode;
 import io.synod.processes.FreePorts;
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.ReleasedData;
+import io.synod.testkit.Steady;
 import io.synod.tools.SynodCommand;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -85,10 +86,9 @@ final class ReleasedMembers implements AutoCloseable
 
     private void startMember(final int id, final String members, final Path data)
     {
-        final NodeBuilder builder = SynodNode.builder(id, members, data).durability(Durability.WRITTEN)
-            .leaderTimeout(Duration.ofSeconds(3));
+        final NodeBuilder builder = SynodNode.builder(id, members, data).durability(Durability.WRITTEN);
         options.forEach(builder::option);
-        nodes.add(builder.start());
+        nodes.add(Steady.of(builder::option).start());
     }
 
     private void startGateways() throws Exception

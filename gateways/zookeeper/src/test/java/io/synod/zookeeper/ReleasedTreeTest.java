@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Collections;
@@ -45,6 +44,7 @@ import io.synod.processes.FreePorts;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.testkit.ReleasedData;
+import io.synod.testkit.Steady;
 import io.synod.tree.TreeMachine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -119,10 +119,9 @@ final class ReleasedTreeTest
     private NodeBuilder member(final int id, final String members, final String name)
     {
         final NodeBuilder builder = SynodNode.builder(id, members, directory.resolve(name)).clusterName("released")
-            .keys(directory.resolve("cluster.keys")).durability(Durability.WRITTEN)
-            .leaderTimeout(Duration.ofSeconds(3));
+            .keys(directory.resolve("cluster.keys")).durability(Durability.WRITTEN);
         ReleasedData.MAIN_LOG_OPTIONS.forEach(builder::option);
-        return builder;
+        return Steady.of(builder::option);
     }
 
     /** Returns the port of the member's gateway, whose clock stands so that a slow machine disconnects no client. */
