@@ -141,9 +141,9 @@ public final class Member
         final ProcessBuilder builder = installation.synod(arguments);
         if (cluster.isProduction)
         {
-            // Use the heap of the packages, and undo the coarse timers of tools/soak/run.
+            // Use the heap of the packages.
             builder.environment().merge("SYNOD_JAVA_OPTS", " -Xmx512m", String::concat);
-            builder.command().addAll(0, List.of("sh", "-c", "echo 50000 > /proc/$$/timerslack_ns; exec \"$@\"", "sh"));
+            Shell.useFineTimers(builder);
         }
         return builder;
     }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -58,6 +59,12 @@ public final class Shell
     {
         final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
         return String.format(Locale.ROOT, " [%02d:%02d] ", seconds / 60, seconds % 60);
+    }
+
+    /** Undoes, for one program, the coarse timers that it would inherit from tools/soak/run. */
+    public static void useFineTimers(final ProcessBuilder program)
+    {
+        program.command().addAll(0, List.of("sh", "-c", "echo 50000 > /proc/$$/timerslack_ns; exec \"$@\"", "sh"));
     }
 
     /** Runs a program that must succeed. */

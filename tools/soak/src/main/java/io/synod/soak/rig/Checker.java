@@ -82,18 +82,18 @@ public final class Checker
     private List<String> withStops(final List<String> problems) throws Exception
     {
         final List<String> all = new ArrayList<>(problems);
-        final Set<String> commands = new HashSet<>();
         for (final ClientProcess process : rig.clientProcesses())
         {
-            for (final Stop stop : List.copyOf(process.stops.values()))
+            final List<Stop> stops = List.copyOf(process.stops.values());
+            for (final Stop stop : stops)
             {
                 all.add(stop.toString());
-                if (ledger.recentLosses().stream().noneMatch(stop::follows))
-                {
-                    ledger.violate(UNEXPLAINED, stop);
-                }
-                // Several tasks may recommend the same command.
-                followAdvice(stop, stop.command().filter(commands::add));
+                onStop(stop);
+            }
+            // Several tasks may recommend the same command.
+            Parallel.forEach(stops.stream().flatMap(stop -> stop.command().stream()).distinct().toList(), this::run);
+            for (final Stop stop : stops)
+            {
                 process.stops.remove(stop.task());
                 process.require("resume " + stop.task());
             }
@@ -101,27 +101,32 @@ public final class Checker
         return all;
     }
 
-    private void followAdvice(final Stop stop, final Optional<String> command) throws Exception
+    private void onStop(final Stop stop) throws SQLException
     {
+        if (ledger.recentLosses().stream().noneMatch(stop::follows))
+        {
+            ledger.violate(UNEXPLAINED, stop);
+        }
         rig.shell().note(stop.toString());
         final String step = "  " + stop.task() + " has stopped with " + stop.reason() + "; " +
-            command.map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
+            stop.command().map(arguments -> "synod " + arguments).or(stop::statement).orElse("resuming it");
         if (printed.add(step))
         {
             rig.shell().print(step);
         }
-        if (command.isPresent())
-        {
-            // If the group still has a consumer, the task stops again with the same advice.
-            final Outcome outcome = rig.cluster().synod(command.get());
-            if (!outcome.isSuccess() && !outcome.isRejectedForNow())
-            {
-                ledger.violate("the command that an error recommends has failed", outcome);
-            }
-        }
-        else if (stop.statement().isPresent())
+        if (stop.command().isEmpty() && stop.statement().isPresent())
         {
             rig.database("postgres").execute(stop.statement().get());
+        }
+    }
+
+    private void run(final String command) throws IOException
+    {
+        // If a group still has a consumer, its task stops again with the same advice.
+        final Outcome outcome = rig.cluster().synod(command);
+        if (!outcome.isSuccess() && !outcome.isRejectedForNow())
+        {
+            ledger.violate("the command that an error recommends has failed", outcome);
         }
     }
 

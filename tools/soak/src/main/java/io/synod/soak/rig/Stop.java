@@ -31,7 +31,8 @@ record Stop(String task, String reason, String message, List<String> logs)
         return logs.stream().anyMatch(loss::touches) && switch (reason)
         {
             case "NO_SUCH_LOG" -> loss.isDrop();
-            case "CLUSTER_REPLACED" -> !loss.isDrop();
+            // A JDBC sink has this reason whenever its offset does not fit its partition.
+            case "CLUSTER_REPLACED" -> !loss.isDrop() || task.equals("sink");
             case "TRUNCATED" -> !loss.isDrop() && WATCHERS.contains(task);
             case "INVALID_POSITION" -> loss.keptNs() != Loss.NEVER;
             default -> false;

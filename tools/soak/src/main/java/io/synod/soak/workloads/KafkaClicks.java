@@ -144,14 +144,15 @@ public final class KafkaClicks implements Workload
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
         final Offsets offsets = new Offsets(receipts);
-        final Map<Integer, Long> lastSequences = new HashMap<>();
+        // Each record takes one sequence, and a large one at least another for a fragment.
+        final Map<Integer, Long> leastSequences = new HashMap<>();
         final List<String> ids = Orders.readAll(auditor, TOPIC, record ->
         {
             offsets.onRead(record.key(), record.partition(), record.sequence() - 1);
-            final Long last = lastSequences.put(record.partition(), record.sequence());
-            if (record.key().endsWith(LARGE) && last != null && last + 1 == record.sequence())
+            if (record.sequence() <
+                leastSequences.merge(record.partition(), record.key().endsWith(LARGE) ? 2L : 1L, Long::sum))
             {
-                Event.VIOLATION.report("a large record has no fragments", record.key());
+                Event.VIOLATION.report("a large record has no fragments", TOPIC + "/" + record.partition());
             }
             return idOf(record.key(), record.value());
         });

@@ -41,6 +41,7 @@ class StopTest
     void theReasonMustFitTheLoss()
     {
         assertTrue(stop("billing", "CLUSTER_REPLACED", "orders/").follows(RESTORE));
+        assertTrue(stop("sink", "CLUSTER_REPLACED", "orders/").follows(DROP));
         assertTrue(stop("settings-watch", "TRUNCATED", "settings").follows(RESTORE));
         assertFalse(stop("billing", "NO_SUCH_LOG", "orders/").follows(RESTORE));
         assertFalse(stop("billing", "TRUNCATED", "orders/").follows(RESTORE));
