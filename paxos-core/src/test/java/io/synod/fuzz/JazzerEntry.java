@@ -19,7 +19,7 @@ public final class JazzerEntry
      * Creates the target that the system property {@code synod.fuzz.target} names, and writes its seeds into the
      * directory {@code synod.fuzz.corpus}. Jazzer reads that directory afterwards.
      *
-     * @throws Exception if the target or its seeds cannot be made.
+     * @throws Exception if the target or its seeds cannot be made, or a seed shows a bug.
      */
     public static void fuzzerInitialize() throws Exception
     {
@@ -34,6 +34,8 @@ public final class JazzerEntry
         for (int i = 0; i < seeds.size(); i++)
         {
             Files.write(corpus.resolve("seed-" + i), seeds.get(i));
+            // Instruments the classes before Jazzer's clock starts. That could otherwise take all of a short run.
+            target.run(seeds.get(i));
         }
     }
 
