@@ -48,7 +48,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
     private static final int CODEC_BITS = 0x07;
     private static final int LOG_APPEND_TIME = 0x08;
     /** So short that small inputs have split batches and large records. */
-    private static final int MAX_COMMAND_LENGTH = 400;
+    private static final int MAX_COMMAND_LENGTH = 1000;
     private static final long NOW_MS = 1_800_000_000_000L;
 
     // The bits of the input's tag.
