@@ -221,6 +221,10 @@ final class RestoreOneLogTest
 
         expect(0, "topic restore " + backup + " orders --as copy --keys " + tenant, "2 partitions");
         assertEquals(List.of("copy/0", "copy/1", "copy/groups"), names("copy/"));
+        try (Store groups = Store.on(logs.log("copy/groups")))
+        {
+            assertTrue(groups.get(new GroupKeys("billing").owner(1)).get().isEmpty(), "the original's owner remains");
+        }
         expect(0, "group show copy billing", "consumers: 0; lag: 1");
         expect(0, "topic consume copy --group billing --limit 1", "unread");
         expect(1, "topic restore " + backup + " orders --as copy", "exists already");
