@@ -72,7 +72,7 @@ final class BackupAllLogsTest
             final Run run = Processes.synod(
                 ("backup --timeout " + seconds + " --members " + cluster.members() + " " + words).split(" "));
             final String output = run.out() + run.err();
-            if ((run.exitCode() == exitCode && output.contains(expected)) || seconds > 20)
+            if (output.contains(expected) || seconds > 20)
             {
                 assertEquals(exitCode, run.exitCode(), output);
                 assertHolds(output, expected);
