@@ -251,7 +251,7 @@ final class CatalogOperator
      * Removes a node, and shuts it down once all remaining voters have stored the new membership. Often a new node then
      * joins at once under the same id.
      */
-    private void remove(final CatalogNode node)
+    void remove(final CatalogNode node)
     {
         isBusy = true;
         final long voters = whole.membership().voters();

@@ -18,37 +18,61 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+
+import com.sun.source.tree.Tree;
+import com.sun.source.util.JavacTask;
 
 /** Compiles what lies in memory, and writes nothing anywhere. */
 public final class MemoryCompiler
 {
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+    /** Stays open, because indexing the jars of the class path costs more than compiling a file. */
+    private static final StandardJavaFileManager FILES = openFiles();
+
     private MemoryCompiler()
     {
     }
 
-    /** Compiles sources, given by file name, which must be correct. Returns the classes by name. */
-    public static Map<String, byte[]> compile(final String classPath, final Map<String, String> texts)
+    /** Compiles sources, given by file name, against the test's class path. Returns the classes by name. */
+    public static synchronized Map<String, byte[]> compile(final Map<String, String> texts)
     {
-        final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         final StringWriter messages = new StringWriter();
         final Map<String, ByteArrayOutputStream> classes = new HashMap<>();
-        final List<String> arguments = List.of("-nowarn", "-proc:none", "-classpath", classPath);
         final List<Source> sources =
             texts.entrySet().stream().map(text -> new Source(text.getKey(), text.getValue())).toList();
-        try (JavaFileManager files = new Classes(compiler.getStandardFileManager(null, null, null), classes))
+        final List<String> arguments = List.of("-g", "-nowarn", "-proc:none");
+        if (!COMPILER.getTask(messages, new Classes(FILES, classes), null, arguments, null, sources).call())
         {
-            if (!compiler.getTask(messages, files, null, arguments, null, sources).call())
-            {
-                throw new AssertionError("it does not compile:\n" + messages);
-            }
+            throw new AssertionError("it does not compile:\n" + messages);
+        }
+        return classes.entrySet().stream().collect(
+            Collectors.toMap(Map.Entry::getKey, compiled -> compiled.getValue().toByteArray()));
+    }
+
+    /** Returns the syntax tree of a source. */
+    public static synchronized Tree parse(final String text)
+    {
+        final List<Source> sources = List.of(new Source("Parsed.java", text));
+        try
+        {
+            return ((JavacTask)COMPILER.getTask(null, FILES, null, List.of("-proc:none"), null, sources))
+                .parse().iterator().next();
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        return classes.entrySet().stream().collect(
-            Collectors.toMap(Map.Entry::getKey, compiled -> compiled.getValue().toByteArray()));
+    }
+
+    private static StandardJavaFileManager openFiles()
+    {
+        final StandardJavaFileManager files = COMPILER.getStandardFileManager(null, null, null);
+        files.handleOption("-classpath", List.of(System.getProperty("java.class.path")).iterator());
+        files.handleOption("-sourcepath", List.of("").iterator());
+        return files;
     }
 
     private static final class Source extends SimpleJavaFileObject

@@ -3,15 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.messaging.AtomicSeeds;
-import io.synod.messaging.Messaging;
-import io.synod.store.Store;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of atomic append, and expects the simulation to notice. */
 @Tag("once")
@@ -34,20 +30,9 @@ class AtomicAppendMutantTest
         Mutant.of("A reader trusts its first envelope", RULE, "messaging/TargetReader.java",
             "last == null ? isValid.test(sequence) :", "last == null ||"));
 
-    private final MutantRunner runner = new MutantRunner(AtomicSeeds.class, Messaging.class, Store.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(AtomicSeeds.class, MUTANTS, 300));
     }
 }

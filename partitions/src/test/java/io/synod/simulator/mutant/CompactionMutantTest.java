@@ -3,14 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.topics.compaction.CompactionSeeds;
-import io.synod.topics.format.StoredBatch;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of compaction, and expects the simulated nodes or the model to notice. */
 @Tag("once")
@@ -74,20 +71,9 @@ class CompactionMutantTest
         Mutant.of(
             "The journal is not truncated", SNAPSHOTS, UPKEEP, "host.truncateThrough(log.supersededThrough());", ""));
 
-    private final MutantRunner runner = new MutantRunner(CompactionSeeds.class, StoredBatch.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(CompactionSeeds.class, MUTANTS, 300));
     }
 }

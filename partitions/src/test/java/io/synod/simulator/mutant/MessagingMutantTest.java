@@ -3,14 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.messaging.Messaging;
 import io.synod.messaging.RelaySeeds;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of messaging, and expects the simulation of relays to notice. */
 @Tag("once")
@@ -37,20 +34,9 @@ class MessagingMutantTest
         "A cut is valid although its pause has expired", CUT, OUTBOX, "return isPausedByToken;", "return true;"),
         Mutant.of("A pause never expires", CUT, OUTBOX, "timeNs >= pausedUntilNs", "timeNs < 0"));
 
-    private final MutantRunner runner = new MutantRunner(RelaySeeds.class, Messaging.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(RelaySeeds.class, MUTANTS, 300));
     }
 }

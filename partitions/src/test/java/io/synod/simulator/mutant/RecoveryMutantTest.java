@@ -3,16 +3,12 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.messaging.RecoveredAppenderSeeds;
 import io.synod.recovery.RecoveredStoreSeeds;
-import io.synod.recovery.Resolution;
-import io.synod.store.Store;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of a recovery's repairs, and expects the simulations of random cuts to notice. */
 @Tag("once")
@@ -65,26 +61,11 @@ final class RecoveryMutantTest
         Mutant.of("A group's offset stays beyond the end", RULE, "recovery/GroupRepair.java",
             "offset.sequence() > end", "offset.sequence() > end + 1"));
 
-    private final MutantRunner stores = new MutantRunner(RecoveredStoreSeeds.class, Resolution.class, Store.class);
-    private final MutantRunner appenders =
-        new MutantRunner(RecoveredAppenderSeeds.class, Resolution.class, Store.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        OF_STORES.forEach(stores::compile);
-        OF_APPENDERS.forEach(appenders::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final int seeds = Integer.getInteger("synod.seeds", 500);
-        final MutantTrial ofStores = MutantTrial.run(stores, OF_STORES, seeds);
-        final MutantTrial ofAppenders = MutantTrial.run(appenders, OF_APPENDERS, seeds);
-        System.out.println(ofStores.table() + "\n" + ofAppenders.table());
-        assertEquals(List.of(), ofStores.survivors());
-        assertEquals(List.of(), ofAppenders.survivors());
+        return MutantSuite.of(getClass(),
+            MutantGroup.of(RecoveredStoreSeeds.class, OF_STORES, 500),
+            MutantGroup.of(RecoveredAppenderSeeds.class, OF_APPENDERS, 500));
     }
 }

@@ -3,14 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.store.Store;
-import io.synod.transactions.PartitionedStore;
 import io.synod.transactions.RestoredKeyScript;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
  * Breaks a rule of the partitioned store that needs a restore between two checks of one transaction. Random schedules
@@ -20,13 +17,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 @Tag("slow")
 final class RestoredKeyMutantTest
 {
-    @Test
-    void findsTheMistake() throws InterruptedException
-    {
-        final Mutant mutant = Mutant.of("A check trusts a key that a restore has taken back", "transactions.md, reads",
-            "transactions/partition/PartitionKeys.java", "restoredAt > mark.atRevision()", "restoredAt < 0");
-        final MutantRunner runner = new MutantRunner(RestoredKeyScript.class, PartitionedStore.class, Store.class);
+    private static final Mutant MUTANT = Mutant.of(
+        "A check trusts a key that a restore has taken back", "transactions.md, reads",
+        "transactions/partition/PartitionKeys.java", "restoredAt > mark.atRevision()", "restoredAt < 0");
 
-        assertEquals(List.of(), MutantTrial.run(runner, List.of(mutant), 1).survivors());
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
+    {
+        return MutantSuite.of(getClass(), MutantGroup.of(RestoredKeyScript.class, List.of(MUTANT), 1));
     }
 }

@@ -4,14 +4,13 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.store.Store;
 import io.synod.topics.RightsSeeds;
-import io.synod.topics.Topics;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Members give a client exactly what its grants say, and random grants reveal each deliberate mistake. */
@@ -57,14 +56,9 @@ final class RightsMutantTest
         LongStream.rangeClosed(1, 2000).forEach(seed -> assertNull(RightsSeeds.run(seed).failure(), "seed " + seed));
     }
 
-    @Test
-    void findsEveryMistake() throws InterruptedException
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        final MutantRunner runner = new MutantRunner(RightsSeeds.class, Topics.class, Store.class);
-
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, 2000);
-
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(RightsSeeds.class, MUTANTS, 2000));
     }
 }

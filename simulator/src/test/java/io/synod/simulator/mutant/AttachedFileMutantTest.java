@@ -4,11 +4,11 @@ package io.synod.simulator.mutant;
 import java.io.IOException;
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -49,19 +49,9 @@ class AttachedFileMutantTest
         }
     }
 
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(new MutantRunner(AttachedFileSeeds.class)::compile);
-    }
-
-    @Test
-    void findsEveryMistake()
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take hundreds of seeds");
-        final MutantRunner runner = new MutantRunner(AttachedFileSeeds.class);
-
-        assertEquals(List.of(),
-            MUTANTS.stream().filter(mutant -> !runner.run(mutant, 0, SEEDS).isKilled()).map(Mutant::name).toList());
+        return MutantSuite.of(getClass(), MutantGroup.of(AttachedFileSeeds.class, MUTANTS, SEEDS).from(0));
     }
 }

@@ -4,11 +4,13 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.CatalogRun;
+import io.synod.simulator.RemovalRun;
 import io.synod.simulator.SimReport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,9 +22,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 final class CatalogMutantTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-    private static final int MAX_SEEDS = Integer.getInteger("synod.mutantSeeds", 2000);
-
-    private final MutantRunner runner = new MutantRunner(CatalogRun.class);
 
     @Test
     void seedsFindNothingAndRepeatExactly()
@@ -40,18 +39,11 @@ final class CatalogMutantTest
         assertNull(CatalogRun.run(1_798_370_699_000_037L).failure());
     }
 
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        CatalogMutants.ALL.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(IS_LONG, "some take hundreds of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, CatalogMutants.ALL, MAX_SEEDS);
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(),
+            MutantGroup.of(CatalogRun.class, CatalogMutants.ALL, 2000),
+            MutantGroup.of(RemovalRun.class, CatalogMutants.OF_REMOVALS, 20));
     }
 }

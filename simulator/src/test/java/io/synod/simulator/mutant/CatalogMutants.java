@@ -75,29 +75,28 @@ final class CatalogMutants
             "Status.EXISTS"),
         Mutant.of("A damaged replica is set aside although it may be the best copy", "C6", REPAIRER,
             " && salvage.isServing(entry);",
-            ";").shownBy(10),
+            ";"),
         Mutant.of("A log with a damaged replica stays live", "C6", REPAIRER,
             "!MemberSet.contains(entry.absent() & ~entry.applicants(), nodeId)",
-            "entry.id() < 0").shownBy(14),
+            "entry.id() < 0"),
         Mutant.of("A log that has a majority is recovered", "C7", RECOVERY,
             "return 2 * MemberSet.size(votes & newest.voters()) > MemberSet.size(newest.voters());",
-            "return false;").shownBy(22),
+            "return false;"),
         Mutant.of("The least recent survivor is chosen", "C7", RECOVERY,
             "recency.reversed()",
-            "recency").shownBy(10),
+            "recency"),
         Mutant.of("A continued log begins with an epoch that old replicas have", "C8", RECOVERER,
             "continueAlone(entry, order.firstEpoch())",
-            "continueAlone(entry, entry.actual().epoch())").shownBy(22),
+            "continueAlone(entry, entry.actual().epoch())"),
         Mutant.of("An order does not distinguish old replicas from new ones", "V2", RECOVERY,
             "highest + 2",
-            "highest").shownBy(22),
+            "highest"),
         Mutant.of("Old replicas are retired as soon as a recovery is ordered", "C9", RECOVERER,
             "        if (!recovery.isPending(entry))\n",
-            "        if (!recovery.isPending(entry) || (isObsolete && recovery.order().survivor() != nodeId))\n")
-            .shownBy(10),
+            "        if (!recovery.isPending(entry) || (isObsolete && recovery.order().survivor() != nodeId))\n"),
         Mutant.of("A dropped log keeps what was set aside", "V2", REPAIRER,
             "catalog.isDropped(id) || ",
-            "").shownBy(10),
+            ""),
         Mutant.of("A dropped log keeps its directories", "V2", AGENT,
             "                replicas.delete(id);\n",
             ""),
@@ -113,9 +112,6 @@ final class CatalogMutants
         Mutant.of("A new node inherits the mark of a removed one", "V2", REMOVALS,
             "epoch < nodes.epoch() || ",
             ""),
-        Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
-            "            asked.set(MemberSet.EMPTY);\n",
-            "").shownBy(489),
         Mutant.of("A node is removable because it was the only voter a moment ago", "C2", REMOVALS,
             "nodes.epoch(), drained);",
             "nodes.epoch(), drained | (MemberSet.size(nodes.voters()) == 1 ? nodes.voters() : 0));")
@@ -124,12 +120,18 @@ final class CatalogMutants
             "known.epoch == epoch && ",
             "")
             .and("catalog.drainEpoch(node) != nodes.epoch()", "catalog.drainEpoch(node) == 0"),
-        Mutant.of("A node that has lost the catalog assumes it was never formed", "C2", AGENT,
-            "isUnformed && isFounding(catalogReplica)",
-            "isFounding(catalogReplica)").shownBy(1_798_370_699_000_037L),
         Mutant.of("Leadership does not return after a failure", "V2", MOVER,
             "            order(entry, MemberChange.TRANSFER, MemberSet.of(leader));\n",
             ""));
+
+    /** For {@link io.synod.simulator.RemovalRun}. */
+    static final List<Mutant> OF_REMOVALS = List.of(
+        Mutant.of("A stalled agent drains the new node that has a removed one's id", "V2", REMOVALS,
+            "            asked.set(MemberSet.EMPTY);\n",
+            ""),
+        Mutant.of("A node that has lost the catalog assumes it was never formed", "C2", AGENT,
+            "isUnformed && isFounding(catalogReplica)",
+            "isFounding(catalogReplica)"));
 
     private CatalogMutants()
     {

@@ -107,7 +107,7 @@ final class ClientMutants
             "if (assembledSequence != part.firstSequence() || part.partOffset() > assembledLength)",
             "if (part.partOffset() > assembledLength)")
             .and("        if (part.partOffset() == 0 && assembledSequence != part.firstSequence())\n",
-                "        if (part.partOffset() == 0)\n").shownBy(2458),
+                "        if (part.partOffset() == 0)\n"),
         Mutant.of("Commands that do not fit at the subscriber are skipped", "I9", SUBSCRIBER,
             "            nextSequence++;\n            deliveriesLeft--;",
             "            nextSequence += deliveriesLeft == 1 ? 2 : 1;\n            deliveriesLeft--;"),

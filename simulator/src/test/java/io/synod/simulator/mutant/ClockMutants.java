@@ -46,7 +46,7 @@ final class ClockMutants
         "Math.min(ownOffsetNs, readings.latestNs()"),
         Mutant.of("The later clock wins a dispute", "T1", CLOCK,
         "readings.offsetNearestTo(logTimeNs - nowNs)",
-        "readings.latestNs()").shownBy(22),
+        "readings.latestNs()"),
         Mutant.of("The earlier clock wins a dispute", "T2", CLOCK,
         "readings.offsetNearestTo(logTimeNs - nowNs)",
         "readings.earliestNs()"),

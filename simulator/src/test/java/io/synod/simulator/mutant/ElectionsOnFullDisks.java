@@ -5,7 +5,10 @@ import io.synod.simulator.SimOptions;
 import io.synod.simulator.SimReport;
 import io.synod.simulator.SimRun;
 
-/** Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. */
+/**
+ * Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. If
+ * a quorum can then store no promise, even the unpatched code makes no progress.
+ */
 public final class ElectionsOnFullDisks
 {
     private static final int CAMPAIGNS = 200;

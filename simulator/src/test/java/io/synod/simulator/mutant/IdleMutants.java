@@ -104,16 +104,16 @@ final class IdleMutants
         Mutant.of("One late heartbeat fixes the length of a deferral", "V1", "replica/Replica.java",
             "elector.reviewDeferral(nowNs);",
             "")
-            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_331_018_702_182L),
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY),
         Mutant.of("A removed member stops before the others know it durably", "V1", "replica/DecidedMarks.java",
             " && durablePosition >= membershipPosition;",
             ";")
-            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_331_421_731_107L),
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY),
         Mutant.of("A peer that has truncated a value is never sent its body", "V2",
             "role/PeerCursor.java",
             "needsBodies |= wanted == expectedSlot;",
             "")
-            .and(EARLY, KEEPS_EARLY, DROPS_EARLY).shownBy(1_798_332_458_323_750L));
+            .and(EARLY, KEEPS_EARLY, DROPS_EARLY));
 
     private IdleMutants()
     {

@@ -1,272 +1,174 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.net.URISyntaxException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import org.agrona.DirectBuffer;
-
-import io.synod.OrderedLog;
-import io.synod.codecs.peer.PrepareDecoder;
-import io.synod.journal.MappedJournal;
-import io.synod.replica.Replica;
-import io.synod.server.ClientService;
-import io.synod.simulator.DiskTorture;
 import io.synod.simulator.MemoryCompiler;
-import io.synod.simulator.SimRun;
-import io.synod.transport.PeerAdapter;
 
 /**
- * Compiles the files that a mutant changes, in memory, against the classes under test, and runs the simulator on the
- * result. Each mutant gets a new class loader for all of Synod's classes, so that they link to the patched ones. No
- * file is written, and the test's own classes are not affected.
+ * Runs seeds of a simulation on patched or unpatched code. The test's own classes are not affected.
+ * <p>
+ * Loading and JIT-compiling Synod costs several times as much as a seed. So the runs of a JVM share one class loader,
+ * one at a time, and a mutant's classes are redefined there while it runs. A mutant that changes more than method
+ * bodies gets a new loader.
  */
-public final class MutantRunner
+final class MutantRunner
 {
-    static final Result OUT_OF_TIME = new Result(0, null, "out of time");
-
-    private static final Path API = Path.of("api", "src", "main", "java", "io", "synod");
-    private static final Path CORE = Path.of("paxos-core", "src", "main", "java", "io", "synod");
-    private static final Path NODE = Path.of("node", "src", "main", "java", "io", "synod");
-    private static final Path STATE_MACHINES = Path.of("state-machines", "src", "main", "java", "io", "synod");
-    private static final Path ZOOKEEPER = Path.of("gateways", "zookeeper", "src", "main", "java", "io", "synod");
-    private static final Path KAFKA = Path.of("gateways", "kafka", "src", "main", "java", "io", "synod");
-    private static final Path PARTITIONS = Path.of("partitions", "src", "main", "java", "io", "synod");
-    private static final Path TRANSPORT = Path.of("transport-aeron", "src", "main", "java", "io", "synod");
-    private static final Path TOOLS = Path.of("tools", "src", "main", "java", "io", "synod");
-    private static final Path LOG_STORE = Path.of("log-store", "src", "main", "java", "io", "synod");
-
     /** Matches linkage errors, which a run may report as text, like a failure of the code under test. */
     private static final Pattern NOT_LINKED = Pattern.compile("ClassNotFoundException|(Linkage|NoClassDefFound|" +
-        "NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ExceptionInInitializer)Error");
+        "NoSuchMethod|NoSuchField|AbstractMethod|IllegalAccess|IncompatibleClassChange|ExceptionInInitializer|" +
+        "Verify|ClassFormat|UnsatisfiedLink|BootstrapMethod)Error");
 
-    /** One class from each class path entry that the mutant's class loader needs. */
-    private static final List<Class<?>> PLACES = List.of(
-        OrderedLog.class,
-        Replica.class,
-        MappedJournal.class,
-        PrepareDecoder.class,
-        PeerAdapter.class,
-        ClientService.class,
-        SimRun.class,
-        DiskTorture.class);
+    /** Only detects an endless loop, which is an error and kills no mutant. A seed takes seconds at most. */
+    private static final long HANG_MINUTES = 5;
 
-    /** Class loaders with the unpatched code, one for each class path. */
-    private static final Map<String, ClassLoader> CONTROLS = new ConcurrentHashMap<>();
+    /** Null while in use, and after an error, which may have left patched classes or a running thread in it. */
+    private static ClassLoader idleLoader;
 
-    private final Path root = findRoot();
-    private final Class<?> target;
-    private final List<Class<?>> places;
-
-    /**
-     * {@code target} must have a method {@code static run(long seed)}, whose result has {@code failure()} and {@code
-     * invariant()}. {@code more} has one class from each further class path entry that is needed.
-     */
-    public MutantRunner(final Class<?> target, final Class<?>... more)
+    /** A failed run, and the invariant that broke. */
+    record Failure(long seed, String invariant, String text)
     {
-        this.target = target;
-        places = Stream.concat(Stream.concat(PLACES.stream(), Stream.of(target)), Stream.of(more)).toList();
     }
 
-    /** How many seeds it took to detect a mutant, and the invariant that broke; 0 and null if it was not detected. */
-    public record Result(int seedsNeeded, String invariant, String failure)
+    private MutantRunner()
     {
-        boolean isKilled()
+    }
+
+    /** Runs the unpatched code on {@code count} consecutive seeds, and returns the first failure. */
+    static synchronized Optional<Failure> runUnpatched(final Class<?> target, final long first, final int count)
+    {
+        final ClassLoader shared = takeLoader();
+        final Optional<Failure> failure = runSeeds(shared, target, first, count);
+        idleLoader = failure.isEmpty() ? shared : null;
+        return failure;
+    }
+
+    /** Runs a mutant on {@code count} consecutive seeds, and returns the first failure. */
+    static synchronized Optional<Failure> run(
+        final Mutant mutant, final boolean isIsolated, final Class<?> target, final long first, final int count)
+    {
+        final Map<String, String> texts = mutant.texts();
+        final Map<String, byte[]> patched = MemoryCompiler.compile(texts);
+        if (!isIsolated && keepsInitializers(texts))
         {
-            return invariant != null;
-        }
-    }
-
-    /**
-     * Runs up to {@code seeds} consecutive seeds, until one fails with the mutant but passes without it. A null mutant
-     * tests the unpatched code. The unpatched code runs in the same kind of class loader, so that a problem of that
-     * loader is not mistaken for a detected mutant.
-     */
-    Result run(final Mutant mutant, final long firstSeed, final int seeds)
-    {
-        return run(mutant, firstSeed, seeds, () -> false);
-    }
-
-    /** Returns {@link #OUT_OF_TIME} if {@code isLate} becomes true between two seeds. */
-    Result run(final Mutant mutant, final long firstSeed, final int seeds, final BooleanSupplier isLate)
-    {
-        final Map<String, byte[]> changed = mutant == null ? Map.of() : compile(mutant);
-        try (MutantLoader loader = new MutantLoader(urls(), changed))
-        {
-            for (int i = 0; i < seeds; i++)
+            final ClassLoader shared = takeLoader();
+            final Map<String, byte[]> originals = originalsOfChanged(patched);
+            final Map<String, byte[]> changed = new HashMap<>(patched);
+            changed.keySet().retainAll(originals.keySet());
+            if (Redefiner.redefine(shared, changed))
             {
-                final long seed = firstSeed + i;
-                final Result result = resultOf(loader, seed, i + 1);
-                if (result.isKilled() && (mutant == null || !resultOf(control(), seed, 1).isKilled()))
+                final Optional<Failure> failure = runSeeds(shared, target, first, count);
+                if (!Redefiner.redefine(shared, originals))
                 {
-                    return result;
+                    throw new AssertionError("The unpatched classes could not be restored.");
                 }
-                if (isLate.getAsBoolean())
-                {
-                    return OUT_OF_TIME;
-                }
+                idleLoader = shared;
+                return failure;
             }
-            return new Result(0, null, null);
+            idleLoader = shared;
         }
-        catch (final ReflectiveOperationException e)
-        {
-            throw new LinkageError("the patched core does not link", e);
-        }
-        catch (final IOException e)
-        {
-            throw new UncheckedIOException(e);
-        }
+        return runSeeds(new MutantLoader(patched), target, first, count);
     }
 
-    /** Compiles the patched files. Fails if the text to replace is missing, or if the result does not compile. */
-    Map<String, byte[]> compile(final Mutant mutant)
+    private static ClassLoader takeLoader()
     {
-        return MemoryCompiler.compile(classPath(), mutant.texts(this::read));
+        final ClassLoader loader = idleLoader == null ? new MutantLoader(Map.of()) : idleLoader;
+        idleLoader = null;
+        return loader;
     }
 
-    private ClassLoader control()
+    private static boolean keepsInitializers(final Map<String, String> texts)
     {
-        return CONTROLS.computeIfAbsent(classPath(), path -> new MutantLoader(urls(), Map.of()));
+        return texts.entrySet().stream().allMatch(
+            text -> StaticInitializers.of(text.getValue()).equals(StaticInitializers.of(Mutant.read(text.getKey()))));
     }
 
-    private Result resultOf(final ClassLoader loader, final long seed, final int count)
-        throws ReflectiveOperationException
+    /** A class that the patch adds has an empty original. */
+    private static Map<String, byte[]> originalsOfChanged(final Map<String, byte[]> patched)
     {
-        final Result result = invoke(loader.loadClass(target.getName()).getMethod("run", long.class), seed, count);
-        if (result.isKilled() && NOT_LINKED.matcher(result.failure()).find())
+        final Map<String, byte[]> originals = new HashMap<>();
+        for (final String name : patched.keySet())
         {
-            throw new AssertionError("The mutant's classes do not link, so nothing was tested. Give the runner a " +
-                "class of the module that is missing. " + result.failure());
+            try
+            {
+                originals.put(name, MutantLoader.original(name));
+            }
+            catch (final ClassNotFoundException added)
+            {
+                originals.put(name, new byte[0]);
+            }
         }
-        if (result.isKilled() && result.failure().contains(OutOfMemoryError.class.getName()))
-        {
-            throw new AssertionError("The heap is exhausted, perhaps by another mutant that runs at the same time. " +
-                "A mutant must break a check instead. " + result.failure());
-        }
-        return result;
+        originals.entrySet().removeIf(each -> Arrays.equals(each.getValue(), patched.get(each.getKey())));
+        return originals;
     }
 
-    private static Result invoke(final Method run, final long seed, final int count)
-        throws ReflectiveOperationException
+    /** Uses a new thread, so that no thread-local state passes from one mutant to the next. */
+    private static Optional<Failure> runSeeds(
+        final ClassLoader loader, final Class<?> target, final long first, final int count)
+    {
+        final ExecutorService executor = Executors.newSingleThreadExecutor(task ->
+        {
+            final Thread thread = new Thread(task, "mutant");
+            thread.setDaemon(true);
+            thread.setContextClassLoader(loader);
+            return thread;
+        });
+        try
+        {
+            Optional<Failure> failure = Optional.empty();
+            for (int i = 0; i < count && failure.isEmpty(); i++)
+            {
+                final long seed = first + i;
+                failure = executor.submit(() -> runSeed(loader.loadClass(target.getName()), seed))
+                    .get(HANG_MINUTES, TimeUnit.MINUTES);
+            }
+            failure.ifPresent(MutantRunner::rejectErrorsOfTheJvm);
+            return failure;
+        }
+        catch (final ExecutionException | TimeoutException | InterruptedException ex)
+        {
+            throw new AssertionError("A run of " + target.getName() + " gave no result: " + ex, ex);
+        }
+        finally
+        {
+            executor.shutdownNow();
+        }
+    }
+
+    private static Optional<Failure> runSeed(final Class<?> target, final long seed) throws ReflectiveOperationException
     {
         try
         {
-            final Object report = run.invoke(null, seed);
+            final Object report = target.getMethod("run", long.class).invoke(null, seed);
             final Object failure = report.getClass().getMethod("failure").invoke(report);
-            final Object invariant = report.getClass().getMethod("invariant").invoke(report);
-            return new Result(count, (String)invariant, "seed " + seed + ": " + failure);
+            return Optional.ofNullable((String)report.getClass().getMethod("invariant").invoke(report))
+                .map(invariant -> new Failure(seed, invariant, String.valueOf(failure)));
         }
-        catch (final InvocationTargetException e)
+        catch (final InvocationTargetException ex)
         {
-            return new Result(count, "Error", "seed " + seed + ": " + e.getCause());
-        }
-    }
-
-    private String read(final String source)
-    {
-        try
-        {
-            final Path path = Stream.of(API, CORE, NODE, STATE_MACHINES, PARTITIONS, ZOOKEEPER, KAFKA, TRANSPORT, TOOLS)
-                .map(place -> root.resolve(place).resolve(source))
-                .filter(Files::exists)
-                .findFirst()
-                .orElse(root.resolve(LOG_STORE).resolve(source));
-            return Files.readString(path);
-        }
-        catch (final IOException e)
-        {
-            throw new AssertionError(
-                "A mutant changes " + source + ", which cannot be read: give it the file that keeps its rule now.", e);
+            return Optional.of(new Failure(seed, "Error", ex.getCause() + ", " + ex.getCause().getCause()));
         }
     }
 
-    private URL[] urls()
+    private static void rejectErrorsOfTheJvm(final Failure failure)
     {
-        return places.stream()
-            .map(place -> place.getProtectionDomain().getCodeSource().getLocation())
-            .distinct()
-            .toArray(URL[]::new);
-    }
-
-    private String classPath()
-    {
-        final Set<Path> paths = new LinkedHashSet<>();
-        places.forEach(place -> paths.add(placeOf(place)));
-        paths.add(placeOf(DirectBuffer.class));
-        return paths.stream().map(Path::toString).collect(Collectors.joining(java.io.File.pathSeparator));
-    }
-
-    private static Path placeOf(final Class<?> type)
-    {
-        try
+        if (NOT_LINKED.matcher(failure.text()).find())
         {
-            return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+            throw new AssertionError("The classes do not link, so nothing was tested: " + failure);
         }
-        catch (final URISyntaxException e)
+        if (failure.text().contains(OutOfMemoryError.class.getName()))
         {
-            throw new AssertionError(e);
-        }
-    }
-
-    /** The repository's root: the working directory, or the nearest parent that contains the core's sources. */
-    private static Path findRoot()
-    {
-        for (Path directory = Path.of("").toAbsolutePath(); directory != null; directory = directory.getParent())
-        {
-            if (Files.isDirectory(directory.resolve(CORE)))
-            {
-                return directory;
-            }
-        }
-        throw new AssertionError("no " + CORE + " above " + Path.of("").toAbsolutePath());
-    }
-
-    /** Loads Synod's classes, preferring the patched ones, and delegates all other classes to the test's loader. */
-    private static final class MutantLoader extends URLClassLoader
-    {
-        private final Map<String, byte[]> changed;
-
-        MutantLoader(final URL[] urls, final Map<String, byte[]> changed)
-        {
-            super(urls, MutantRunner.class.getClassLoader());
-            this.changed = changed;
-        }
-
-        @Override
-        protected Class<?> loadClass(final String name, final boolean resolve) throws ClassNotFoundException
-        {
-            if (!name.startsWith("io.synod."))
-            {
-                return super.loadClass(name, resolve);
-            }
-            synchronized (getClassLoadingLock(name))
-            {
-                final Class<?> loaded = findLoadedClass(name);
-                return loaded == null ? findClass(name) : loaded;
-            }
-        }
-
-        @Override
-        protected Class<?> findClass(final String name) throws ClassNotFoundException
-        {
-            final byte[] bytes = changed.get(name);
-            return bytes == null ? super.findClass(name) : defineClass(name, bytes, 0, bytes.length);
+            throw new AssertionError("The heap is exhausted. A mutant must break a check instead: " + failure);
         }
     }
 }

@@ -2,102 +2,121 @@
 package io.synod.simulator.mutant;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 
-/** Runs mutants, two at a time, each until a seed finds it. */
+import io.synod.simulator.mutant.MutantRunner.Failure;
+
+/**
+ * Kills the mutants of one group: each with its stored seed, or else with the first seed that a search finds.
+ * <p>
+ * A failure counts only if the unpatched code passes the same seed <em>afterward</em>. So state that a mutant leaves in
+ * the shared class loader fails that control run, instead of killing other mutants.
+ */
 final class MutantTrial
 {
-    private static final int MUTANTS_AT_ONCE = 2;
+    private final MutantGroup group;
+    private final Map<Mutant, Failure> kills = new HashMap<>();
+    private final List<String> problems = new ArrayList<>();
 
-    private final List<Mutant> mutants;
-    private final List<MutantRunner.Result> results;
-
-    private MutantTrial(final List<Mutant> mutants, final List<MutantRunner.Result> results)
+    private MutantTrial(final MutantGroup group)
     {
-        this.mutants = mutants;
-        this.results = results;
+        this.group = group;
     }
 
-    /** Runs up to {@code seeds} seeds for each mutant. */
-    static MutantTrial run(final MutantRunner runner, final List<Mutant> mutants, final int seeds)
-        throws InterruptedException
+    /** Passes each seed that a search finds to {@code onNewSeed}, with the mutant's key. */
+    static MutantTrial run(final MutantGroup group, final SeedFile stored, final ObjLongConsumer<String> onNewSeed)
     {
-        return run(runner, mutants, seeds, Long.MAX_VALUE);
-    }
-
-    /** Gives up on a mutant after {@code limitNs}. It is then {@linkplain #undecided undecided}, and no survivor. */
-    static MutantTrial run(final MutantRunner runner, final List<Mutant> mutants, final int seeds, final long limitNs)
-        throws InterruptedException
-    {
-        final ExecutorService executor = Executors.newFixedThreadPool(MUTANTS_AT_ONCE);
-        try
+        final MutantTrial trial = new MutantTrial(group);
+        for (final Mutant mutant : group.mutants())
         {
-            final List<Future<MutantRunner.Result>> futures = new ArrayList<>();
-            mutants.forEach(mutant -> futures.add(executor.submit(() ->
+            stored.seedOf(group.keyOf(mutant)).flatMap(seed -> trial.runPatched(mutant, seed, 1))
+                .ifPresent(failure -> trial.kills.put(mutant, failure));
+        }
+        final Map<Long, Boolean> controls = new HashMap<>();
+        trial.kills.values().removeIf(kill -> !controls.computeIfAbsent(kill.seed(), trial::passesUnpatched));
+        for (final Mutant mutant : group.mutants())
+        {
+            if (!trial.kills.containsKey(mutant))
             {
-                final long startNs = System.nanoTime();
-                return runner.run(mutant, mutant.seed(), seeds, () -> System.nanoTime() - startNs > limitNs);
-            })));
-            final List<MutantRunner.Result> results = new ArrayList<>();
-            for (final Future<MutantRunner.Result> future : futures)
-            {
-                results.add(future.get());
+                trial.search(mutant).ifPresent(kill -> onNewSeed.accept(group.keyOf(mutant), kill.seed()));
             }
-            return new MutantTrial(mutants, results);
         }
-        catch (final ExecutionException e)
-        {
-            throw new AssertionError(e.getCause().getMessage(), e.getCause());
-        }
-        finally
-        {
-            executor.shutdownNow();
-        }
+        trial.checkMedian();
+        return trial;
     }
 
-    List<String> survivors()
+    /** Survivors, seeds that fail without a mutant, and a median that is too high. */
+    List<String> problems()
     {
-        return namesWith(result -> !result.isKilled() && !result.equals(MutantRunner.OUT_OF_TIME));
-    }
-
-    List<String> undecided()
-    {
-        return namesWith(MutantRunner.OUT_OF_TIME::equals);
-    }
-
-    private List<String> namesWith(final Predicate<MutantRunner.Result> outcome)
-    {
-        return IntStream.range(0, mutants.size())
-            .filter(i -> outcome.test(results.get(i)))
-            .mapToObj(i -> mutants.get(i).name())
-            .toList();
-    }
-
-    int medianSeeds()
-    {
-        final int[] sorted = results.stream().mapToInt(MutantRunner.Result::seedsNeeded).sorted().toArray();
-        return sorted[sorted.length / 2];
+        return problems;
     }
 
     String table()
     {
-        final StringBuilder text = new StringBuilder("seeds | caught by | rule | mutant\n");
-        for (int i = 0; i < mutants.size(); i++)
+        final StringBuilder text = new StringBuilder("seed | caught by | rule | mutant\n");
+        for (final Mutant mutant : group.mutants())
         {
-            final MutantRunner.Result result = results.get(i);
-            text.append(String.format("%5s | %-9s | %-36s | %s%n",
-                result.isKilled() ? Integer.toString(result.seedsNeeded()) : "-",
-                result.isKilled() ? result.invariant() : Objects.requireNonNullElse(result.failure(), "survived"),
-                mutants.get(i).rule(),
-                mutants.get(i).name()));
+            final Failure kill = kills.get(mutant);
+            text.append(String.format("%5s | %-9s | %-36s | %s%n", kill == null ? "-" : kill.seed(),
+                kill == null ? "survived" : kill.invariant(), mutant.rule(), mutant.name()));
         }
-        return text.append("median ").append(medianSeeds()).append(" of ").append(results.size()).toString();
+        return text.toString();
+    }
+
+    private Optional<Failure> search(final Mutant mutant)
+    {
+        final long end = group.firstSeed() + Integer.getInteger("synod.mutantSeeds", group.seeds());
+        Optional<Failure> failure;
+        long next = group.firstSeed();
+        while ((failure = runPatched(mutant, next, (int)(end - next))).isPresent())
+        {
+            if (passesUnpatched(failure.get().seed()))
+            {
+                kills.put(mutant, failure.get());
+                return failure;
+            }
+            next = failure.get().seed() + 1;
+        }
+        problems.add("\"" + mutant.name() + "\" survives all seeds below " + end +
+            ". Strengthen the simulation or its checks.");
+        return Optional.empty();
+    }
+
+    private Optional<Failure> runPatched(final Mutant mutant, final long first, final int count)
+    {
+        try
+        {
+            return MutantRunner.run(mutant, group.isIsolated(), group.target(), first, count);
+        }
+        catch (final AssertionError error)
+        {
+            throw new AssertionError("Mutant \"" + mutant.name() + "\": " + error.getMessage(), error);
+        }
+    }
+
+    private boolean passesUnpatched(final long seed)
+    {
+        final Optional<Failure> failure = MutantRunner.runUnpatched(group.target(), seed, 1);
+        if (failure.isPresent() && !group.mayFailUnpatched())
+        {
+            problems.add("The unpatched code fails seed " + seed + ": " + failure.get().text());
+        }
+        return failure.isEmpty();
+    }
+
+    /** Needs no search: a search would stop at a mutant's killing seed, or earlier. */
+    private void checkMedian()
+    {
+        final long[] needed =
+            kills.values().stream().mapToLong(kill -> kill.seed() - group.firstSeed() + 1).sorted().toArray();
+        if (needed.length > 0 && needed[needed.length / 2] > group.medianLimit())
+        {
+            problems.add("The median of the seeds needed is " + needed[needed.length / 2] + ", above " +
+                group.medianLimit() + ". Delete the stored seeds to search again, or strengthen the simulation.");
+        }
     }
 }

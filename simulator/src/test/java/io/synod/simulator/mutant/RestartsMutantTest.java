@@ -4,13 +4,13 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.RestartsRun;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** An operator can trust the readiness probes in the simulator, which finds each deliberate mistake in them. */
@@ -36,8 +36,6 @@ final class RestartsMutantTest
         Mutant.of("A node waits for logs that are placed elsewhere", "R2", CHECK,
             "isCurrent && isRequired(entry, local, nodes.membership().voters() & ~catalog.draining())", "isCurrent"));
 
-    private final MutantRunner runner = new MutantRunner(RestartsRun.class);
-
     @Test
     void seedsFindNothing()
     {
@@ -45,20 +43,9 @@ final class RestartsMutantTest
             .forEach(seed -> assertNull(RestartsRun.run(seed).failure(), "seed " + seed));
     }
 
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "takes minutes");
-
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.mutantSeeds", 200));
-
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(RestartsRun.class, MUTANTS, 200));
     }
 }

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
+import java.util.List;
+
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.VersionsRun;
 
@@ -14,7 +18,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 final class VersionMutantTest
 {
     private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 6);
-    private static final int STEP = 10;
     private static final int WORST_LIMIT = 150;
 
     @Test
@@ -27,12 +30,9 @@ final class VersionMutantTest
         }
     }
 
-    @Test
-    void findsEveryMutant() throws InterruptedException
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        final MutantRunner runner = new MutantRunner(VersionsRun.class);
-        VersionMutants.ALL.forEach(runner::compile);
-
-        MutantSample.assertFound(VersionMutants.ALL, STEP, runner, WORST_LIMIT, WORST_LIMIT);
+        return MutantSuite.of(getClass(), MutantGroup.of(VersionsRun.class, VersionMutants.ALL, WORST_LIMIT));
     }
 }

@@ -52,27 +52,26 @@ final class WideAreaMutants
             "ignored = MemberSet.with(ignored, peer);",
             ""));
 
-    /** Chance needs thousands of seeds for these. */
+    /** A search needs thousands of seeds for these, so they have no limit on the median. */
     static final List<Mutant> RARE = List.of(
         Mutant.of("A follower campaigns against its leader's distant successor", "13, V8", "replica/PeerInputs.java",
             "follower.deferToSuccessor(from, heartbeat);",
-            "").shownBy(1_798_288_660_595_069L),
+            ""),
         Mutant.of("Two peers respond in full to a fetch whose request was delayed", "13, B4", "role/FetchTimer.java",
             "ROUND_TRIPS_TO_RESPOND = 3;",
             "ROUND_TRIPS_TO_RESPOND = 2;")
-            .and("return next != peer && ", "return next < 0 && ").shownBy(1_002_541),
+            .and("return next != peer && ", "return next < 0 && "),
         Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, B4",
             "role/PeerCursor.java",
             "wasDown = isInDoubt;",
             "wasDown = false;")
-            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ")
-            .shownBy(1_798_303_597_064_113L),
+            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
         Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
             "times.speaksVersion3(rival) && ",
-            "rival < 0 && ").shownBy(1_798_314_595_385_580L),
+            "rival < 0 && "),
         Mutant.of("A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java",
             " && isWaiting)",
-            ")").shownBy(1_798_347_665_447_920L));
+            ")"));
 
     private WideAreaMutants()
     {

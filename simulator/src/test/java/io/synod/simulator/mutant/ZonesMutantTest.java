@@ -4,13 +4,13 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.ZonesRun;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 /** Zones, priorities and alterations keep their rules in the simulator, which finds each deliberate mistake. */
@@ -40,8 +40,6 @@ final class ZonesMutantTest
         Mutant.of("An alteration overwrites one that its client has not seen", "Z4", "catalog/Catalog.java",
             " || alterations.getOrDefault(entry.id(), 0L) > alter.revision()", ""));
 
-    private final MutantRunner runner = new MutantRunner(ZonesRun.class);
-
     @Test
     void seedsFindNothing()
     {
@@ -49,20 +47,9 @@ final class ZonesMutantTest
             .forEach(seed -> assertNull(ZonesRun.run(seed).failure(), "seed " + seed));
     }
 
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "takes minutes");
-
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.mutantSeeds", 200));
-
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(ZonesRun.class, MUTANTS, 200));
     }
 }

@@ -4,8 +4,10 @@ package io.synod.simulator.mutant;
 import java.util.List;
 
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
@@ -13,7 +15,6 @@ import io.synod.simulator.MachinePlan;
 import io.synod.simulator.MachineSettings;
 import io.synod.store.StoreMachine;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs with a store keep its promises in the simulator, and find mistakes that were made on purpose. */
@@ -51,13 +52,6 @@ class StoreMutantTest
     void aLeaseHasOnlyKeysOfItsOwner()
     {
         StoreSeeds.owners().run(Seeds.first(SEEDS));
-    }
-
-    @Test
-    void findsEveryMistakeOfOwners() throws InterruptedException
-    {
-        Assumptions.assumeTrue(IS_LONG, "each takes up to some dozen seeds");
-        assertAllFound(StoreSeeds.Owners.class, StoreMutants.OWNERS);
     }
 
     @Test
@@ -116,40 +110,15 @@ class StoreMutantTest
             .faults().size() >= MANY_FAULTS;
     }
 
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        final MutantRunner runner = new MutantRunner(StoreSeeds.Locks.class, StoreMachine.class);
-        StoreMutants.LOCKS.forEach(runner::compile);
-        StoreMutants.WATCHES.forEach(runner::compile);
-        StoreMutants.ROOMS.forEach(runner::compile);
-        StoreMutants.OWNERS.forEach(runner::compile);
-        StoreMutants.RESTORED_LOCKS.forEach(runner::compile);
-        StoreMutants.RESTORED_WATCHES.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(IS_LONG, "each takes up to some dozen seeds");
-        assertAllFound(StoreSeeds.Locks.class, StoreMutants.LOCKS);
-        assertAllFound(StoreSeeds.Watches.class, StoreMutants.WATCHES);
-        assertAllFound(StoreSeeds.Rooms.class, StoreMutants.ROOMS);
-    }
-
-    @Test
-    void findsEveryMistakeOfRestores() throws InterruptedException
-    {
-        Assumptions.assumeTrue(IS_LONG, "each takes up to some dozen seeds");
-        assertAllFound(StoreSeeds.RestoredLocks.class, StoreMutants.RESTORED_LOCKS);
-        assertAllFound(StoreSeeds.RestoredWatches.class, StoreMutants.RESTORED_WATCHES);
-    }
-
-    private static void assertAllFound(final Class<?> seeds, final List<Mutant> mutants) throws InterruptedException
-    {
-        final MutantTrial trial =
-            MutantTrial.run(new MutantRunner(seeds, StoreMachine.class), mutants, MAX_SEEDS);
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(),
+            MutantGroup.of(StoreSeeds.Locks.class, StoreMutants.LOCKS, MAX_SEEDS),
+            MutantGroup.of(StoreSeeds.Watches.class, StoreMutants.WATCHES, MAX_SEEDS),
+            MutantGroup.of(StoreSeeds.Rooms.class, StoreMutants.ROOMS, MAX_SEEDS),
+            MutantGroup.of(StoreSeeds.Owners.class, StoreMutants.OWNERS, MAX_SEEDS),
+            MutantGroup.of(StoreSeeds.RestoredLocks.class, StoreMutants.RESTORED_LOCKS, MAX_SEEDS),
+            MutantGroup.of(StoreSeeds.RestoredWatches.class, StoreMutants.RESTORED_WATCHES, MAX_SEEDS));
     }
 }

@@ -3,15 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.store.Store;
 import io.synod.tools.nodes.NodeSeeds;
-import io.synod.topics.Topics;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The simulation of whole nodes finds each deliberate mistake in the rules of {@code docs/internals/topics.md}. */
 @Tag("once")
@@ -80,20 +76,9 @@ class GroupMutantTest
             ".thenCompose(this::createPartitions)",
             ".thenCompose(ready -> raiseNumber(first).thenCompose(raised -> createPartitions(ready)))"));
 
-    private final MutantRunner runner = new MutantRunner(NodeSeeds.Groups.class, Topics.class, Store.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "each seed takes a second");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 200));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(NodeSeeds.Groups.class, MUTANTS, 200));
     }
 }

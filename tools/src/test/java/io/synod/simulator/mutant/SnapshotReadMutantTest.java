@@ -3,15 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.store.Store;
 import io.synod.tools.bank.SnapshotSeeds;
-import io.synod.transactions.PartitionedStore;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks the rules of snapshot reads, adds and range deletes, and expects their simulation to notice. */
 @Tag("once")
@@ -47,20 +43,9 @@ class SnapshotReadMutantTest
         Mutant.of("A partition adds to a key that it has given away", CHANGES, "transactions/protocol/TxnPart.java",
             " && adds.stream().allMatch(add -> span.has(add.key()))", ""));
 
-    private final MutantRunner runner = new MutantRunner(SnapshotSeeds.class, PartitionedStore.class, Store.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 500));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(SnapshotSeeds.class, MUTANTS, 500));
     }
 }

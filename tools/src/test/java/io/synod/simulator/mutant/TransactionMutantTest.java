@@ -3,15 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.store.Store;
 import io.synod.tools.bank.TransactionSeeds;
-import io.synod.transactions.PartitionedStore;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of the partitioned store, and expects its simulation to notice. */
 @Tag("once")
@@ -74,20 +70,9 @@ class TransactionMutantTest
         Mutant.of("A new partition starts its own revisions", SPLITS, SPLITTER, "keys.skipPast(in.readLong());",
             "in.readLong();"));
 
-    private final MutantRunner runner = new MutantRunner(TransactionSeeds.class, PartitionedStore.class, Store.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take hundreds of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 3_000));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(TransactionSeeds.class, MUTANTS, 3_000));
     }
 }

@@ -3,17 +3,11 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.kafka.KafkaGateway;
 import io.synod.kafka.groups.GroupSeeds;
-import io.synod.store.Store;
-import io.synod.topics.Topics;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of the Kafka gateway's group coordinator, and expects its simulation to notice. */
 @Tag("once")
@@ -49,21 +43,9 @@ class KafkaGroupMutantTest
         Mutant.of("A read overtakes queued commits", OFFSETS, STORE, "add(null, 0)",
             "CompletableFuture.completedFuture(true)"));
 
-    private final MutantRunner runner =
-        new MutantRunner(GroupSeeds.class, KafkaGateway.class, Topics.class, Store.class, Errors.class);
-
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        MUTANTS.forEach(runner::compile);
-    }
-
-    @Test
-    void findsEveryMistake() throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "some take dozens of seeds");
-        final MutantTrial trial = MutantTrial.run(runner, MUTANTS, Integer.getInteger("synod.seeds", 300));
-        System.out.println(trial.table());
-        assertEquals(List.of(), trial.survivors());
+        return MutantSuite.of(getClass(), MutantGroup.of(GroupSeeds.class, MUTANTS, 300));
     }
 }

@@ -1,28 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 
-import org.apache.kafka.common.protocol.Errors;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-import io.synod.kafka.KafkaGateway;
 import io.synod.kafka.groups.TransactionScripts;
 import io.synod.kafka.groups.TransactionSeeds;
-import io.synod.store.Store;
-import io.synod.topics.Topics;
-
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** Breaks each rule of docs/internals/kafka-transactions.md, and expects the simulation or a script to notice. */
 @Tag("once")
+@Tag("slow")
 class KafkaTransactionMutantTest
 {
     private static final String COORDINATOR = "kafka/transactions/TransactionCoordinator.java";
@@ -142,47 +132,11 @@ class KafkaTransactionMutantTest
             DONE + ".thenCompose(resumed"),
         Mutant.of("A backup cannot detect a commit", RESTORES, TABLE, "next.state() == State.COMMITTING ?", "false ?"));
 
-    /** Compiling them all would take longer than the simulation. */
-    @Test
-    void eachMistakeCanStillBeMade()
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
     {
-        Stream.concat(FOR_SEEDS.stream(), FOR_SCRIPTS.stream())
-            .forEach(mutant -> mutant.texts(KafkaTransactionMutantTest::read));
-    }
-
-    @Test
-    void theSimulationFindsItsMistakes() throws InterruptedException
-    {
-        findAll(TransactionSeeds.class, FOR_SEEDS, Integer.getInteger("synod.seeds", 300));
-    }
-
-    @Test
-    void theScriptsFindTheirMistakes() throws InterruptedException
-    {
-        findAll(TransactionScripts.class, FOR_SCRIPTS, 1);
-    }
-
-    private static void findAll(final Class<?> target, final List<Mutant> mutants, final int seeds)
-        throws InterruptedException
-    {
-        Assumptions.assumeTrue(Boolean.getBoolean("synod.long"), "they take minutes");
-        final MutantTrial trial = MutantTrial.run(
-            new MutantRunner(target, KafkaGateway.class, Topics.class, Store.class, Errors.class), mutants, seeds);
-        System.out.println(trial.table());
-
-        assertEquals(List.of(), trial.survivors());
-    }
-
-    private static String read(final String source)
-    {
-        final Path module = Path.of(source.startsWith("kafka/") ? "" : "../../partitions");
-        try
-        {
-            return Files.readString(module.resolve("src/main/java/io/synod").resolve(source));
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException(ex);
-        }
+        return MutantSuite.of(getClass(),
+            MutantGroup.of(TransactionSeeds.class, FOR_SEEDS, 300),
+            MutantGroup.of(TransactionScripts.class, FOR_SCRIPTS, 1));
     }
 }
