@@ -15,9 +15,10 @@ import net.jpountz.xxhash.XXHashFactory;
 /** Repairs the checksums in mutated LZ4 and gzip data. Snappy has none, and Zstandard's is optional. */
 final class Checksums
 {
+    static final int CONTENT_SIZE = 0x08;
+
     private static final XXHash32 HASH = XXHashFactory.safeInstance().hash32();
     private static final int BLOCK_CHECKSUMS = 0x10;
-    private static final int CONTENT_SIZE = 0x08;
     private static final int CONTENT_CHECKSUM = 0x04;
     private static final int GZIP_HEADER_LENGTH = 10;
 

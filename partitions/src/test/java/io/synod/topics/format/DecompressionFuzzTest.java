@@ -114,12 +114,20 @@ class DecompressionFuzzTest extends FuzzTarget
         final int length = expanded.remaining();
         assertTrue(length <= LIMIT);
         // An empty result is never a batch, so no consumer gets its data.
-        if (length > 0)
+        if (length > 0 && !hasUnknownSize(codec, data))
         {
             assertEquals(ByteBuffer.wrap(expandWithLibrary(codec, data)), expanded);
             assertThrows(Decompression.TooLongException.class, () -> Decompression.expand(codec, data, length - 1));
         }
         return true;
+    }
+
+    /** Like LZ4's reference library, and unlike lz4-java's stream, Synod takes a content size of 0 as unknown. */
+    private static boolean hasUnknownSize(final BatchCodec codec, final ByteBuffer data)
+    {
+        final int flags = OFFSET + Integer.BYTES;
+        return codec == BatchCodec.LZ4 && (data.get(flags) & Checksums.CONTENT_SIZE) != 0 &&
+            data.getLong(flags + 2) == 0;
     }
 
     private static byte[] expandWithLibrary(final BatchCodec codec, final ByteBuffer data) throws IOException
