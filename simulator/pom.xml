@@ -101,6 +101,7 @@
                                 <include>io/synod/simulator/MemoryCompiler*</include>
                                 <include>io/synod/simulator/DiskTorture*</include>
                                 <include>io/synod/simulation/PartialLog*</include>
+                                <include>io/synod/simulation/TestSeeds*</include>
                             </includes>
                         </configuration>
                     </execution>
