@@ -96,8 +96,8 @@
         <synod.testKeys/>
         <synod.keysOfTests/>
         <!-- For the JVMs of tests, which end before the second compiler pays: it takes a third of the processors and
-             more. Long runs have both compilers. The first one alone would get only 48 MB for its code, and each mutant
-             loads all classes anew. Maven's own JVM is set up alike, in .mvn/jvm.config. -->
+             more. Long runs have both compilers. The first one alone would get only 48 MB for its code, and some
+             mutants load all classes again. Maven's own JVM is set up alike, in .mvn/jvm.config. -->
         <synod.testCompiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</synod.testCompiler>
         <synod.nothingAlone>true</synod.nothingAlone>
         <!-- Tags of tests that are left out, separated by commas. -->
