@@ -54,7 +54,9 @@ final class ElectionCausesTest
     @Test
     void tellsOfTheFirstElectionAndOfALeaderThatWasStopped() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null))
+        try (TestCluster cluster = new TestCluster(
+            directory, 3, null, config -> SynodNode.builder(NodeSetup.of(config))
+            .option("timing.handOverTimeout", "3s").setup()))
         {
             await("member \\d: this member leads, ballot \\S+: the first election of this cluster");
             final int first = cluster.leader();

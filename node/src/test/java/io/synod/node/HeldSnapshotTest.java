@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.retention.RetentionConfig;
+import io.synod.role.Timing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -106,8 +107,9 @@ final class HeldSnapshotTest
     {
         final Counter[] machines = {new Counter(), new Counter(), new Counter()};
         final RetentionConfig retention = new RetentionConfig(0, RetentionConfig.ALL, SEGMENT_LENGTH);
+        // A leader asks for a copy once per leader timeout, which must be shorter than the time between snapshots.
         try (TestCluster cluster = new TestCluster(directory, 3, i -> machines[i],
-            config -> NodeSetup.of(config.withSegmentLength(SEGMENT_LENGTH)).withRetention(retention)))
+            config -> NodeSetup.of(config.withTiming(Timing.defaults())).withRetention(retention)))
         {
             int copies = 0;
             for (int round = 0; round < 30 && copies < 3; round++)

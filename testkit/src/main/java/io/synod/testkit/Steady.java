@@ -16,7 +16,8 @@ public final class Steady
     private static final List<Map.Entry<String, String>> OPTIONS = List.of(
         Map.entry("timing.leaderTimeout", "3s"),
         Map.entry("timing.diskStallLimit", "30s"),
-        Map.entry("timing.handOverTimeout", "3s"));
+        // The last member of a cluster waits this long when it stops. A test of handovers may need more.
+        Map.entry("timing.handOverTimeout", "1s"));
 
     private Steady()
     {

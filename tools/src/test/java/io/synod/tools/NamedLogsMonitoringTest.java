@@ -86,7 +86,7 @@ final class NamedLogsMonitoringTest
     {
         NODES[id] = Steady.of(SynodNode.builder(id, members, home(id))::option).namedLogs().http(httpAddresses.get(id))
             .option("durability", "WRITTEN").option("segmentLength", "4m").option("autoReplace", "true")
-            .option("zone", "zone" + id).start();
+            .option("zone", "zone" + id).option("timing.handOverTimeout", "5s").start();
     }
 
     private static void await(final String what, final Callable<Boolean> condition) throws Exception

@@ -47,7 +47,7 @@ class MoveLeaderTest
         {
             // With the default timeouts, a stall on a busy machine would elect another leader.
             nodes.add(Steady.of(SynodNode.builder(i, members, directory.resolve("member" + i))::option)
-                .stateMachine(new StoreMachine()).start());
+                .option("timing.handOverTimeout", "3s").stateMachine(new StoreMachine()).start());
             gateways.add(EtcdGateway.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), nodes.get(i)));
             callers.add(new Caller(gateways.get(i).port()));
         }
