@@ -47,6 +47,12 @@ class MetricsTest
             caller.call("KV/Put key: \"b\"");
             caller.call("KV/Put key: \"\"");
             caller.call("KV/DeleteRange key: \"a\"");
+            // The node tells its listeners of a new leader in the background.
+            final long startNs = System.nanoTime();
+            while (metrics(synod.port()).contains("etcd_server_leader_changes_seen_total 0"))
+            {
+                assertTrue(System.nanoTime() - startNs < Duration.ofSeconds(30).toNanos(), "no leader is counted");
+            }
             final List<String> found = metrics(synod.port());
             final String put = "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"}";
             for (final String line : List.of(
