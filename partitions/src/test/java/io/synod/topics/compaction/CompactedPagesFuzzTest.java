@@ -124,6 +124,7 @@ class CompactedPagesFuzzTest extends FuzzTarget
         }
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
     private static void compact(final OfflinePartition partition) throws IOException
     {
         final NavigableMap<Long, ByteBuffer> expected = partition.read();

@@ -84,6 +84,7 @@ class MalformedCompactedFilesTest
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("changesOfTheLastFile")
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
     void aMalformedFileIsReportedAsDamaged(final String name, final Consumer<ByteBuffer> change) throws IOException
     {
         final ByteBuffer snapshot = snapshot();

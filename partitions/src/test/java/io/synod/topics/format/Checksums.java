@@ -13,6 +13,7 @@ import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 
 /** Repairs the checksums in mutated LZ4 and gzip data. Snappy has none, and Zstandard's is optional. */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
 final class Checksums
 {
     static final int CONTENT_SIZE = 0x08;

@@ -130,6 +130,7 @@ class DecompressionFuzzTest extends FuzzTarget
             data.getLong(flags + 2) == 0;
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
     private static byte[] expandWithLibrary(final BatchCodec codec, final ByteBuffer data) throws IOException
     {
         final InputStream bytes = new ByteArrayInputStream(data.array(), data.position(), data.remaining());

@@ -70,16 +70,16 @@ final class MutantTrial
     private Optional<Failure> search(final Mutant mutant)
     {
         final long end = group.firstSeed() + Integer.getInteger("synod.mutantSeeds", group.seeds());
-        Optional<Failure> failure;
-        long next = group.firstSeed();
-        while ((failure = runPatched(mutant, next, (int)(end - next))).isPresent())
+        Optional<Failure> failure = runPatched(mutant, group.firstSeed(), (int)(end - group.firstSeed()));
+        while (failure.isPresent())
         {
             if (passesUnpatched(failure.get().seed()))
             {
                 kills.put(mutant, failure.get());
                 return failure;
             }
-            next = failure.get().seed() + 1;
+            final long next = failure.get().seed() + 1;
+            failure = runPatched(mutant, next, (int)(end - next));
         }
         problems.add("\"" + mutant.name() + "\" survives all seeds below " + end +
             ". Strengthen the simulation or its checks.");

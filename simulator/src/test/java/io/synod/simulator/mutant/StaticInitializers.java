@@ -46,7 +46,7 @@ final class StaticInitializers extends TreeScanner<Void, Void>
                 texts.add(field.toString());
             }
         }
-        return super.visitClass(type, unused);
+        return super.visitClass(type, null);
     }
 
     /** The compiler turns the labels of a switch on an enum into a static table. */
@@ -54,6 +54,6 @@ final class StaticInitializers extends TreeScanner<Void, Void>
     public Void visitCase(final CaseTree branch, final Void unused)
     {
         texts.add(branch.getExpressions().toString());
-        return super.visitCase(branch, unused);
+        return super.visitCase(branch, null);
     }
 }

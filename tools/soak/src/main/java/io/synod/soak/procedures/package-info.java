@@ -5,4 +5,3 @@
  * May import: soak.rig, soak.cluster, soak.workloads, soak.ledger and testkit.
  */
 package io.synod.soak.procedures;
-
