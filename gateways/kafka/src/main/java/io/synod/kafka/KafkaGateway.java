@@ -39,6 +39,7 @@ import io.synod.kafka.records.Scans;
 import io.synod.kafka.records.TimeIndexes;
 import io.synod.kafka.security.Authenticator;
 import io.synod.kafka.transactions.OpenTransactions;
+import io.synod.kafka.transactions.ProducersApi;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.spi.ClusterKeys;
@@ -91,9 +92,11 @@ public final class KafkaGateway implements AutoCloseable
             own(new ProduceApi(topics, leaders, transactions, node.config().limits(), config.producerExpiry(),
                 recordMemory, server.traffic(), times)).addTo(apis);
             final Scans scans = new Scans(SystemNanoClock.INSTANCE);
+            parts.push(member.addMetrics(scans::visit)::run);
             own(new FetchApi(topics, leaders, responseMemory, scans)).addTo(apis);
             own(new ListOffsetsApi(logs, topics, leaders, times, transactions, scans)).addTo(apis);
             new EpochEndsApi(topics).addTo(apis);
+            new ProducersApi(topics, transactions).addTo(apis);
             final TopicPolicy policy = new TopicPolicy(
                 config.defaultPartitions(), config.autoCreatesTopics(), config.acceptsCompacted(), maxRecordBytes);
             new TopicsApi(node, brokers, topics, policy).addTo(apis);

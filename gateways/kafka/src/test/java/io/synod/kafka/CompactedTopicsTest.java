@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -28,6 +30,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -179,8 +182,60 @@ class CompactedTopicsTest
     }
 
     @Test
-    void aSlowKafkaConsumerAndOneThatResumesGetAnError() throws Exception
+    void aKafkaConsumerThatResumesGetsAllRemainingRecordsAndIsCounted() throws Exception
     {
+        final long before = missedTombstones();
+        final KafkaConsumer<String, String> consumer =
+            cluster.consumer("client.id", "lenient", "auto.offset.reset", "latest");
+        consumer.assign(List.of(STATE));
+        consumer.seek(STATE, 3);
+        assertEquals(List.of("3:c=2", "4:d=1"), poll(consumer, 2));
+        assertEquals(before + 1, missedTombstones());
+    }
+
+    private static long missedTombstones()
+    {
+        final Matcher line = Pattern.compile("(?m)^synod_kafka_missed_tombstones_total\\S* (\\d+)")
+            .matcher(cluster.node(0).metrics());
+        assertTrue(line.find());
+        return Long.parseLong(line.group(1));
+    }
+
+    @Test
+    void aFetchThatRepeatsTheLastGapWaits() throws Exception
+    {
+        final RawKafka raw = cluster.raw(0);
+        final FetchRequestData request = Wire.fetch("state", 5, 1 << 20).setMaxWaitMs(700);
+        assertEquals(List.of(), Wire.textsOf(Wire.fetch(raw, request)));
+        final long startNs = System.nanoTime();
+        assertEquals(List.of(), Wire.textsOf(Wire.fetch(raw, request)));
+        assertTrue(System.nanoTime() - startNs >= Duration.ofMillis(700).toNanos());
+    }
+
+    @Test
+    void aSlowKafkaConsumerAndOneThatResumesGetAnErrorIfTheTopicAsksForIt() throws Exception
+    {
+        set("state", Compaction.STRICT, "true").get();
+        try
+        {
+            assertSlowConsumersFail();
+        }
+        finally
+        {
+            topics.alter("state", options -> TopicLogs.withConfigs(options, EAGER)).get();
+            awaitStrictness(false);
+        }
+    }
+
+    private static void awaitStrictness(final boolean isStrict) throws Exception
+    {
+        KafkaCluster.await("the config", () -> cluster.node(0).localMember().catalog().list("state/0").stream()
+            .allMatch(log -> Compaction.isStrictForKafka(log.options()) == isStrict));
+    }
+
+    private static void assertSlowConsumersFail() throws Exception
+    {
+        awaitStrictness(true);
         assertEquals(Errors.OFFSET_OUT_OF_RANGE.code(), Wire.fetch(slow, "state", 1).errorCode());
 
         final KafkaConsumer<String, String> consumer =

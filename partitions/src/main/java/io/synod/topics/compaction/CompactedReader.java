@@ -47,7 +47,7 @@ public final class CompactedReader implements Subscription
     /**
      * How a reader works.
      *
-     * @param isStrict     whether a missed tombstone is an error.
+     * @param isStrict     asked when the reader may have missed a tombstone: whether that is an error.
      * @param hasMemory    whether the reader may request a page now.
      * @param isNewAtFirst whether a start at the partition's first sequence means that the reader has no values. A
      *                     Kafka consumer has no other way to say so.

@@ -100,10 +100,19 @@ public final class Compaction
         return isOn(partition) && hasPolicy(partition, COMPACT);
     }
 
-    /** Whether a reader that may have missed a tombstone gets an error. */
+    /** Whether a native reader that may have missed a tombstone gets an error. */
     public static boolean isStrict(final LogOptions partition)
     {
         return TopicLogs.config(partition, STRICT).map(Boolean::parseBoolean).orElse(true);
+    }
+
+    /**
+     * The same for a Kafka consumer. The topic must ask for it, because Kafka's clients handle the error by skipping to
+     * the end or by repeating their input.
+     */
+    public static boolean isStrictForKafka(final LogOptions partition)
+    {
+        return TopicLogs.config(partition, STRICT).map(Boolean::parseBoolean).orElse(false);
     }
 
     private static boolean hasPolicy(final LogOptions options, final String word)

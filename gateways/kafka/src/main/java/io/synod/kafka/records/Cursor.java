@@ -97,6 +97,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     private long pageBytes;
     /** The token, while there are no pages. */
     private long cleanThrough;
+    private boolean hasMissedTombstones;
     /** Not null while the subscription's next command is the stub of a large record. */
     private LargeRead large;
     private CompletableFuture<Long> endSequence;
@@ -135,8 +136,23 @@ final class Cursor implements CommandHandler, AutoCloseable
         cleanThrough = token;
         subscription = opened;
         pages = opened != null ? null : new CompactedReader(partition.log(), new CompactedReader.Settings(
-            CompactedReader.MAX_PAGE_BYTES, () -> Compaction.isStrict(sources.options.get()),
-            sources.memory::isAvailable, SystemNanoClock.INSTANCE, true), sequence, limit, token, this::onCompacted);
+            CompactedReader.MAX_PAGE_BYTES, this::rejectsMissedTombstones, sources.memory::isAvailable,
+            SystemNanoClock.INSTANCE, true), sequence, limit, token, this::onCompacted);
+    }
+
+    private boolean rejectsMissedTombstones()
+    {
+        final boolean isStrict = Compaction.isStrictForKafka(sources.options.get());
+        hasMissedTombstones |= !isStrict;
+        return isStrict;
+    }
+
+    /** Whether the cursor has passed removed tombstones that its consumer may need, since the last call. */
+    boolean takeMissedTombstones()
+    {
+        final boolean hasMissed = hasMissedTombstones;
+        hasMissedTombstones = false;
+        return hasMissed;
     }
 
     long cleanThrough()

@@ -123,7 +123,7 @@ final class Fetch
             {
                 return false;
             }
-            cannotGrow |= part.hasFailed() || part.isFull();
+            cannotGrow |= part.hasFailed() || part.isFull(context);
         }
         return cannotGrow || ((elapsedNs >= waitNs || bytes >= request.data().minBytes()) &&
             (bytes > 0 || parts.stream().noneMatch(part -> part.isBehind(context))));

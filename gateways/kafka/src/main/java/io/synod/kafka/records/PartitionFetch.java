@@ -270,9 +270,15 @@ final class PartitionFetch
         return error != Errors.NONE;
     }
 
-    boolean isFull()
+    /**
+     * Whether the response should be sent because it can take no more. If it has only a gap up to the partition's end,
+     * which the consumer has got before, it waits instead: KafkaJS does not advance on a gap, and would fetch in a loop.
+     */
+    boolean isFull(final Fetch.Context context)
     {
-        return isFull;
+        final boolean repeatsGap = records == null && scan != null && cursor != null &&
+            scan.nextSequence() > request.fetchOffset() + 1 && decidedEnd(context) <= cursor.nextOffset();
+        return isFull && !repeatsGap;
     }
 
     /**
@@ -334,6 +340,10 @@ final class PartitionFetch
         final long end = highWatermark(context);
         data.setHighWatermark(end).setLastStableOffset(stableEnd(context)).setRecords(records())
             .setLogStartOffset(Math.max(history.startOffset(), context.leaders().localStart(partition.info()) - 1));
+        if (cursor.takeMissedTombstones())
+        {
+            client.onMissedTombstones(partition.info(), request.fetchOffset());
+        }
         if (scan != null && cursor.nextOffset() > request.fetchOffset())
         {
             final long from = request.fetchOffset() + 1;

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +18,7 @@ import org.agrona.concurrent.NanoClock;
 
 import io.synod.LogInfo;
 import io.synod.kafka.protocol.Request;
+import io.synod.spi.MetricVisitor;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.compaction.TombstonesRemovedException;
@@ -47,11 +49,20 @@ public final class Scans
     /** The least recently served first, both in the map and in each list. */
     private final Map<Key, Deque<Served>> recent = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong misses = new AtomicLong();
     private final NanoClock clock;
 
     public Scans(final NanoClock clock)
     {
         this.clock = clock;
+    }
+
+    /** Passes the metrics to a visitor. */
+    public void visit(final MetricVisitor out)
+    {
+        out.begin(MetricVisitor.Kind.COUNTER, "synod_kafka_missed_tombstones_total",
+            "Times that a consumer has continued in a partition although it may have missed a tombstone.");
+        out.add(Map.of(), misses.get());
     }
 
     Client of(final Request<?> request)
@@ -97,6 +108,8 @@ public final class Scans
         /** The result of the last search by time in each log, until a fetch has read from there. */
         private final Map<Integer, Long> found = new ConcurrentHashMap<>();
         private final Map<Integer, Long> rejected = new ConcurrentHashMap<>();
+        /** The logs for which a missed tombstone has been reported. */
+        private final Set<Integer> missed = ConcurrentHashMap.newKeySet();
 
         private Client(final String id)
         {
@@ -131,16 +144,33 @@ public final class Scans
             }
         }
 
+        /** Reports a consumer that continues as it would in Kafka, once for each connection and partition. */
+        void onMissedTombstones(final LogInfo log, final long offset)
+        {
+            if (missed.add(log.id()))
+            {
+                misses.incrementAndGet();
+                warn("continues in " + log.name() + " at offset " + offset + ", after which compaction has removed " +
+                    "tombstones. Unless it is still in its first scan, it may keep deleted keys. To prevent this, " +
+                    "raise the topic's delete.retention.ms");
+            }
+        }
+
         /** Logs the cause, which a fetch response cannot carry. It does not log the consumer's retries. */
         void onRejected(final LogInfo log, final TombstonesRemovedException cause)
         {
             if (!Objects.equals(rejected.put(log.id(), cause.sequence()), cause.sequence()))
             {
-                System.getLogger("io.synod").log(Level.WARNING, "the Kafka consumer '" +
-                    id.replaceAll("\\p{Cntrl}", "?") + "' gets OFFSET_OUT_OF_RANGE in " + log.name() + ": " +
-                    cause.getMessage() + ". It must read the partition from the start. To prevent this, raise the " +
-                    "topic's delete.retention.ms, or set " + Compaction.STRICT + "=false");
+                warn("gets OFFSET_OUT_OF_RANGE in " + log.name() + ": " + cause.getMessage() + ". It must read the " +
+                    "partition from the start. To prevent this, raise the topic's delete.retention.ms, or remove " +
+                    "its config " + Compaction.STRICT);
             }
+        }
+
+        private void warn(final String event)
+        {
+            System.getLogger("io.synod").log(Level.WARNING,
+                "the Kafka consumer '" + id.replaceAll("\\p{Cntrl}", "?") + "' " + event);
         }
     }
 }
