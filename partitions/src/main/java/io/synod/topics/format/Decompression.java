@@ -17,8 +17,11 @@ public final class Decompression
     static final int GZIP_BUFFER_LENGTH = 8192;
 
     private static final int INITIAL_CAPACITY = 64 << 10;
-    /** A thread keeps no longer buffer than this, which holds the largest batches that clients send by default. */
-    private static final int MAX_KEPT_CAPACITY = 2 << 20;
+    /**
+     * A thread keeps no longer buffer than this. It holds the largest batches that clients send by default, and the
+     * space for an LZ4 block of 4 MiB, which franz-go announces.
+     */
+    private static final int MAX_KEPT_CAPACITY = 5 << 20;
     private static final ThreadLocal<byte[]> BUFFERS = ThreadLocal.withInitial(() -> new byte[INITIAL_CAPACITY]);
 
     /** The data is longer than the limit. */
@@ -111,13 +114,19 @@ public final class Decompression
     {
         if (count > bytes.length - length)
         {
-            bytes = Arrays.copyOf(bytes, Math.max(length + count, Math.min(2 * bytes.length, limit + 1)));
+            bytes = Arrays.copyOf(bytes, Math.max(length + count, Math.min(grown(bytes.length), limit + 1)));
             if (bytes.length <= MAX_KEPT_CAPACITY)
             {
                 BUFFERS.set(bytes);
             }
         }
         return bytes;
+    }
+
+    /** Doubles a capacity, but stops once at the largest that is kept. */
+    private static int grown(final int capacity)
+    {
+        return capacity < MAX_KEPT_CAPACITY ? Math.min(2 * capacity, MAX_KEPT_CAPACITY) : 2 * capacity;
     }
 
     void advance(final int count)
