@@ -44,6 +44,18 @@ public record StoredTransaction(
         {
             return this == COMMITTING || this == ABORTING;
         }
+
+        /** The legal transitions. A state may also stay as it is. */
+        public boolean mayBecome(final State next)
+        {
+            return next == this || switch (this)
+            {
+                case EMPTY, COMMITTED, ABORTED -> next == EMPTY || next == ONGOING;
+                case ONGOING -> next.isEnding();
+                case COMMITTING -> next == COMMITTED;
+                case ABORTING -> next == ABORTED;
+            };
+        }
     }
 
     /**
@@ -116,6 +128,17 @@ public record StoredTransaction(
     public Optional<Part> part(final int logId)
     {
         return partitions.stream().filter(part -> part.logId == logId).findAny();
+    }
+
+    /** Whether this record may replace another: an open transaction keeps its tag and its partitions until it ends. */
+    public boolean mayFollow(final StoredTransaction previous)
+    {
+        if (!previous.state.isOpen())
+        {
+            return previous.state.mayBecome(state) && (state != State.ONGOING || tag.number() > previous.tag.number());
+        }
+        return previous.state.mayBecome(state) && tag.equals(previous.tag) &&
+            (!state.isOpen() || partitions.size() >= previous.partitions.size());
     }
 
     /** Whether the record is a commit from before the store's restore, which has replaced its producer id. */

@@ -202,12 +202,23 @@ public final class TopicCache
     public CompletableFuture<Partition> partition(final String topic, final int index)
     {
         final Entry known = entries.get(topic);
-        if (known == null || index >= known.topic.partitions().size())
+        if (known == null || index >= known.topic.partitions().size() || isReplaced(known.topic, index))
         {
             return lookUpOnce(topic).thenCompose(found -> open(found, index, new HashMap<>()));
         }
         final Partition open = known.open.get(index);
         return open == null ? open(known.topic, index, known.open) : CompletableFuture.completedFuture(open);
+    }
+
+    /**
+     * Whether the catalog has a newer log for the partition. A request must not be checked against the dropped one,
+     * because only a request that reaches that log would evict it.
+     */
+    private boolean isReplaced(final KafkaTopic topic, final int index)
+    {
+        final LogInfo known = topic.partitions().get(Math.max(0, index));
+        return catalog.options(known.id()).isEmpty() &&
+            copied(known.name()).stream().anyMatch(log -> log.name().equals(known.name()) && log.id() > known.id());
     }
 
     private CompletableFuture<Partition> open(final KafkaTopic topic, final int index, final Map<Integer, Partition> to)

@@ -55,7 +55,7 @@ final class ActiveCoordinator
         transactionRequests = new TransactionRequests(transactions);
         commits = new OffsetCommits(table, stores, term, transactions);
         fetches = new OffsetFetches(table, stores, term, transactions);
-        deletions = new Deletions(table, stores, term);
+        deletions = new Deletions(table, stores, term, transactions);
         descriptions = new Descriptions(table, term);
         ready = term.orEnd(
             term.begin().thenCompose(begun -> CompletableFuture.allOf(table.load(), term.orEnd(transactions.load())))

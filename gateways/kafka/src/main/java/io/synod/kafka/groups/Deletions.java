@@ -22,10 +22,11 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
+import io.synod.kafka.transactions.TransactionCoordinator;
 import io.synod.store.Op;
 
 /** Serves DeleteGroups and OffsetDelete, and removes dropped topics from the groups that used them. */
-record Deletions(GroupTable table, TopicStores stores, Term term)
+record Deletions(GroupTable table, TopicStores stores, Term term, TransactionCoordinator transactions)
 {
     CompletableFuture<DeleteGroupsResponseData> deleteGroups(final Request<DeleteGroupsRequestData> request)
     {
@@ -54,12 +55,19 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
             throw Errors.NON_EMPTY_GROUP.exception();
         }
         table.lock(group);
+        return Futures.attempt(() -> transactions.supersede(key -> key.groupId().equals(id), () -> deleteAll(group)))
+            .whenComplete((isDeleted, ex) -> table.unlock(group))
+            .thenCompose(isDeleted ->
+            isDeleted ? table.delete(group) : CompletableFuture.failedFuture(Errors.NON_EMPTY_GROUP.exception()));
+    }
+
+    /** Completes with false if native consumers use the group in one of its topics. */
+    private CompletableFuture<Boolean> deleteAll(final Group group)
+    {
         return Futures.all(group.topics().stream().map(topic -> stores.open(topic).thenCompose(found ->
             found.map(store -> store.write(group.keys, 0, List.of(Op.delete(group.keys.offsets()))))
             .orElseGet(() -> CompletableFuture.completedFuture(true)))).toList())
-            .whenComplete((results, ex) -> table.unlock(group))
-            .thenCompose(results -> results.contains(false) ?
-            CompletableFuture.failedFuture(Errors.NON_EMPTY_GROUP.exception()) : table.delete(group));
+            .thenApply(results -> !results.contains(false));
     }
 
     CompletableFuture<OffsetDeleteResponseData> deleteOffsets(final Request<OffsetDeleteRequestData> request)
@@ -105,8 +113,11 @@ record Deletions(GroupTable table, TopicStores stores, Term term)
             final Group group = existing(id);
             final CompletableFuture<Boolean> deleted = known.isEmpty() ||
                 group.roster.stream().anyMatch(each -> each.profile().topics().contains(topic.name())) ?
-                CompletableFuture.completedFuture(false) : found.orElseThrow().write(group.keys,
-                TopicStore.MAX_STEP_BYTES, known.stream().map(group.keys::deleteOffset).toList());
+                CompletableFuture.completedFuture(false) : transactions.supersede(
+                    key -> key.groupId().equals(id) && key.topic().equals(topic.name()) &&
+                    known.contains(key.partition()),
+                    () -> found.orElseThrow().write(
+                        group.keys, TopicStore.MAX_STEP_BYTES, known.stream().map(group.keys::deleteOffset).toList()));
             return deleted.thenApply(isDeleted ->
             {
                 partitions.forEach(each -> report(response, each, each < 0 || each >= count ?

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
@@ -191,19 +192,18 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term, Transactio
             added.forEach(group::addTopic);
             return table.onChanged(group).thenCompose(stored -> write(data, chunks, sender));
         }
-        final List<Offset> all = chunks.stream().flatMap(chunk -> chunk.offsets.stream()).toList();
         if (sender != null)
         {
+            final List<Offset> all = chunks.stream().flatMap(chunk -> chunk.offsets.stream()).toList();
             // Members keep native consumers out. Without any, an empty write shows whether the commit would be
             // rejected.
             return transactions.addOffsets(sender, all).thenCompose(stored -> group.roster.isEmpty() ?
-                writeEach(group, chunks, chunk -> List.of()) : CompletableFuture.completedFuture(null));
+                writeEach(chunks, chunk -> OffsetWrites.write(chunk.store, group.keys, List.of())) :
+                CompletableFuture.completedFuture(null));
         }
-        if (transactions.isCommitting(all))
-        {
-            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
-        }
-        return writeEach(group, chunks, Chunk::offsets);
+        return writeEach(chunks, chunk -> transactions.supersede(
+            chunk.offsets.stream().map(Offset::key).collect(Collectors.toSet())::contains,
+            () -> OffsetWrites.write(chunk.store, group.keys, chunk.offsets)));
     }
 
     /** Returns the group, and throws Kafka's exception unless the sender may commit. */
@@ -230,10 +230,10 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term, Transactio
      * again, and the gateway logs the conflict when it rejects that join.
      */
     private static CompletableFuture<Void> writeEach(
-        final Group group, final List<Chunk> chunks, final Function<Chunk, List<Offset>> offsets)
+        final List<Chunk> chunks, final Function<Chunk, CompletableFuture<Boolean>> write)
     {
         return CompletableFuture.allOf(
-            chunks.stream().map(chunk -> OffsetWrites.write(chunk.store, group.keys, offsets.apply(chunk))
+            chunks.stream().map(chunk -> Futures.attempt(() -> write.apply(chunk))
             .handle((isWritten, ex) -> ex != null || isWritten ? KafkaErrors.of(ex) : Errors.UNKNOWN_MEMBER_ID)
             .thenAccept(chunk::finish)).toArray(CompletableFuture[]::new));
     }

@@ -16,9 +16,11 @@ import org.apache.kafka.common.message.SaslAuthenticateResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
+import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.RequestHeader;
 
 import io.synod.kafka.protocol.Apis;
@@ -131,6 +133,12 @@ final class Exchange
         {
             // The client would mistake an error response for "no topics". Close the connection, so that it retries.
             throw new CompletionException(failure);
+        }
+        if (request instanceof ProduceRequest produce)
+        {
+            // Kafka's library cannot build an error response if a partition's records are null.
+            produce.data().topicData().forEach(
+                topic -> topic.partitionData().forEach(partition -> partition.setRecords(MemoryRecords.EMPTY)));
         }
         final AbstractResponse error =
             request.getErrorResponse(KafkaErrors.of(failure).exception(KafkaErrors.messageOf(failure)));

@@ -64,6 +64,12 @@ public final class Session
         return software.equals("apache-kafka-java");
     }
 
+    /** Whether the client has named its library. KafkaJS has not, and neither have clients from before Kafka 2.4. */
+    public boolean namesItsSoftware()
+    {
+        return !software.isEmpty();
+    }
+
     /** Sets the name in the client's credentials, to which rate limits apply. */
     public void clientName(final String name)
     {

@@ -218,6 +218,7 @@ public final class ProduceApi implements AutoCloseable
             Compaction.isOn(partition.info().options()) && Compaction.removesKeys(topics.optionsOf(partition.info())));
         if (isTransactional)
         {
+            permit.checkLog(partition.info());
             permit.check(batch.producerId(), batch.epoch(), partition.info().id(), epoch);
         }
         checkSize(partition, part.data.records().sizeInBytes(), !batch.large().isEmpty());

@@ -34,9 +34,10 @@ final class NewestConnection
         }
         isKnown |= session.number() == number;
         number = session.number();
-        if (!isKnown)
+        if (!isKnown && session.namesItsSoftware())
         {
-            // Only a client that still uses the connection sends the request again.
+            // Only a client that still uses the connection sends the request again. KafkaJS would give up instead. It
+            // never repeats such a request, and so cannot reach its next transaction while one is on its way.
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
         }
     }

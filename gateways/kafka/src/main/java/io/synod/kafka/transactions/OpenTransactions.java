@@ -1,11 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.transactions;
 
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -30,8 +32,8 @@ public final class OpenTransactions
     private final TopicCache topics;
     /** Concurrent requests share a listing that begins after their call. */
     private final SharedRuns listings = new SharedRuns(this::list);
-    /** The first sequence that an open transaction may have in each partition, by log id. */
-    private volatile Map<Integer, Long> firstSequences = Map.of();
+    /** The open transactions of each partition, by log id. */
+    private volatile Map<Integer, List<StoredTransaction>> byLog = Map.of();
 
     public OpenTransactions(final Brokers brokers, final TopicCache topics)
     {
@@ -55,8 +57,8 @@ public final class OpenTransactions
         // Other partitions do not depend on the store.
         return (hasTransactions(partition) ? CompletableFuture.<Void>completedFuture(null) : topics.sync())
             .thenCompose(synced -> !hasTransactions(partition) ? CompletableFuture.completedFuture(endSequence) :
-            listings.next().thenApply(
-                listed -> Math.min(endSequence, firstSequences.getOrDefault(partition.info().id(), endSequence))));
+            in(partition).thenApply(open -> open.stream().flatMap(each -> each.part(partition.info().id()).stream())
+                .mapToLong(Part::firstSequence).reduce(endSequence, Math::min)));
     }
 
     private boolean hasTransactions(final Partition partition)
@@ -64,12 +66,22 @@ public final class OpenTransactions
         return TransactionKeys.hasTransactions(topics.optionsOf(partition.info()));
     }
 
+    /** Returns the transactions that were open in a partition at some time during the call. */
+    CompletableFuture<List<StoredTransaction>> in(final Partition partition)
+    {
+        return listings.next().thenApply(listed -> byLog.getOrDefault(partition.info().id(), List.of()));
+    }
+
     private CompletableFuture<Void> list()
     {
         return read(store -> store.list(KeyRange.prefix(TransactionKeys.OPEN)), Errors.LEADER_NOT_AVAILABLE)
-            .thenAccept(keys -> firstSequences =
-                keys.stream().flatMap(key -> StoredTransaction.decode(key.value()).partitions().stream())
-            .collect(Collectors.toMap(Part::logId, Part::firstSequence, Math::min)));
+            .thenAccept(keys ->
+            {
+                final Map<Integer, List<StoredTransaction>> found = new HashMap<>();
+                keys.stream().map(key -> StoredTransaction.decode(key.value())).forEach(open -> open.partitions()
+                    .forEach(part -> found.computeIfAbsent(part.logId(), id -> new ArrayList<>()).add(open)));
+                byLog = found;
+            });
     }
 
     private <T> CompletableFuture<T> read(

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.LogInfo;
 import io.synod.store.Store;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.StoredTransaction;
@@ -27,6 +28,16 @@ public record Permit(StoredTransaction found, long askedNs)
             .thenCompose(open -> open.isPresent() ? CompletableFuture.completedFuture(open) :
                 store.get(TransactionKeys.IDLE + id))
             .thenApply(key -> new Permit(key.map(each -> StoredTransaction.decode(each.value())).orElse(null), nowNs));
+    }
+
+    /** Throws a retriable exception if the transaction knows a newer log of this name than the gateway. */
+    public void checkLog(final LogInfo log)
+    {
+        if (found != null &&
+            found.partitions().stream().anyMatch(each -> each.logId() > log.id() && each.logName().equals(log.name())))
+        {
+            throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the topic has just been created again");
+        }
     }
 
     /** Throws Kafka's exception unless this producer has an ongoing transaction that includes the partition. */

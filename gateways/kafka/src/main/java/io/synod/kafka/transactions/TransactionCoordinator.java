@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.cluster.History;
+import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.TransactionTable.Entry;
 import io.synod.store.Store;
@@ -233,11 +235,28 @@ public final class TransactionCoordinator
     /** Begins a transaction unless one is ongoing, and adds the partitions that it lacks. */
     CompletableFuture<Void> add(final Sender sender, final List<Part> parts)
     {
+        return add(sender, parts, 0);
+    }
+
+    /** The same for a group, whose offsets the transaction may then get. */
+    CompletableFuture<Void> addGroup(final Sender sender, final String groupId)
+    {
+        return add(sender, List.of(), bitOf(groupId));
+    }
+
+    private static long bitOf(final String groupId)
+    {
+        return 1L << Math.floorMod(groupId.hashCode(), Long.SIZE);
+    }
+
+    private CompletableFuture<Void> add(final Sender sender, final List<Part> parts, final long groups)
+    {
         return afterEnding(sender, () -> asProducer(sender, entry ->
         {
             entry.connection.check(sender.session());
-            final StoredTransaction ongoing =
-                entry.current.state() == State.ONGOING ? entry.current : entry.current.begin(term.context.timeMs());
+            final boolean isOngoing = entry.current.state() == State.ONGOING;
+            final StoredTransaction ongoing = isOngoing ? entry.current : entry.current.begin(term.context.timeMs());
+            entry.groups = groups | (isOngoing ? entry.groups : 0);
             final Map<Integer, Part> all = new LinkedHashMap<>();
             Stream.concat(ongoing.partitions().stream(), parts.stream())
                 .forEach(part -> all.putIfAbsent(part.logId(), part));
@@ -254,7 +273,8 @@ public final class TransactionCoordinator
         {
             entry.offsetsConnection.check(sender.session());
             final StoredTransaction ongoing = entry.current;
-            if (ongoing.state() != State.ONGOING)
+            if (ongoing.state() != State.ONGOING ||
+                offsets.stream().anyMatch(offset -> (entry.groups & bitOf(offset.key().groupId())) == 0))
             {
                 return reject(entry.flush(), Errors.INVALID_TXN_STATE);
             }
@@ -316,10 +336,47 @@ public final class TransactionCoordinator
      * Whether a committed transaction may write one of these offsets again. A later commit must wait, because the next
      * term would overwrite it.
      */
-    public boolean isCommitting(final List<Offset> offsets)
+    private boolean isCommitting(final List<Offset> offsets)
     {
         final Set<Offset.Key> committing = keysOf(table.unfinished().filter(each -> each.state() == State.COMMITTING));
         return !committing.isEmpty() && offsets.stream().map(Offset::key).anyMatch(committing::contains);
+    }
+
+    /**
+     * Commits or deletes offsets outside a transaction. As in Kafka, the later request wins, so ongoing transactions
+     * then lose the offsets that they had for these keys.
+     *
+     * @param write completes with whether it has taken effect.
+     */
+    public CompletableFuture<Boolean> supersede(
+        final Predicate<Offset.Key> keys, final Supplier<CompletableFuture<Boolean>> write)
+    {
+        final List<StoredTransaction> earlier =
+            table.unfinished().filter(each -> each.offsets().stream().map(Offset::key).anyMatch(keys)).toList();
+        if (earlier.stream().anyMatch(each -> each.state() == State.COMMITTING))
+        {
+            // The next term would write that transaction's offsets again.
+            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
+        }
+        return write.get().thenCompose(isWritten -> !isWritten ? CompletableFuture.completedFuture(false) :
+            Futures.all(earlier.stream().map(each -> withdraw(each, keys)).toList()).thenApply(withdrawn -> true));
+    }
+
+    /** Removes the offsets that a transaction had before a write. If it may have committed them, the client retries. */
+    private CompletableFuture<Void> withdraw(final StoredTransaction before, final Predicate<Offset.Key> keys)
+    {
+        if (before.state() == State.ABORTING)
+        {
+            return CompletableFuture.completedFuture(null);
+        }
+        final Entry entry = table.find(before.id())
+            .filter(each -> each.current.state() == State.ONGOING && each.current.tag().equals(before.tag()))
+            .orElseThrow(Errors.COORDINATOR_LOAD_IN_PROGRESS::exception);
+        final Set<Offset> superseded =
+            before.offsets().stream().filter(offset -> keys.test(offset.key())).collect(Collectors.toSet());
+        entry.set(entry.current.with(entry.current.partitions(),
+            entry.current.offsets().stream().filter(offset -> !superseded.contains(offset)).toList()));
+        return entry.flush();
     }
 
     private static Set<Offset.Key> keysOf(final Stream<StoredTransaction> transactions)

@@ -115,14 +115,12 @@ public record TransactionRequests(TransactionCoordinator coordinator)
             .setResultsByTopicV3AndBelow(new AddPartitionsToTxnTopicResultCollection(byTopic.values().iterator()));
     }
 
-    /** Only begins the transaction, which need not know a group before it gets the group's offsets. */
     public CompletableFuture<AddOffsetsToTxnResponseData> addGroup(final Request<AddOffsetsToTxnRequestData> request)
     {
         final AddOffsetsToTxnRequestData data = request.data();
-        return coordinator.add(
-            Sender.of(request, data.transactionalId(), data.producerId(), data.producerEpoch(), OTHERS_KNOW_FENCED),
-                List.of())
-            .thenApply(added -> new AddOffsetsToTxnResponseData());
+        final Sender sender =
+            Sender.of(request, data.transactionalId(), data.producerId(), data.producerEpoch(), OTHERS_KNOW_FENCED);
+        return coordinator.addGroup(sender, data.groupId()).thenApply(added -> new AddOffsetsToTxnResponseData());
     }
 
     public CompletableFuture<EndTxnResponseData> end(final Request<EndTxnRequestData> request)

@@ -53,6 +53,11 @@ final class TransactionTable
         /** The newest connections on which the producer has sent requests for its transaction, and offsets. */
         final NewestConnection connection = new NewestConnection();
         final NewestConnection offsetsConnection = new NewestConnection();
+        /**
+         * One bit for each group that the transaction has added. As in Kafka, groups may share a bit. It is not stored,
+         * so a transaction of an earlier term has all groups.
+         */
+        long groups = -1;
         /** What a new term would find; null for nothing. */
         private StoredTransaction stored;
         private long openBytes;
@@ -66,6 +71,11 @@ final class TransactionTable
         /** Changes the id in memory. No response may depend on the change before {@link #flush} has completed. */
         void set(final StoredTransaction next)
         {
+            if (current != null && (next == null ? current.state().isOpen() : !next.mayFollow(current)))
+            {
+                throw new IllegalStateException("a Kafka transaction cannot change from " + current.state() + " " +
+                    current.tag() + " to " + (next == null ? "nothing" : next.state() + " " + next.tag()));
+            }
             final long bytes = next != null && next.state().isOpen() ? next.encode().length : 0;
             totalOpenBytes += bytes - openBytes;
             openBytes = bytes;

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData.AddPartitionsToTxnTopic;
+import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.InitProducerIdRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
@@ -49,6 +50,7 @@ record ProducerRequests(String id, long producerId, short epoch, int timeoutMs)
         final Session session =
             new Session(new InetSocketAddress(InetAddress.getLoopbackAddress(), 1), Runnable::run, reason -> {});
         session.access(Access.ALL);
+        session.software("simulated");
         return session;
     }
 
@@ -119,6 +121,13 @@ record ProducerRequests(String id, long producerId, short epoch, int timeoutMs)
             .setMemberId(memberId).setGenerationIdOrMemberEpoch(generation);
         return (active, session) -> active.commits.commit(request(data, 9, session))
             .thenAccept(response -> Messages.errorsOf(response).get(0).maybeThrow());
+    }
+
+    static Call<Void> deleteGroup(final String group)
+    {
+        final DeleteGroupsRequestData data = new DeleteGroupsRequestData().setGroupsNames(List.of(group));
+        return (active, session) -> active.deletions.deleteGroups(request(data, 2, session))
+            .thenAccept(response -> check(response.results().find(group).errorCode()));
     }
 
     /** Returns 0 if the group has no offset. */

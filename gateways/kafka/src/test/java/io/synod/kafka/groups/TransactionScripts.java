@@ -53,6 +53,10 @@ public final class TransactionScripts
         Map.entry("an abandoned commit fails in a later term", TransactionScripts::lateCommitInLaterTerm),
         Map.entry("an abandoned commit fails after an abandoned init", TransactionScripts::lateCommitAfterLateInit),
         Map.entry("abandoned offsets do not enter the next transaction", TransactionScripts::lateOffsets),
+        Map.entry("offsets need their group in the transaction", TransactionScripts::offsetsWithoutGroup),
+        Map.entry("a later commit or deletion wins over a transaction's offset", TransactionScripts::supersededOffsets),
+        Map.entry("a commit that races a transaction's end is repeated", TransactionScripts::racingOffsets),
+        Map.entry("KafkaJS commits at once in a later term", TransactionScripts::clientWithoutRetries),
         Map.entry("a request on a closed connection has no effect", TransactionScripts::closedConnection),
         Map.entry("a deposed coordinator fences nobody", TransactionScripts::deposedCoordinator),
         Map.entry("a deposed coordinator aborts nothing", TransactionScripts::deposedSearch),
@@ -137,8 +141,39 @@ public final class TransactionScripts
     private Step lateOffsets()
     {
         return steps(init(), add(0), act(this::reconnect), sendOffset(5), expect(NONE, () -> producer.end(false)),
-            add(0), () -> check(NETWORK_EXCEPTION, send(gateway, oldSession, producer.sendOffset(INPUT, 5, "", -1))),
+            addGroup(), () -> check(NETWORK_EXCEPTION, send(gateway, oldSession, producer.sendOffset(INPUT, 5, "", -1))),
             expect(NONE, () -> producer.end(true)), sleep(1000), stableOffset(0));
+    }
+
+    private Step offsetsWithoutGroup()
+    {
+        return steps(init(), sendOffset(5), expect(NONE, () -> producer.end(false)), add(0),
+            expect(INVALID_TXN_STATE, () -> producer.sendOffset(INPUT, 5, "", -1)),
+            expect(NONE, () -> producer.end(true)), sleep(1000), stableOffset(0));
+    }
+
+    private Step supersededOffsets()
+    {
+        final Step commit = steps(expect(NONE, () -> producer.end(true)), sleep(1000));
+        return steps(init(), sendOffset(5), expect(NONE, () -> ProducerRequests.commitOffset(INPUT, 9, "", -1)), commit,
+            stableOffset(9), sendOffset(12), expect(NONE, () -> ProducerRequests.commitOffset(INPUT, 13, "", -1)),
+            sendOffset(14), commit, stableOffset(14),
+            sendOffset(15), expect(NONE, () -> ProducerRequests.deleteGroup(INPUT.group())), commit, stableOffset(0));
+    }
+
+    private Step racingOffsets()
+    {
+        final Supplier<Call<?>> plain = () -> ProducerRequests.commitOffset(INPUT, 9, "", -1);
+        return steps(init(), sendOffset(5),
+            () -> CompletableFuture.allOf(expect(COORDINATOR_LOAD_IN_PROGRESS, plain).run(),
+                expect(NONE, () -> producer.end(true)).run()),
+            sleep(1000), expect(NONE, plain), stableOffset(9));
+    }
+
+    private Step clientWithoutRetries()
+    {
+        return steps(act(() -> session.software("")), init(), add(0), produce(0, NONE), act(this::failOver),
+            expect(NONE, () -> producer.end(true)), sleep(1000), outcome(0, true));
     }
 
     private Step closedConnection()
@@ -351,7 +386,12 @@ public final class TransactionScripts
 
     private Step sendOffset(final long offset)
     {
-        return expect(NONE, () -> producer.sendOffset(INPUT, offset, "", -1));
+        return steps(addGroup(), expect(NONE, () -> producer.sendOffset(INPUT, offset, "", -1)));
+    }
+
+    private Step addGroup()
+    {
+        return expect(NONE, () -> producer.addGroup(INPUT.group()));
     }
 
     private Step stableOffset(final long expected)

@@ -77,15 +77,11 @@ class KafkaRequestsFuzzTest extends FuzzTarget
     /** The requests that Kafka's parser finds in a stream. The body is null for a too new version of ApiVersions. */
     private record Sent(int correlationId, AbstractRequest body)
     {
-        /**
-         * The gateway reports a failure of these requests by closing the connection. Kafka's library cannot build an
-         * error response to a Produce request with null records.
-         */
+        /** The gateway reports a failure of these requests by closing the connection. */
         boolean hasNoErrorResponse()
         {
             return body instanceof MetadataRequest metadata && metadata.isAllTopics() ||
-                body instanceof ProduceRequest produce && (produce.acks() == 0 || produce.data().topicData().stream()
-                    .flatMap(topic -> topic.partitionData().stream()).anyMatch(data -> data.records() == null));
+                body instanceof ProduceRequest produce && produce.acks() == 0;
         }
     }
 

@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.message.DescribeGroupsRequestData;
 import org.apache.kafka.common.message.DescribeLogDirsRequestData;
+import org.apache.kafka.common.message.DescribeProducersRequestData;
 import org.apache.kafka.common.message.DescribeTransactionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.FetchRequestData;
@@ -80,6 +81,8 @@ final class SampleRequests
                 new ListOffsetsRequestData.ListOffsetsTopic().setName(TOPIC)
                 .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition().setTimestamp(-1)))));
             case "OffsetForLeaderEpoch" -> Wire.epochEnd(TOPIC, 0);
+            case "DescribeProducers" -> new DescribeProducersRequestData().setTopics(List.of(
+                new DescribeProducersRequestData.TopicRequest().setName(TOPIC).setPartitionIndexes(List.of(0))));
             case "Produce" -> produce();
             case "Fetch" -> new FetchRequestData().setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC)
                 .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1000)))));

@@ -14,6 +14,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.AddOffsetsToTxnRequestData;
 import org.apache.kafka.common.message.AddPartitionsToTxnRequestData;
@@ -421,6 +423,43 @@ class TransactionRequestsTest
 
         assertEquals(Errors.NONE, end(true));
         awaitState("CompleteCommit");
+    }
+
+    @Test
+    void aProducerContinuesInATopicThatIsCreatedAgain() throws Exception
+    {
+        init(LONG_MS);
+        begin("a");
+        assertEquals(Errors.NONE, end(true));
+        awaitState("CompleteCommit");
+        Topics.on(cluster.node(0).logs()).drop(name).get();
+        topic = cluster.createTopic(name, 1);
+        KafkaCluster.await("the new partition", () -> add(0) == Errors.NONE);
+        assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(send("b"), end(true)));
+        assertEquals(List.of("b"), committed());
+    }
+
+    @Test
+    void aPartitionListsTheProducersOfItsOpenTransactions() throws Exception
+    {
+        final TopicPartition partition = new TopicPartition(name, 0);
+        final Admin admin = cluster.admin();
+        final Callable<List<List<Long>>> described = () -> admin.describeProducers(List.of(partition)).all().get()
+            .get(partition).activeProducers().stream()
+            .map(each -> List.of(each.producerId(), each.currentTransactionStartOffset().orElseThrow())).toList();
+        topic.producer(Codec.utf8()).send("key", "plain").get();
+        assertEquals(List.of(), described.call());
+        init(LONG_MS);
+        begin("a");
+        assertEquals(List.of(List.of(producerId, 1L)), described.call());
+        assertEquals(Errors.NONE, end(true));
+        KafkaCluster.await("the end", () -> described.call().isEmpty());
+    }
+
+    @Test
+    void aRejectedRequestWithNullRecordsGetsItsError() throws Exception
+    {
+        assertEquals(Errors.INVALID_REQUEST, errorOf(call(Wire.produce(name, null).setTransactionalId(""))));
     }
 
     @Test
