@@ -22,11 +22,11 @@ final class BackupFile implements BackupOutput
     /** The bytes between two fsyncs. A single fsync at the end would stall a member's journal on the same disk. */
     private static final int FORCE_LENGTH = 8 << 20;
 
-    private final Path file;
     private final Path temporary;
     private final boolean isReplacing;
     private final FileChannel channel;
     private final ByteBuffer chunk = ByteBuffer.allocate(1 << 16);
+    private Path file;
     private long position;
     private long forcedLength;
     private boolean isFinished;
@@ -101,6 +101,12 @@ final class BackupFile implements BackupOutput
     {
         position = 0;
         forcedLength = 0;
+    }
+
+    @Override
+    public void rename(final Path newFile)
+    {
+        file = newFile;
     }
 
     @Override

@@ -2,6 +2,7 @@
 package io.synod.backup;
 
 import java.io.IOException;
+import java.nio.file.Path;
 
 import org.agrona.DirectBuffer;
 
@@ -24,6 +25,12 @@ public interface BackupOutput extends AutoCloseable
      * @throws IOException if the bytes cannot be taken back, because a consumer may already have read them.
      */
     void startAgain() throws IOException;
+
+    /** Changes the name that {@link #finish} gives to a file. A stream ignores this. */
+    default void rename(final Path file)
+    {
+        // It has no name.
+    }
 
     /** Completes the backup, and returns once it has reached its destination. */
     void finish() throws IOException;

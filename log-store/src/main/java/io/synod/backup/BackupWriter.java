@@ -56,6 +56,12 @@ public final class BackupWriter implements AutoCloseable
         check = new BackupCheck(name, BackupCheck.DISCARD);
     }
 
+    /** Changes the name that {@link #finish} gives to the file, within its directory. */
+    public void rename(final Path file)
+    {
+        output.rename(file);
+    }
+
     /** Number of bytes that were written since the start. */
     public long length()
     {

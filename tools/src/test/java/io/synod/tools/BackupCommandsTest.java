@@ -28,6 +28,7 @@ import io.synod.testkit.JavaProcess;
 import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -246,10 +247,12 @@ final class BackupCommandsTest
         assertEquals(-1, lengthOf(file() + ".new"));
 
         members.get(2).destroyForcibly();
-        Processes.awaitOutput(0, "commands 1 to 3,000",
-            "backup", "--members", addresses, "--replace", "--timeout", "2", file());
-        Processes.awaitOutput(0, "there is no leader: recently acknowledged commands may be missing",
+        Processes.awaitOutput(5, "there is no leader: recently acknowledged commands may be missing",
             "backup", "--members", addresses, "--replace", "--timeout", "1", file());
+        final byte[] complete = Files.readAllBytes(Path.of(file()));
+        Processes.awaitOutput(5, ".incomplete: commands 1 to 3,000",
+            "backup", "--members", addresses, "--replace", "--timeout", "2", file());
+        assertArrayEquals(complete, Files.readAllBytes(Path.of(file())));
     }
 
     private static long lengthOf(final String name)

@@ -54,7 +54,8 @@ import io.synod.tools.cli.TimeOption;
         "Use 'synod restore' to create a new cluster from a backup.",
         "",
         "Exit codes: 0 the backup was written; 1 no member could supply it, or the disk is full; 2 usage error; 3 no " +
-            "member responds; 5 the backup was written, but lacks logs or a consistent cut."
+            "member responds; 5 the backup was written, but is incomplete: it lacks logs or a consistent cut, or " +
+            "a log had no leader."
     })
 public final class BackupCommand extends ClientCommand
 {
@@ -99,6 +100,11 @@ public final class BackupCommand extends ClientCommand
      */
     private record Destination(BackupFolder folder, Path target, BackupWriter single, BackupOutput pipe)
     {
+        /** An incomplete backup must neither replace another, nor count as one of those to keep. */
+        Path nameIfIncomplete()
+        {
+            return folder != null || Files.exists(target) ? BackupFolder.incomplete(target) : target;
+        }
     }
 
     @Parameters(
@@ -211,9 +217,20 @@ public final class BackupCommand extends ClientCommand
             {
                 return isPiped() ? writeStream(backup, to) : writeDirectory(backup, to);
             }
-            final BackupSet set = backup.copyTo(id -> to.single);
-            return report(backup, set, BackupMessages.describe(backup.mainSummary()), to.folder, to.target);
+            return writeFile(backup, to);
         }
+    }
+
+    private int writeFile(final ClusterBackup backup, final Destination to) throws IOException, InterruptedException
+    {
+        final Path ifIncomplete = to.nameIfIncomplete();
+        final BackupSet set = backup.copyTo(id ->
+        {
+            to.single.rename(backup.mayBeStale() ? ifIncomplete : to.target);
+            return to.single;
+        });
+        return report(backup, set, BackupMessages.describe(backup.mainSummary()), to.folder,
+            set.isComplete() ? to.target : ifIncomplete);
     }
 
     private int writeStream(final ClusterBackup backup, final Destination to) throws IOException, InterruptedException
@@ -231,8 +248,7 @@ public final class BackupCommand extends ClientCommand
         try (PartialSet directory = new PartialSet(partial))
         {
             final BackupSet set = backup.copyTo(directory);
-            final boolean isKeptSeparate = !set.isComplete() && (to.folder != null || Files.exists(to.target));
-            final Path written = isKeptSeparate ? BackupFolder.incomplete(to.target) : to.target;
+            final Path written = set.isComplete() ? to.target : to.nameIfIncomplete();
             directory.finish(set, written, isReplacing);
             return report(backup, set, set.describe(backup.length()), to.folder, written);
         }

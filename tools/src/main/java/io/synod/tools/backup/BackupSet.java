@@ -103,10 +103,13 @@ public record BackupSet(long writtenMs, List<Log> logs, Cut cut, List<Missing> m
         return MAIN.equals(name) ? "the main log" : "log '" + name + "'";
     }
 
-    /** False if a log is missing or the cut is {@code NONE}. Restoring such a backup needs the operator's consent. */
+    /**
+     * False if a log is missing, the cut is {@code NONE}, or a running cluster has given cause for a warning. Restoring
+     * such a backup needs the operator's consent.
+     */
     public boolean isComplete()
     {
-        return missing.isEmpty() && cut != Cut.NONE;
+        return missing.isEmpty() && (cut == Cut.RECOVERED || cut == Cut.CONSISTENT && warnings.isEmpty());
     }
 
     /** What is missing or doubtful, as lines for the operator. */

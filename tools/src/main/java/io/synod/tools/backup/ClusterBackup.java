@@ -72,6 +72,8 @@ final class ClusterBackup implements AutoCloseable
     private TransactionCut transactions;
     private BackupCut cut = BackupCut.UNNEEDED;
     private boolean isCutBroken;
+    /** Whether a log or the catalog had no leader, so that acknowledged changes may be missing. */
+    private boolean mayBeStale;
 
     ClusterBackup(
         final ClientConfig config, final Settings settings, final Consumer<String> messages,
@@ -97,14 +99,14 @@ final class ClusterBackup implements AutoCloseable
     }
 
     /**
-     * Opens a connection for copying the main log. With named logs, the connection is provisional: the member does not
-     * record the copy as a backup until {@link #confirm}.
+     * Opens a connection for copying the main log. With named logs or without a leader, the connection is provisional:
+     * the member does not record the copy as a backup until {@link #confirm}.
      */
     private BackupClient connect(final ClientConfig config)
     {
         final BackupClient connection = new BackupClient(ClientConnection.open(config.transport(), config.members(),
             config.clientIdentity(), config.responseHost()), settings.bytesPerSecond);
-        return settings.hasNamedLogs ? connection.provisional() : connection;
+        return settings.hasNamedLogs || mayBeStale ? connection.provisional() : connection;
     }
 
     /**
@@ -150,10 +152,9 @@ final class ClusterBackup implements AutoCloseable
         // A log that ends after the cut may store positions beyond the ends of the others.
         final boolean needsCut = hasTransactions || copied.stream().anyMatch(log -> Messaging.hasOutbox(log.options()));
         final boolean isConsistent = torn.isEmpty() && !(needsCut && isCutBroken);
-        final BackupSet set = new BackupSet(writtenMs, listed,
-            isConsistent ? BackupSet.Cut.CONSISTENT : BackupSet.Cut.NONE, missing, warnings);
-        // Omit the warnings from a complete backup, so that its manifest has the format that release 0.1.0 reads.
-        return set.isComplete() ? new BackupSet(writtenMs, listed) : set;
+        // A complete backup has no warnings, so that its manifest has the format that release 0.1.0 reads.
+        return isConsistent && missing.isEmpty() && !mayBeStale ? new BackupSet(writtenMs, listed) : new BackupSet(
+            writtenMs, listed, isConsistent ? BackupSet.Cut.CONSISTENT : BackupSet.Cut.NONE, missing, warnings);
     }
 
     private List<SourceLog> withMain(final List<SourceLog> named)
@@ -191,6 +192,7 @@ final class ClusterBackup implements AutoCloseable
         {
             warn("the catalog has no leader, so the logs are those that one member knows: recently created logs may " +
                 "be missing, and recently dropped logs may be included");
+            mayBeStale = true;
             checkCount();
         }
     }
@@ -241,16 +243,20 @@ final class ClusterBackup implements AutoCloseable
         throws IOException, InterruptedException
     {
         final Long end = cut.ends().get(log.id());
+        final boolean lacksLeader = end == null && !state.hasLeader();
+        final boolean wasStale = mayBeStale;
+        mayBeStale |= lacksLeader;
         final LogCopier.Copy copy =
             new LogCopier(holds.sourceOf(log), messages, isStopped).copy(log, state, end == null ? 0 : end, output);
         holds.release(log);
         survey.refuseIfStopped();
         if (copy.summary() == null)
         {
+            mayBeStale = wasStale;
             onNotCopied(log, copy.refusal());
             return;
         }
-        if (end == null && !state.hasLeader())
+        if (lacksLeader)
         {
             warn((settings.hasNamedLogs ? log + " has " : "there is ") + NO_LEADER);
         }
@@ -296,6 +302,12 @@ final class ClusterBackup implements AutoCloseable
     {
         warnings.add(warning);
         messages.accept(warning);
+    }
+
+    /** Whether a log that has been copied, or is being copied, had no leader. */
+    boolean mayBeStale()
+    {
+        return mayBeStale;
     }
 
     BackupSummary mainSummary()
