@@ -186,9 +186,13 @@ public final class MessageLinks
         return heapLeft >= 0;
     }
 
-    /** Moves each position of an atomic appender that lies beyond the end of its log back to that end. */
-    public void repairPositions(final Consumer<Finding> report)
+    /**
+     * Moves each position of an atomic appender that lies beyond the end of its log back to that end. Returns the
+     * resulting positions of all appenders, by name.
+     */
+    public Map<String, List<LogPosition>> repairPositions(final Consumer<Finding> report)
     {
+        final Map<String, List<LogPosition>> repaired = new HashMap<>();
         wrappers.forEach((copy, wrapper) ->
         {
             if (wrapper.machine instanceof AppenderMachine appender)
@@ -198,22 +202,35 @@ public final class MessageLinks
                     // Resume the appender, which a backup had paused. While it is paused, it rejects batches.
                     copy.append(Envelope.begin(Envelope.RELEASE).writeLong(wrapper.outbox.pausedBy()).toBytes());
                 }
-                appender.positions().forEach((name, position) -> repairPosition(copy, name, position, report));
+                appender.positions().forEach((name, position) -> repaired
+                    .computeIfAbsent(name, absent -> new ArrayList<>())
+                    .add(repairPosition(copy, name, position, report)));
             }
         });
+        return repaired;
     }
 
-    private void repairPosition(
+    private LogPosition repairPosition(
         final LogCopy appender, final String name, final LogPosition position, final Consumer<Finding> report)
     {
         final LogCopy source = byId.get(position.logId());
         if (source != null && position.nextSequence() > source.lastSequence() + 1)
         {
-            final LogPosition end = new LogPosition(source.id(), source.lastSequence() + 1, LogPosition.UNKNOWN_TIME);
+            final LogPosition end = endOf(source);
             appender.append(new AtomicBatch().moveOffset(name, position, end).toBytes());
             report.accept(new Finding(Finding.Kind.OFFSET, appender.name(), "appender " + appender.name() +
                 " had processed lost commands of log " + source.name() + ". Its position '" + name +
                 "' was moved back from " + position.nextSequence() + " to " + end.nextSequence() + "."));
+            return end;
         }
+        return position;
+    }
+
+    /** The time is unknown if the log retains no command. */
+    private static LogPosition endOf(final LogCopy log)
+    {
+        final long[] lastNs = {LogPosition.UNKNOWN_TIME};
+        log.read((sequence, timeNs, sessionId, buffer, offset, length) -> lastNs[0] = timeNs);
+        return new LogPosition(log.id(), log.lastSequence() + 1, lastNs[0]);
     }
 }

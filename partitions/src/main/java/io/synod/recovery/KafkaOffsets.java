@@ -49,7 +49,7 @@ final class KafkaOffsets
     {
         return groups.computeIfAbsent(topicOf(offset).groups(), name -> Optional.ofNullable(copies.get(name))
             .flatMap(copy ->
-                GroupRepair.offsetsOf(copy, kinds, reportedThere -> {}).map(entries -> groupsOf(copy, entries))));
+                GroupRepair.read(copy, kinds, reportedThere -> {}).map(stored -> groupsOf(copy, stored.offsets()))));
     }
 
     private static Groups groupsOf(final LogCopy copy, final List<StoredGroups.Entry> entries)

@@ -41,8 +41,7 @@ public final class Resolution
         {
             link.repair(findings::add);
         }
-        links.repairPositions(findings::add);
-        GroupRepair.repairAll(copies, kinds, findings::add);
+        GroupRepair.repairAll(copies, kinds, links.repairPositions(findings::add), findings::add);
         KafkaRepair.repairAll(copies, kinds, findings::add);
         findings.sort(Comparator.comparing(Finding::kind));
         return findings;

@@ -12,6 +12,7 @@ import io.synod.LogPosition;
 import io.synod.annotation.Internal;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
+import io.synod.topics.format.GroupKeys;
 
 /**
  * Implements the exactly-once guarantee of {@link Topic#transform}. An ordinary consumer group delivers each input
@@ -59,7 +60,7 @@ public final class Transformer<T>
 
     private String nameOf(final int partition)
     {
-        return group + ":" + input.name() + "/" + partition;
+        return new GroupKeys(group).positionName(input.name() + "/" + partition);
     }
 
     /** Returns whether the outputs of these consecutive records of one partition are known to be committed. */
@@ -76,8 +77,9 @@ public final class Transformer<T>
      */
     private static boolean covers(final LogPosition stored, final LogPosition after)
     {
+        final boolean isInTime = stored.timeNs() == LogPosition.UNKNOWN_TIME || after.timeNs() <= stored.timeNs();
         return after.nextSequence() <= stored.nextSequence() && (stored.logId() == LogPosition.UNKNOWN_LOG ||
-            (after.logId() == stored.logId() && after.timeNs() <= stored.timeNs()));
+            (after.logId() == stored.logId() && isInTime));
     }
 
     /**

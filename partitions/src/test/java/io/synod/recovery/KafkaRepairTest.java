@@ -25,6 +25,9 @@ import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
+import io.synod.messaging.AppenderCommands;
+import io.synod.messaging.AtomicAppender;
+import io.synod.messaging.Messaging;
 import io.synod.recovery.copy.Finding;
 import io.synod.recovery.copy.Finding.Kind;
 import io.synod.recovery.copy.LogCopy;
@@ -35,6 +38,7 @@ import io.synod.store.engine.Version;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNames;
+import io.synod.topics.format.KafkaNote;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
@@ -52,7 +56,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Recovers a store, two output partitions, and an input topic with its groups, each of which may have lost its end. */
 final class KafkaRepairTest
 {
-    private static final Map<String, MachineKind> KINDS = Map.of(TopicLogs.GROUPS_KIND, new GroupsKind());
+    private static final MachineKind APPENDER = new AtomicAppender.AppenderKind();
+    private static final Map<String, MachineKind> KINDS =
+        Map.of(TopicLogs.GROUPS_KIND, new GroupsKind(), APPENDER.name(), APPENDER);
     private static final String ID = "shop\n1";
     private static final GroupKeys GROUP = new GroupKeys(KafkaNames.group("my group"));
     private static final byte[] RECORD = new RecordFormat(null, List.of(), OptionalLong.empty(), new byte[1]).encode();
@@ -118,6 +124,11 @@ final class KafkaRepairTest
             add(StoreMachine.commandOf(Txn.of(steps)));
         }
 
+        long timeOf(final int sequence)
+        {
+            return commands.get(sequence - 1).timeNs;
+        }
+
         void lose(final int count)
         {
             commands.subList(commands.size() - count, commands.size()).clear();
@@ -173,6 +184,7 @@ final class KafkaRepairTest
         public void replay(final ReplicatedStateMachine machine)
         {
             assertFalse(TopicLogs.initialPartitionsOf(options) > 0, "a partition needs no replay");
+            machine.onStart(AppenderCommands.NO_TIMERS);
             commands.forEach(command -> machine.onCommand(command, (buffer, offset, length) -> {}));
         }
 
@@ -234,6 +246,46 @@ final class KafkaRepairTest
     private void moveGroup(final long offset)
     {
         groups.commit(GROUP.putOffset(0, GroupOffset.of(LogPosition.UNKNOWN_LOG, offset + 1)));
+    }
+
+    @Test
+    void anOffsetThatMovesBackKeepsItsLeaderEpoch()
+    {
+        groups.commit(GROUP.putOffset(0, GroupOffset.of(LogPosition.UNKNOWN_LOG, INPUTS + 1)),
+            GROUP.putNote(0, new KafkaNote(77, 77, false)));
+        input.lose(5);
+        recover();
+        assertEquals(INPUTS - 5, groupOffset());
+        assertEquals("77 -1 0", new String(groups.get(GROUP.kafkaNote(0)).orElseThrow(), StandardCharsets.US_ASCII));
+    }
+
+    /** Runs a transform that has reached a sequence, and whose group has committed another. */
+    private Copy transform(final int transformed, final int committed)
+    {
+        final Copy appender = new Copy("appender", Messaging.options(APPENDER.name()));
+        final LogPosition position = new LogPosition(input.id, transformed + 1, input.timeOf(transformed));
+        appender.add(AppenderCommands.move(GROUP.positionName(input.name), position));
+        groups.commit(GROUP.putOffset(0, new GroupOffset(input.id, committed + 1, input.timeOf(committed), false)));
+        return appender;
+    }
+
+    @Test
+    void theGroupOfATransformMovesBackToItsAppender()
+    {
+        transform(100, 110);
+        assertEquals(List.of(Finding.Kind.OFFSET), recover().stream().map(Finding::kind).toList());
+        assertEquals(100, groupOffset());
+    }
+
+    @Test
+    void aPositionThatMovesBackHasTheTimeOfTheLastRecord()
+    {
+        final Copy appender = transform(INPUTS, 90);
+        input.lose(5);
+        recover();
+        assertEquals(90, groupOffset());
+        assertEquals(List.of(new LogPosition(input.id, INPUTS - 4, input.timeOf(INPUTS - 5))),
+            AppenderCommands.positionsIn(appender));
     }
 
     private long groupOffset()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -32,11 +33,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.Start;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.ConsumerGroup;
+import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Topic;
+import io.synod.topics.TopicConsumer;
 import io.synod.topics.Topics;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -123,6 +128,25 @@ class CutPartitionTest
         group.reset(Start.now());
 
         assertEquals(10, consumer.committed(Set.of(partition)).get(partition).offset());
+    }
+
+    @Test
+    void theOffsetOfANativeConsumerMovesBackToo() throws Exception
+    {
+        final Topic topic = cluster.createTopic("native", 1);
+        final TopicPartition partition = new TopicPartition("native", 0);
+        send(cluster.producer(), "native", 10);
+        final AtomicInteger count = new AtomicInteger();
+        try (TopicConsumer reader =
+            topic.consumer(ConsumerOptions.group("mixed"), Codec.utf8(), record -> count.incrementAndGet()))
+        {
+            KafkaCluster.await("the records", () -> reader.poll(10, Duration.ofMillis(100)) > 0 && count.get() == 10);
+            reader.commit().get();
+        }
+        final KafkaConsumer<String, String> consumer = cluster.consumer("group.id", "mixed");
+        assertEquals(10, consumer.committed(Set.of(partition)).get(partition).offset());
+        cut("native", 4);
+        KafkaCluster.await("the cut", () -> consumer.committed(Set.of(partition)).get(partition).offset() == 4);
     }
 
     /** As sarama does. */

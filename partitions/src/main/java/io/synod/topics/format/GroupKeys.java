@@ -90,6 +90,12 @@ public record GroupKeys(String group)
         return offset(partition) + "/scan";
     }
 
+    /** The name under which the appender of a transform stores this group's position in a partition's log. */
+    public String positionName(final String log)
+    {
+        return group + ":" + log;
+    }
+
     public String kafkaMembers()
     {
         return LIVE + group + "/kafka";

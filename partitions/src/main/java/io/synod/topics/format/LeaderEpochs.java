@@ -71,6 +71,13 @@ public record LeaderEpochs(List<Start> starts)
         return starts.stream().mapToInt(Start::epoch).filter(known -> known <= epoch).max().orElse(0);
     }
 
+    /** Returns the highest epoch that had certainly begun at a time, in nanoseconds since 1970. */
+    public int begunBefore(final long timeNs)
+    {
+        final long seconds = Duration.between(ORIGIN, Instant.EPOCH.plusNanos(timeNs)).toSeconds();
+        return floor((int)Math.max(0, Math.min(Integer.MAX_VALUE, seconds - 1)));
+    }
+
     /** Returns the offset from which the records of an epoch may have been replaced; the maximum if none were. */
     public long endOf(final int epoch)
     {

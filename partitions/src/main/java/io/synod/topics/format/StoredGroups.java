@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.synod.Consistency;
+import io.synod.LogPosition;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
@@ -114,6 +115,16 @@ public final class StoredGroups
     {
         final KeyValue key = stored.get(entry.keys.kafkaNote(entry.partition));
         return key != null && key.revision() == entry.revision ? KafkaNote.decode(key.text()) : KafkaNote.NONE;
+    }
+
+    /**
+     * The leader epoch in which an offset was stored, or an earlier one. A native consumer stores no epoch, but the
+     * time of the last record that it has read.
+     */
+    public int epochOf(final Entry entry, final LeaderEpochs epochs)
+    {
+        return entry.offset.timeNs() == LogPosition.UNKNOWN_TIME ?
+            kafkaNote(entry).epoch() : epochs.begunBefore(entry.offset.timeNs());
     }
 
     /**

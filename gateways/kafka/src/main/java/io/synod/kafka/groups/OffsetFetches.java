@@ -194,12 +194,8 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term, Transactio
     {
         final KafkaNote note = stored.kafkaNote(entry);
         final long offset = note.isUnresolved() ? ListOffsetsRequest.EARLIEST_TIMESTAMP : entry.offset().sequence() - 1;
-        // A native consumer stores a log id and a time, but no epoch.
-        final boolean isNative =
-            entry.offset().logId() != LogPosition.UNKNOWN_LOG && entry.offset().timeNs() != LogPosition.UNKNOWN_TIME;
-        final LeaderEpochs epochs =
-            isNative ? LeaderEpochs.NONE : new Cuts(term.context).epochsOf(topic, entry.partition());
-        final long end = epochs.endOf(note.epoch());
+        final LeaderEpochs epochs = new Cuts(term.context).epochsOf(topic, entry.partition());
+        final long end = epochs.endOf(stored.epochOf(entry, epochs));
         // Some clients would commit an old epoch again with their later offsets.
         final int clientEpoch = note.clientEpoch() < epochs.current() ? -1 : note.clientEpoch();
         return offset > end ? offset(entry.partition(), end, "") :

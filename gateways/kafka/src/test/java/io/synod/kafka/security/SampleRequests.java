@@ -81,8 +81,7 @@ final class SampleRequests
                 new ListOffsetsRequestData.ListOffsetsTopic().setName(TOPIC)
                 .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition().setTimestamp(-1)))));
             case "OffsetForLeaderEpoch" -> Wire.epochEnd(TOPIC, 0);
-            case "DescribeProducers" -> new DescribeProducersRequestData().setTopics(List.of(
-                new DescribeProducersRequestData.TopicRequest().setName(TOPIC).setPartitionIndexes(List.of(0))));
+            case "DescribeProducers" -> describeProducers();
             case "Produce" -> produce();
             case "Fetch" -> new FetchRequestData().setTopics(List.of(new FetchRequestData.FetchTopic().setTopic(TOPIC)
                 .setPartitions(List.of(new FetchRequestData.FetchPartition().setPartitionMaxBytes(1000)))));
@@ -148,6 +147,14 @@ final class SampleRequests
             case "ListTransactions listing" -> new ListTransactionsRequestData();
             default -> throw new AssertionError("add a request for the row '" + row + "'");
         };
+    }
+
+    private static ApiMessage describeProducers()
+    {
+        final DescribeProducersRequestData request = new DescribeProducersRequestData();
+        request.topics().add(
+            new DescribeProducersRequestData.TopicRequest().setName(TOPIC).setPartitionIndexes(List.of(0)));
+        return request;
     }
 
     private static ApiMessage addPartitions()

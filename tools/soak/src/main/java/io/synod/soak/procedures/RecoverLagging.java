@@ -14,9 +14,7 @@ import io.synod.soak.ledger.Loss;
 import io.synod.soak.ledger.RecoveryReport;
 import io.synod.soak.rig.Rig;
 import io.synod.soak.workloads.Bank;
-import io.synod.soak.workloads.Copies;
 import io.synod.soak.workloads.NamedStore;
-import io.synod.soak.workloads.Orders;
 import io.synod.soak.workloads.SoakTopic;
 
 /**
@@ -62,8 +60,6 @@ final class RecoverLagging implements Procedure
         rig.announce(Loss.none(Loss.ALL_LOGS, cutNs));
         rig.cluster().startAll();
         rig.awaitHealthy();
-        // The manual requires this, because the group of a transform may be ahead of its outputs.
-        rig.synod("group reset " + Orders.TOPIC + " " + Copies.GROUP + " --to-beginning");
         Files.writeString(rig.shell().directory().resolve("report"), report.text());
         rig.restartClients("correct report");
     }
