@@ -18,11 +18,12 @@
     Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
     Version 5 adds Clock and StateSample.
+    Version 6 adds firstSlotKept to Heartbeat.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
                    id="101"
-                   version="5"
+                   version="6"
                    semanticVersion="0.1"
                    description="What members say to each other"
                    byteOrder="littleEndian"
@@ -185,6 +186,7 @@
         <field name="echoNs" id="12" type="int64" sinceVersion="3" description="The receiver's last sentNs, plus the time since it arrived; 0 for none"/>
         <field name="sendingLength" id="13" type="int32" sinceVersion="3" description="Of the longest entry in flight to the receiver; 0 for none"/>
         <field name="priority" id="14" type="int32" sinceVersion="3" description="0 to 8; any other value if the sender is not ready to lead"/>
+        <field name="firstSlotKept" id="15" type="Slot" sinceVersion="6" description="First slot that is not truncated; 0 if unknown"/>
     </sbe:message>
 
     <sbe:message name="Fetch" id="9" description="Asks for entries: to fill a hole, or for bodies in a campaign">
@@ -288,7 +290,7 @@
 
     <!-- Below: only between nodes with named logs. See docs/internals/idle-logs.md. -->
 
-    <sbe:message name="StandingHeartbeat" id="19" sinceVersion="3" blockLength="120"
+    <sbe:message name="StandingHeartbeat" id="19" sinceVersion="3" blockLength="128"
                  description="A heartbeat that pulses can repeat: these fields, then the block of a Heartbeat">
         <field name="serial" id="1" type="int64" description="Grows with each new content for this receiver; not 0"/>
         <field name="echoedSerial" id="2" type="int64" description="Of the receiver's last heartbeat; 0 for none"/>

@@ -237,7 +237,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         }
         encoder.state(state, slots.lastSlot()).body(tail.position());
         final long end = commit(RecordDescriptor.DECIDED_MARK, RecordDescriptor.HEADER_LENGTH);
-        truncationPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, slots.lastSlot(), state.timeNs());
+        truncationPoints.add(end - RecordDescriptor.HEADER_LENGTH, end, slots.lastSlot(), state);
         return end;
     }
 
@@ -332,7 +332,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         {
             return false;
         }
-        final int point = truncationPoints.find(throughSlot, neededPosition, durablePosition());
+        final int point = findPoint(throughSlot, neededPosition);
         dropThrough(truncationPoints.lastSlot(point));
         tail.paddings.removeBefore(truncationPoints.basePosition(point));
         segments.truncate(truncationPoints.basePosition(point));
@@ -344,8 +344,16 @@ public final class MappedJournal extends IndexedRecords implements Journal
     /** Whether {@link #truncate} would remove anything, that is, whether a whole file is old enough. */
     public boolean isTruncatable(final long throughSlot, final long neededPosition)
     {
-        final int point = truncationPoints.find(throughSlot, neededPosition, durablePosition());
+        final int point = findPoint(throughSlot, neededPosition);
         return point >= 0 && truncationPoints.basePosition(point) > files.neededFrom();
+    }
+
+    /** On a full disk, a file is removed even if that drops slots whose records are still needed. */
+    private int findPoint(final long throughSlot, final long neededPosition)
+    {
+        final boolean isFree = neededPosition >= tail.position() || syncer.isOutOfSpace();
+        return truncationPoints.find(throughSlot,
+            isFree ? neededPosition : truncationPoints.positionWithoutHole(neededPosition), durablePosition());
     }
 
     /** Like {@link #firstPosition}, but skips truncated files that have not been removed yet. */

@@ -99,7 +99,7 @@ final class Replayer
         if (isState)
         {
             truncationPoints.add(position, position + RecordDescriptor.HEADER_LENGTH,
-                RecordDescriptor.firstSequence(buffer, offset), RecordDescriptor.timeNs(buffer, offset));
+                RecordDescriptor.firstSequence(buffer, offset), stateAt(buffer, offset));
         }
     }
 

@@ -3,6 +3,8 @@ package io.synod.journal;
 
 import org.agrona.collections.LongArrayList;
 
+import io.synod.port.AcceptorState;
+
 /**
  * Tracks the points at which the journal can be truncated. A segment's point is its first record that stores the
  * acceptor's state, such as the highest promise. Thanks to that record, startup does not need the earlier segments.
@@ -13,13 +15,15 @@ final class TruncationPoints
     private static final int END = 0;
     private static final int LAST_SLOT = 1;
     private static final int TIME = 2;
-    private static final int FIELDS = 3;
+    private static final int CHAIN_FROM = 3;
+    private static final int DECIDED = 4;
+    private static final int FIELDS = 5;
 
     private final int shift;
 
     /**
-     * Three values per point: the end position of its record, and the journal's last slot and the replicated time at
-     * the moment when the record was written.
+     * For each point, the end position of its record, and as of that record: the journal's last slot, the replicated
+     * time, the first slot of the chain, and the last decided slot.
      */
     private final LongArrayList fields = new LongArrayList();
 
@@ -32,13 +36,15 @@ final class TruncationPoints
      * Adds a point, unless its segment already has one. Truncating the journal at this point drops all slots through
      * {@code lastSlot}, the journal's last slot when the record was written.
      */
-    void add(final long position, final long end, final long lastSlot, final long timeNs)
+    void add(final long position, final long end, final long lastSlot, final AcceptorState state)
     {
         if (isMissingAt(position))
         {
             fields.addLong(end);
             fields.addLong(lastSlot);
-            fields.addLong(timeNs);
+            fields.addLong(state.timeNs());
+            fields.addLong(state.chainFrom());
+            fields.addLong(state.decidedThrough());
         }
     }
 
@@ -66,6 +72,28 @@ final class TruncationPoints
             }
         }
         return found;
+    }
+
+    /**
+     * Returns the base position of the last point whose hole, if it had one, was filled before this position; 0 if there
+     * is none. The entries of a hole are stored after later ones, so truncating at any later point would drop slots
+     * whose records lie beyond the position.
+     */
+    long positionWithoutHole(final long position)
+    {
+        int last = fields.size() / FIELDS - 1;
+        while (last >= 0 && basePosition(last) > position)
+        {
+            last--;
+        }
+        for (int i = last; i >= 0; i--)
+        {
+            if (fields.getLong(i * FIELDS + CHAIN_FROM) - 1 <= fields.getLong(last * FIELDS + DECIDED))
+            {
+                return basePosition(i);
+            }
+        }
+        return 0;
     }
 
     long lastSlot(final int i)

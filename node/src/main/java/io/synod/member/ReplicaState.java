@@ -113,8 +113,8 @@ final class ReplicaState
         current = initial.newMembership();
         identity = new PeerIdentity(config.peerIdentity(), current);
         replica = new Replica(config.replica(), current, journal,
-            new PeerEncoder(identity, peers), SnapshotSections.newestLog(snapshots.store),
-             RestoreMark.read(config.directory()).nextSlot());
+            new PeerEncoder(identity, peers), decided -> SnapshotSections.newestLog(snapshots.store, 1, decided),
+            RestoreMark.read(config.directory()).nextSlot());
         replica.reads().leases(config.readLeaseNs());
         view = replica.view();
         ackedThrough = view::ackedThroughOf;

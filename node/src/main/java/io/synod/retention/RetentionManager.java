@@ -64,8 +64,7 @@ public final class RetentionManager extends RetentionPart
         this.config = config;
         released = new ReleasedCommands(
             replica.memberId(), replica.view().currentMembership(), log, parts.wire());
-        fetch = new SnapshotFetch(parts, released, this::onWanted, timeoutNs);
-        fetch.allowReplacingLog(config.isLimited() || machine != null);
+        fetch = new SnapshotFetch(parts, released, this::onWanted, this::isLogKept, timeoutNs);
         taker = new SnapshotTaker(parts, fetch, config.snapshotInterval());
         requests = new SnapshotRequest(taker, store);
         truncation = new Truncation(config, parts, released);
@@ -105,7 +104,6 @@ public final class RetentionManager extends RetentionPart
         final boolean isChanged = newConfig.bytes() != config.bytes() || newConfig.ageNs() != config.ageNs();
         config = SizeCap.fit(newConfig, maxBytes, log.segmentLength());
         truncation.retain(config, maxBytes);
-        fetch.allowReplacingLog(isLimited() || machine != null);
         taker.interval(config.snapshotInterval());
         cleaner.retain(config.ageNs(), config.isLimited() && (isChanged || machine == null));
         checkedSnapshots = List.of();
@@ -128,7 +126,7 @@ public final class RetentionManager extends RetentionPart
         released.work(nowNs);
         reserveSpace();
         final boolean isTruncating = isTruncating();
-        final int workCount = fetch.work(nowNs) + taker.work(isTruncating);
+        final int workCount = fetch.work(nowNs) + taker.work(isTruncating && !fetch.isInstalling());
         requests.work();
         final int renewalWork = renewal.work(nowNs);
         return workCount + renewalWork + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
@@ -216,6 +214,12 @@ public final class RetentionManager extends RetentionPart
         return isLimited() || machine != null || released.throughSequence() > 0;
     }
 
+    /** Whether the log is retained for its readers, and not only to rebuild a state machine. */
+    private boolean isLogKept()
+    {
+        return machine == null || config.isLimited() || replica.positions().size() > 0;
+    }
+
     private boolean isLimited()
     {
         return config.isLimited() || truncation.isCapped() || cleaner.isDeleting();
@@ -226,7 +230,7 @@ public final class RetentionManager extends RetentionPart
     {
         final boolean isWanted = isLimited() || released.throughSequence() > 0 ||
             machine != null && !machine.isUnsupported();
-        return isWanted ? taker.missed() : 0;
+        return isWanted && !fetch.isInstalling() ? taker.missed() : 0;
     }
 
     public SnapshotOutcome snapshotOutcome()

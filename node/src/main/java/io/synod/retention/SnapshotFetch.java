@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.retention;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 import org.agrona.DirectBuffer;
@@ -36,6 +37,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private final SnapshotEncoder wire;
     private final ReleasedCommands released;
     private final LongConsumer onWanted;
+    private final BooleanSupplier isLogKept;
     private final long baseTimeoutNs;
     private final PieceRing.Handler pieces;
     private long seenNeededSlot = -1;
@@ -55,14 +57,15 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** The lowest slot that a snapshot to be copied must cover; {@link Slot#NONE} unless a copy is wanted. */
     private long copyFrom = Slot.NONE;
     private boolean isCopyDue;
-    private boolean isLogReplaceable;
     /** A snapshot that is completely received, but not installed yet; null if there is none. */
     private LogState received;
 
+    /** {@code isLogKept} tells whether readers may need the commands that a snapshot covers. */
     SnapshotFetch(
         final RetentionManager.Parts parts,
         final ReleasedCommands released,
         final LongConsumer onWanted,
+        final BooleanSupplier isLogKept,
         final long baseTimeoutNs)
     {
         super(parts);
@@ -71,7 +74,11 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         pieces = wire::sendSnapshotPiece;
         this.released = released;
         this.onWanted = onWanted;
+        this.isLogKept = isLogKept;
         this.baseTimeoutNs = baseTimeoutNs;
+        // The member may have stopped between receiving a snapshot and installing it.
+        final LogState ahead = SnapshotSections.newestLog(store, replica.decidedThrough() + 1, Long.MAX_VALUE);
+        received = ahead.slot() == Slot.NONE ? null : ahead;
     }
 
     /** Starts to copy a follower's snapshot, which equals the one that this leader would take at the same slot. */
@@ -81,10 +88,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         isCopyDue = true;
     }
 
-    /** Sets whether a snapshot may replace the whole log. False on a member configured to retain the whole log. */
-    void allowReplacingLog(final boolean isAllowed)
+    /** Whether a received snapshot waits to be installed. */
+    boolean isInstalling()
     {
-        isLogReplaceable = isAllowed;
+        return received != null;
     }
 
     /** Whether a requested copy has not arrived yet. */
@@ -118,9 +125,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** Installs the received snapshot. A member that is campaigning, or whose journal is full, tries again later. */
     private int install()
     {
-        if (replica.decidedThrough() < received.slot() && !replica.snapshots().install(received))
+        if (replica.decidedThrough() < received.slot() && !tryInstall())
         {
-            return 0;
+            // No other truncation can free the files of skipped slots, which are not decided here yet.
+            return log.isOutOfSpace() && log.truncate(log.firstSlotKept() - 1, Long.MAX_VALUE) ? 1 : 0;
         }
         if (isMachineCutOff())
         {
@@ -132,6 +140,12 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         }
         received = null;
         return 1;
+    }
+
+    private boolean tryInstall()
+    {
+        return isLogKept.getAsBoolean() || received.positions().capacity() > 0 ?
+            replica.snapshots().installAfterBackfill(received) : replica.snapshots().install(received);
     }
 
     private int fetch(final long nowNs)
@@ -206,10 +220,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return (int)Math.min(MAX_WINDOWS, 1 + view.roundTripNs(sender) / WINDOW_NS);
     }
 
-    /** Whether the peer may send log entries instead of a snapshot. */
+    /** Whether the peer may send log entries instead of a snapshot. A full disk has no space for them. */
     private boolean isLogOfUse(final long needed)
     {
-        return !isCopying() && needed >= log.firstSlotKept() && !(isLogReplaceable && log.isOutOfSpace());
+        return !isCopying() && needed >= log.firstSlotKept() && (!log.isOutOfSpace() || isLogKept.getAsBoolean());
     }
 
     /**

@@ -157,11 +157,18 @@ public final class SnapshotSections
         }
     }
 
-    /** The state of the log in the newest snapshot that can be read; {@link LogState#EMPTY} if there is none. */
-    public static LogState newestLog(final SnapshotStore store)
+    /**
+     * The state of the log in the newest readable snapshot whose slot is in a range, inclusive; {@link LogState#EMPTY}
+     * if there is none.
+     */
+    public static LogState newestLog(final SnapshotStore store, final long fromSlot, final long throughSlot)
     {
         for (final SnapshotInfo info : store.list())
         {
+            if (info.head().slot() < fromSlot || info.head().slot() > throughSlot)
+            {
+                continue;
+            }
             try (SnapshotReader reader = store.open(info))
             {
                 return readLog(reader);

@@ -92,6 +92,50 @@ final class RetentionTest
     }
 
     @Test
+    void aMemberThatNeedsASnapshotAlsoGetsTheRetainedCommands() throws Exception
+    {
+        final int retained = 20_000;
+        try (TestCluster cluster =
+            new TestCluster(directory, 3, i -> null, config -> setup(config, (long)retained * COMMAND_LENGTH)))
+        {
+            append(cluster.node(0), 100);
+            cluster.stop(2);
+            long last = 100;
+            while (firstSequence(cluster.node(0)) == 1 || firstSequence(cluster.node(1)) == 1)
+            {
+                append(cluster.node(0), 10_000);
+                last += 10_000;
+            }
+            cluster.start(2);
+            // These commands precede the fetched ones in its journal. Truncation must not take them for the oldest.
+            append(cluster.node(0), 100);
+            TestCluster.assertDecided(last + 100, cluster.node(2));
+            append(cluster.node(0), 10_000);
+            last += 10_100;
+            TestCluster.assertDecided(last, cluster.node(2));
+            cluster.stop(2);
+            cluster.start(2);
+            TestCluster.assertDecided(last, cluster.node(2));
+
+            final long first = firstSequence(cluster.node(2));
+            assertTrue(first > 100 && first < last - retained * 9 / 10, first + " to " + last);
+        }
+    }
+
+    private static long firstSequence(final SynodNode node)
+    {
+        try (Subscription subscription = node.subscribe(1, (sequence, timeNs, session, buffer, offset, length) -> {}))
+        {
+            subscription.poll(1);
+            return 1;
+        }
+        catch (final LogTruncatedException gone)
+        {
+            return gone.firstSequence();
+        }
+    }
+
+    @Test
     void aMachineGoesOnBehindItsSnapshotAndAnAbsentMemberGetsAPeers() throws Exception
     {
         final Sum[] machines = {new Sum(), new Sum(), new Sum()};

@@ -40,7 +40,7 @@ final class SnapshotSectionsTest
                 writer.finish();
             }
             final SavedPositions read = new SavedPositions();
-            read.load(SnapshotSections.newestLog(store).positions());
+            read.load(SnapshotSections.newestLog(store, 1, Long.MAX_VALUE).positions());
             assertEquals(positions.digest(), read.digest());
 
             final LogState later = new LogState(
@@ -53,7 +53,7 @@ final class SnapshotSectionsTest
                 }
                 writer.finish();
             }
-            final LogState withoutPositions = SnapshotSections.newestLog(store);
+            final LogState withoutPositions = SnapshotSections.newestLog(store, 1, Long.MAX_VALUE);
             assertEquals(3, withoutPositions.slot());
             read.load(withoutPositions.positions());
             assertEquals(0, read.size());

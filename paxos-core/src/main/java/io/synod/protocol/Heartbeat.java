@@ -18,6 +18,7 @@ public final class Heartbeat extends LogExtent
     private long heard;
     private boolean leaderAlive;
     private boolean quorumConnected;
+    private long firstSlotKept;
     private long readRound;
     private long answeredRound;
     private long decisionDelayNs;
@@ -60,6 +61,13 @@ public final class Heartbeat extends LogExtent
         chainBallot = newChainBallot;
         acceptedThrough = newAcceptedThrough;
         decidedThrough = newDecidedThrough;
+        return this;
+    }
+
+    /** Sets the sender's first slot that is not truncated; {@link Slot#NONE} for members that do not report this. */
+    public Heartbeat firstSlotKept(final long newFirstSlotKept)
+    {
+        firstSlotKept = newFirstSlotKept;
         return this;
     }
 
@@ -141,6 +149,7 @@ public final class Heartbeat extends LogExtent
         sendingLength = other.sendingLength;
         return links(other.promisedBallot, other.leaderBallot, other.heard, other.leaderAlive, other.quorumConnected)
             .log(other.chainBallot, other.acceptedThrough, other.decidedThrough)
+            .firstSlotKept(other.firstSlotKept)
             .reads(other.readRound, other.answeredRound)
             .decisionDelay(other.decisionDelayNs)
             .lacksSpace(other.lacksSpace)
@@ -153,9 +162,15 @@ public final class Heartbeat extends LogExtent
         final boolean hasSameLinks = promisedBallot == other.promisedBallot && leaderBallot == other.leaderBallot &&
             heard == other.heard && leaderAlive == other.leaderAlive && quorumConnected == other.quorumConnected;
         final boolean hasSameLog = chainBallot == other.chainBallot && acceptedThrough == other.acceptedThrough &&
-            decidedThrough == other.decidedThrough && sendingLength == other.sendingLength;
+            decidedThrough == other.decidedThrough && firstSlotKept == other.firstSlotKept &&
+            sendingLength == other.sendingLength;
         return hasSameLinks && hasSameLog && readRound == other.readRound && answeredRound == other.answeredRound &&
             decisionDelayNs == other.decisionDelayNs && lacksSpace == other.lacksSpace && priority == other.priority;
+    }
+
+    public long firstSlotKept()
+    {
+        return firstSlotKept;
     }
 
     public long serial()

@@ -189,11 +189,11 @@ final class Follower extends ReplicaPart
     /** Handles a fetched entry that the peer knows to be decided. */
     void onDecidedEntry(final int from, final Entry entry)
     {
-        if (entry.slot() != log.decidedThrough() + 1 || log.isTruncated(entry.slot()))
+        if (entry.slot() != log.filledThrough() + 1 || log.isTruncated(entry.slot()))
         {
-            catchUp.onOther(from, entry.slot(), log.decidedThrough(), step.nowNs());
+            catchUp.onOther(from, entry.slot(), log.filledThrough(), step.nowNs());
             step.ignore(Ignored.UNWANTED_FILL);
-            if (entry.slot() > log.decidedThrough() + 1 && times.speaksVersion3(from))
+            if (entry.slot() > log.filledThrough() + 1 && times.speaksVersion3(from))
             {
                 early.add(entry);
             }
@@ -202,7 +202,7 @@ final class Follower extends ReplicaPart
         Entry next = entry;
         while (next != null && store(from, next))
         {
-            final long slot = log.decidedThrough() + 1;
+            final long slot = log.filledThrough() + 1;
             next = log.isTruncated(slot) ? null : early.take(slot);
         }
     }
@@ -210,10 +210,10 @@ final class Follower extends ReplicaPart
     private boolean store(final int from, final Entry entry)
     {
         Verify.that(
-            entry.slot() == log.decidedThrough() + 1,
+            entry.slot() == log.filledThrough() + 1,
             "a fetched entry does not follow the last decided slot (slot, decided)",
             entry.slot(),
-            log.decidedThrough());
+            log.filledThrough());
         if (log.gate.isFull())
         {
             catchUp.onDropped();
@@ -265,7 +265,7 @@ final class Follower extends ReplicaPart
     void end()
     {
         early.clear();
-        catchUp.abandon(log.decidedThrough(), step.nowNs());
+        catchUp.abandon(log.filledThrough(), step.nowNs());
     }
 
     /**
@@ -284,10 +284,11 @@ final class Follower extends ReplicaPart
         {
             return 0;
         }
-        final long decidedThrough = log.decidedThrough();
+        final long decidedThrough = log.filledThrough();
         // Discard buffered entries that the leader's stream or a snapshot has since delivered.
         early.take(decidedThrough);
-        final long ahead = links.ahead(decidedThrough, step.nowNs());
+        final long all = links.ahead(decidedThrough, step.nowNs());
+        final long ahead = log.isBackfilling() ? links.retaining(all, decidedThrough + 1) : all;
         final long followed = elector.followedBallot();
         final long leader = followed == Ballot.NONE ? MemberSet.EMPTY : MemberSet.of(Ballot.memberId(followed));
         return catchUp.work(decidedThrough, log.hasHole(), acceptor.chainFrom(), ahead, leader, step.nowNs());

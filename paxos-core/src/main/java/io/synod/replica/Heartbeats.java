@@ -277,6 +277,7 @@ final class Heartbeats extends ReplicaPart
         heartbeat.reads(isLeader ? reads.current() : 0, isLeader ? 0 : answeredRound)
             .decisionDelay(lease.durationNs())
             .priority(priority())
+            .firstSlotKept(journal.firstSlotKept())
             .lacksSpace(space.isLacking());
     }
 }

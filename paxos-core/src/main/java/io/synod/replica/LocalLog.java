@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.LongFunction;
+
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;
@@ -42,13 +44,18 @@ final class LocalLog
     private final Entry scratch = new Entry();
     /** The copy that is being made of the log's state, for a snapshot; null if there is none. */
     private LogStateCopy copy;
+    /**
+     * While {@link Backfill} stores decided entries that the learner cannot reach, the last of them, or the last
+     * truncated slot. Otherwise {@link Slot#NONE}.
+     */
+    private long backfilledThrough = Slot.NONE;
 
     LocalLog(
         final ReplicaConfig config,
         final Step step,
         final Journal journal,
         final Outbox outbox,
-        final LogState snapshot,
+        final LongFunction<LogState> snapshots,
         final CurrentMembership membership)
     {
         this.step = step;
@@ -65,7 +72,7 @@ final class LocalLog
         neededSlots = new NeededSlots(journal, positions);
         marks = new DecidedMarks(step, journal, acceptor, learner, membership, config.limits().decidedMarkSlots());
         gate.recovered(journal.tailPosition(), acceptor.chainBallot(), acceptor.acknowledgedThrough());
-        loadAtStart(snapshot);
+        loadAtStart(snapshots.apply(acceptor.decidedHint()));
         learner.advanceTo(Math.max(acceptor.decidedHint(), learner.decidedThrough()));
         marks.onDecided(learner.decidedThrough(), 0);
     }
@@ -73,6 +80,17 @@ final class LocalLog
     long decidedThrough()
     {
         return learner.decidedThrough();
+    }
+
+    /** The slot after which this member needs decided entries from its peers. */
+    long filledThrough()
+    {
+        return Math.max(backfilledThrough, learner.decidedThrough());
+    }
+
+    boolean isBackfilling()
+    {
+        return backfilledThrough != Slot.NONE;
     }
 
     /**
@@ -149,7 +167,14 @@ final class LocalLog
             return false;
         }
         deferFilled(position, acknowledgedBefore);
-        learner.advanceTo(entry.slot());
+        if (isBackfilling())
+        {
+            backfilledThrough = Math.max(backfilledThrough, entry.slot());
+        }
+        else
+        {
+            learner.advanceTo(entry.slot());
+        }
         return true;
     }
 
@@ -190,17 +215,65 @@ final class LocalLog
      */
     boolean install(final LogState snapshot)
     {
-        final long acknowledgedBefore = acceptor.acknowledgedThrough();
-        final long position = acceptor.install(snapshot.ballot(), snapshot.slot());
-        if (countIfFull(position))
+        final long position = replaceThrough(snapshot.ballot(), snapshot.slot());
+        if (position == Journal.FULL)
         {
             return false;
         }
-        deferFilled(position, acknowledgedBefore);
-        finishCopy();
-        learner.load(snapshot);
+        load(snapshot);
         marks.onDecided(snapshot.slot(), position);
         return true;
+    }
+
+    private long replaceThrough(final long ballot, final long slot)
+    {
+        final long acknowledgedBefore = acceptor.acknowledgedThrough();
+        final long position = acceptor.install(ballot, slot);
+        if (!countIfFull(position))
+        {
+            deferFilled(position, acknowledgedBefore);
+        }
+        return position;
+    }
+
+    private void load(final LogState snapshot)
+    {
+        finishCopy();
+        backfilledThrough = Slot.NONE;
+        learner.load(snapshot);
+    }
+
+    /** Like {@link #install}, but replaces only the slots up to one below the snapshot's, and begins to backfill. */
+    boolean skipThrough(final LogState snapshot, final long slot)
+    {
+        if (replaceThrough(snapshot.ballot(), slot) == Journal.FULL)
+        {
+            return false;
+        }
+        backfilledThrough = Slot.NONE;
+        resumeBackfill();
+        return true;
+    }
+
+    /** Begins to backfill if only a snapshot can advance the learner. It continues after the intact decided entries. */
+    void resumeBackfill()
+    {
+        if (!isBackfilling() && isTruncated(learner.decidedThrough() + 1))
+        {
+            backfilledThrough = journal.firstSlotKept() - 1;
+            while (backfilledThrough < acceptor.decidedHint() && !journal.isFaulty(backfilledThrough + 1))
+            {
+                backfilledThrough++;
+            }
+        }
+    }
+
+    /** Continues after a snapshot whose slot the backfill has reached, and keeps the entries. */
+    void endBackfill(final LogState snapshot)
+    {
+        final long storedThrough = filledThrough();
+        load(snapshot);
+        learner.advanceTo(storedThrough);
     }
 
     /**
@@ -209,6 +282,10 @@ final class LocalLog
      */
     void learnFrom(final long ballot, final long leaderDecided)
     {
+        if (isBackfilling() && ballot == acceptor.chainBallot() && backfilledThrough + 1 >= acceptor.chainFrom())
+        {
+            backfilledThrough = Math.max(backfilledThrough, Math.min(leaderDecided, acceptor.acknowledgedThrough()));
+        }
         final long slot = learner.provedBy(acceptor, ballot, leaderDecided);
         if (slot > learner.decidedThrough())
         {
@@ -276,7 +353,7 @@ final class LocalLog
     }
 
     /**
-     * Loads the newest snapshot on this member's disk at startup. The snapshot may be ahead of the journal if it came
+     * Loads a snapshot from this member's disk at startup. The snapshot may be ahead of the journal if it came
      * from a peer and the member crashed before recording it in the journal. In that case this method records it.
      */
     private void loadAtStart(final LogState snapshot)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.LongFunction;
+
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -66,7 +68,7 @@ public final class Replica extends ReplicaPart
         final Outbox outbox,
         final LogState snapshot)
     {
-        this(config, membership, journal, outbox, snapshot, Slot.NONE);
+        this(config, membership, journal, outbox, decidedThrough -> snapshot, Slot.NONE);
     }
 
     /**
@@ -74,7 +76,8 @@ public final class Replica extends ReplicaPart
      *
      * @param membership the log's initial membership. The replica takes ownership of this object.
      * @param journal the journal to replay. Everything in it counts as durable.
-     * @param snapshot     the newest snapshot on this member's disk.
+     * @param startFrom    gets the last slot that the journal shows to be decided, and returns the newest snapshot on
+     *                     this member's disk that is not beyond it. A later snapshot would be installed.
      * @param restoredSlot the first slot after the backup that the cluster was restored from, or {@link Slot#NONE}. The
      *                     leader proposes a {@link io.synod.protocol.EntryKind#RESTORED} entry there.
      */
@@ -83,10 +86,10 @@ public final class Replica extends ReplicaPart
         final CurrentMembership membership,
         final Journal journal,
         final Outbox outbox,
-        final LogState snapshot,
+        final LongFunction<LogState> startFrom,
         final long restoredSlot)
     {
-        super(config, membership, journal, outbox, snapshot);
+        super(config, membership, journal, outbox, startFrom);
         fillSource = new FillSource(journal, outbox, config.limits());
         repair = new EntryRepair(this);
         follower = new Follower(this);

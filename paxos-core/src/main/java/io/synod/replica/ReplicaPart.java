@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
+import java.util.function.LongFunction;
+
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.quorum.CurrentMembership;
@@ -37,7 +39,7 @@ abstract class ReplicaPart
         final CurrentMembership membership,
         final Journal journal,
         final Outbox outbox,
-        final LogState snapshot)
+        final LongFunction<LogState> snapshots)
     {
         this.config = config;
         this.membership = membership;
@@ -48,7 +50,7 @@ abstract class ReplicaPart
         links = new Links(memberId, membership, config.timing().leaderTimeoutNs());
         times = new LinkTimes(links, config.timing());
         removal = new RemovalShutdown(config, membership, step, links);
-        log = new LocalLog(config, step, journal, outbox, snapshot, membership);
+        log = new LocalLog(config, step, journal, outbox, snapshots, membership);
         space = new JournalSpace(journal, config.limits().maxBatchLength());
         elector = new Elector(
             memberId, membership, config.timing(), config.priority(), links, times, space, new Jitter(config.seed()));

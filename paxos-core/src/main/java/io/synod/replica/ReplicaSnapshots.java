@@ -12,12 +12,14 @@ public final class ReplicaSnapshots extends ReplicaPart
 {
     private final MemberRole memberRole;
     private final Leader leader;
+    private final Backfill backfill;
 
     ReplicaSnapshots(final ReplicaPart replica, final MemberRole memberRole, final Leader leader)
     {
         super(replica);
         this.memberRole = memberRole;
         this.leader = leader;
+        backfill = new Backfill(replica);
     }
 
     /**
@@ -51,11 +53,26 @@ public final class ReplicaSnapshots extends ReplicaPart
     public boolean install(final LogState snapshot)
     {
         leader.beginInput();
-        final boolean isWanted =
-            memberRole.role() == Role.FOLLOWER && snapshot.slot() > log.decidedThrough() && !log.gate.isFull();
-        final boolean isInstalled = isWanted && log.install(snapshot);
+        final boolean isInstalled = isWanted(snapshot) && log.install(snapshot);
         step.end();
         return isInstalled;
+    }
+
+    /**
+     * Like {@link #install}, but first fetches the earlier entries that peers retain. Call it in each duty cycle until
+     * it returns true, or until the snapshot's slot is decided.
+     */
+    public boolean installAfterBackfill(final LogState snapshot)
+    {
+        leader.beginInput();
+        final boolean isInstalled = isWanted(snapshot) && backfill.work(snapshot);
+        step.end();
+        return isInstalled;
+    }
+
+    private boolean isWanted(final LogState snapshot)
+    {
+        return memberRole.role() == Role.FOLLOWER && snapshot.slot() > log.decidedThrough() && !log.gate.isFull();
     }
 
     /**

@@ -7,6 +7,7 @@ import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
 
 /**
@@ -30,6 +31,7 @@ public final class Links
     private final long[] chainBallots = new long[LIMIT];
     private final long[] acceptedThroughs = new long[LIMIT];
     private final long[] decidedThroughs = new long[LIMIT];
+    private final long[] firstSlotsKept = new long[LIMIT];
     private final long[] digests = new long[LIMIT];
     private final long[] readRounds = new long[LIMIT];
     private final long[] answeredRounds = new long[LIMIT];
@@ -60,6 +62,7 @@ public final class Links
         chainBallots[from] = heartbeat.chainBallot();
         acceptedThroughs[from] = heartbeat.acceptedThrough();
         decidedThroughs[from] = heartbeat.decidedThrough();
+        firstSlotsKept[from] = heartbeat.firstSlotKept();
         readRounds[from] = heartbeat.readRound();
         answeredRounds[from] = heartbeat.answeredRound();
         decisionDelayNs[from] = heartbeat.decisionDelayNs();
@@ -273,6 +276,28 @@ public final class Links
             }
         }
         return false;
+    }
+
+    /** The lowest slot that any of these peers is known to retain; {@link Long#MAX_VALUE} if none reports that. */
+    public long firstSlotKeptBy(final long peers)
+    {
+        long first = Long.MAX_VALUE;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            first = firstSlotsKept[peer] == Slot.NONE ? first : Math.min(first, firstSlotsKept[peer]);
+        }
+        return first;
+    }
+
+    /** Returns these peers without those that are known to have truncated a slot. */
+    public long retaining(final long peers, final long slot)
+    {
+        long retaining = peers;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            retaining = firstSlotsKept[peer] > slot ? MemberSet.without(retaining, peer) : retaining;
+        }
+        return retaining;
     }
 
     /** The peers that have more decided slots than this member, and have good links to it. */

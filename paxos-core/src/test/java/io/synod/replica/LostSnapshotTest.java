@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 import io.synod.memory.MemoryJournal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
-import io.synod.protocol.Slot;
 import io.synod.quorum.CurrentMembership;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
@@ -29,8 +28,7 @@ final class LostSnapshotTest
     private Replica start(final LogState snapshot)
     {
         return new Replica(
-            ReplicaConfig.defaults(1, membership), new CurrentMembership(membership), journal, outbox, snapshot,
-            Slot.NONE);
+            ReplicaConfig.defaults(1, membership), new CurrentMembership(membership), journal, outbox, snapshot);
     }
 
     @Test

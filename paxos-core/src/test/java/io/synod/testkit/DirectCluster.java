@@ -67,7 +67,7 @@ public final class DirectCluster
     {
         final ReplicaConfig config = configs.get(memberId);
         return new Replica(config, Memberships.current(config.membership()), journals[memberId], new Wire(memberId),
-            LogState.EMPTY, restoredSlot);
+            decided -> LogState.EMPTY, restoredSlot);
     }
 
     public Replica replica(final int memberId)

@@ -19,7 +19,6 @@ import io.synod.quorum.CurrentMembership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.replica.ReplicaView;
-import io.synod.session.LogState;
 import io.synod.simulator.check.MemberChecker;
 import io.synod.simulator.check.Violation;
 import io.synod.transport.ClockChannel;
@@ -201,12 +200,12 @@ final class SimMember extends SimPart
         try
         {
             final SimJournal journal = disk.start(this::onAppend);
-            final LogState snapshot = snapshots.open();
+            snapshots.open();
             final CurrentMembership membership = new CurrentMembership(origin.description(), origin.fromSlot());
             final PeerIdentity identity = origin.identityIn(membership);
             final Outbox encoder = new PeerEncoder(identity, wire);
             final Outbox outbox = new SpyOutbox(memberId, encoder, journal, crashPoint, checker, wire.network(), trace);
-            replica = new Replica(config, membership, journal, outbox, snapshot, restoredSlot);
+            replica = new Replica(config, membership, journal, outbox, snapshots::newestThrough, restoredSlot);
             replica.reads().leases(options.leaseNs());
             if (afterStep != null)
             {

@@ -93,14 +93,18 @@ final class SimSnapshots extends SimPart
         }
     }
 
-    LogState open()
+    void open()
     {
         isDead = false;
         starts++;
         disk.time(events.nowNs());
         store = SnapshotStore.open(disk, options.disks().durability() == Durability.FLUSHED);
         store.reserve(options.disks().isLimited() ? 2L * options.disks().segmentLength() : 0);
-        return SnapshotSections.newestLog(store);
+    }
+
+    LogState newestThrough(final long slot)
+    {
+        return SnapshotSections.newestLog(store, 1, slot);
     }
 
     SnapshotStore store()

@@ -18,6 +18,7 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Entry;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MembershipDescriptor;
+import io.synod.protocol.Slot;
 
 /** Reads the message of a frame that has passed {@link FrameCheck}. Checks each field, then calls the inbox once. */
 final class MessageReader
@@ -244,10 +245,14 @@ final class MessageReader
         }
         final long acceptedThrough = heartbeat.acceptedThrough();
         final long decidedThrough = heartbeat.decidedThrough();
-        if (!FieldRules.isSlotOrNone(acceptedThrough) || !FieldRules.isSlotOrNone(decidedThrough))
+        final long firstSlotKept =
+            layout.version() >= HeartbeatDecoder.firstSlotKeptSinceVersion() ? heartbeat.firstSlotKept() : Slot.NONE;
+        if (!FieldRules.isSlotOrNone(acceptedThrough) || !FieldRules.isSlotOrNone(decidedThrough) ||
+            !FieldRules.isSlotOrNone(firstSlotKept))
         {
             return FrameError.SLOT;
         }
+
         final boolean hasRounds = layout.version() >= HeartbeatDecoder.readRoundSinceVersion();
         final long readRound = hasRounds ? heartbeat.readRound() : 0;
         final long answeredRound = hasRounds ? heartbeat.answeredRound() : 0;
@@ -261,6 +266,7 @@ final class MessageReader
                 heartbeat.flags().leaderAlive(), heartbeat.flags().quorumConnected())
             .log(chainBallot, acceptedThrough, decidedThrough)
             .reads(readRound, answeredRound)
+            .firstSlotKept(firstSlotKept)
             .decisionDelay(decisionDelayNs)
             .lacksSpace(heartbeat.flags().lacksSpace());
         readLink(layout.version());

@@ -184,6 +184,7 @@ public final class PeerEncoder implements Outbox
             .echoNs(heartbeat.echoNs())
             .sendingLength(heartbeat.sendingLength())
             .priority(heartbeat.priority())
+            .firstSlotKept(heartbeat.firstSlotKept())
             .flags().clear()
             .leaderAlive(heartbeat.leaderAlive())
             .quorumConnected(heartbeat.quorumConnected())

@@ -52,7 +52,11 @@ final class PeerFormats
             HeartbeatDecoder.readRoundEncodingOffset())
         .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.sentNsSinceVersion(),
             HeartbeatDecoder.sentNsEncodingOffset())
+        .grownAt(HeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.firstSlotKeptSinceVersion(),
+            HeartbeatDecoder.firstSlotKeptEncodingOffset())
         .with(StandingHeartbeatDecoder.TEMPLATE_ID, STANDING_LENGTH + HeartbeatDecoder.BLOCK_LENGTH)
+        .grownAt(StandingHeartbeatDecoder.TEMPLATE_ID, HeartbeatDecoder.firstSlotKeptSinceVersion(),
+            STANDING_LENGTH + HeartbeatDecoder.firstSlotKeptEncodingOffset())
         .with(FetchDecoder.TEMPLATE_ID, FetchDecoder.BLOCK_LENGTH)
         .withBody(FillDecoder.TEMPLATE_ID, FillDecoder.BLOCK_LENGTH)
         .with(HandOverDecoder.TEMPLATE_ID, HandOverDecoder.BLOCK_LENGTH)

@@ -62,14 +62,21 @@ class FirstVersionTest
         isReadAsToday(message, "version4");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion5IsReadAsToday(final Message message) throws IOException
+    {
+        isReadAsToday(message, "version5");
+    }
+
     @Test
     void theLowestVersionIsZeroUntilEveryPeerWasHeard() throws IOException
     {
         final long both = 1L << Frames.SENDER | 1L << Frames.RECEIVER;
-        assertEquals(5, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
+        assertEquals(6, adapter.lowestVersion(1L << Frames.RECEIVER), "a single member");
         assertEquals(0, adapter.lowestVersion(both));
         Frames.deliver(adapter, Message.HEARTBEAT.frame());
-        assertEquals(5, adapter.lowestVersion(both));
+        assertEquals(6, adapter.lowestVersion(both));
         assertEquals(0, adapter.lowestVersion(both | 1L << 63));
         Frames.deliver(adapter, GoldenFile.read(Message.HEARTBEAT, "version2"));
         assertEquals(2, adapter.lowestVersion(both));

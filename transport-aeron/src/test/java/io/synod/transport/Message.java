@@ -32,6 +32,7 @@ enum Message
     HEARTBEAT_LACKING_ROOM,
     HEARTBEAT_MEASURING,
     HEARTBEAT_STANDING,
+    HEARTBEAT_TRUNCATED,
     FETCH,
     FILL,
     HAND_OVER,
@@ -56,6 +57,7 @@ enum Message
             case HEARTBEAT_ANSWERING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().reads(0, 12));
             case HEARTBEAT_LACKING_ROOM -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().lacksSpace(true));
             case HEARTBEAT_MEASURING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().link(7, -5, 900).priority(2));
+            case HEARTBEAT_TRUNCATED -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().firstSlotKept(9));
             case HEARTBEAT_STANDING -> outbox.sendHeartbeat(Frames.RECEIVER, heartbeat().standing(41, 17, true));
             case FETCH -> outbox.sendFetch(Frames.RECEIVER, 3, 9);
             case FILL -> outbox.sendFill(Frames.RECEIVER, 30, batch());

@@ -198,6 +198,7 @@ final class RangeInbox implements Inbox
         isBallotOrNone(heartbeat.chainBallot());
         isWatermark(heartbeat.acceptedThrough());
         isWatermark(heartbeat.decidedThrough());
+        isWatermark(heartbeat.firstSlotKept());
     }
 
     @Override

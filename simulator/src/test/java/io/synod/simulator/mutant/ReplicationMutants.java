@@ -75,8 +75,8 @@ final class ReplicationMutants
 
         // Catching up.
         Mutant.of("A fill is accepted out of order", "4.6; history 39", "replica/Follower.java",
-            "if (entry.slot() != log.decidedThrough() + 1 ||",
-            "if (entry.slot() <= log.decidedThrough() ||"),
+            "if (entry.slot() != log.filledThrough() + 1 ||",
+            "if (entry.slot() <= log.filledThrough() ||"),
         Mutant.of("A fill of an undecided slot is accepted", "4.6; history 15", "replica/PeerInputs.java",
             "else if (memberRole.role() == Role.FOLLOWER && entry.slot() <= decidedThrough)",
             "else if (memberRole.role() == Role.FOLLOWER)"),

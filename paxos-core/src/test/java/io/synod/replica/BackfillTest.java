@@ -1,0 +1,140 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.replica;
+
+import java.util.List;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.memory.MemoryJournal;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.Heartbeat;
+import io.synod.quorum.Membership;
+import io.synod.quorum.Quorum;
+import io.synod.session.LogState;
+import io.synod.testkit.Entries;
+import io.synod.testkit.RecordingOutbox;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** A member that has received a snapshot at slot 10, while its peers retain earlier entries. */
+final class BackfillTest
+{
+    private static final long BALLOT = Ballot.pack(1, 0);
+    private static final LogState SNAPSHOT = new LogState(
+        10, BALLOT, 1, 0, LogState.EMPTY.sessions(), LogState.EMPTY.positions(), LogState.EMPTY.membership());
+
+    private final ReplicaConfig config =
+        ReplicaConfig.defaults(1, new Membership(1, 0b0111, 0b0, Quorum.majority(3)));
+    private final MemoryJournal journal = new MemoryJournal();
+    private Replica replica = new Replica(config, journal, new RecordingOutbox());
+    private long nowNs;
+
+    /** Runs for some leader timeouts. Each peer has decided slot 12, and retains from a slot on; -1 if it is down. */
+    private boolean run(final int timeouts, final long firstOf0, final long firstOf2)
+    {
+        for (int step = 0; step <= 4 * timeouts; step++)
+        {
+            nowNs += config.timing().leaderTimeoutNs() / 4;
+            replica.doWork(nowNs, nowNs);
+            hear(0, firstOf0);
+            hear(2, firstOf2);
+            replica.onDurable(journal.tailPosition());
+            if (replica.snapshots().installAfterBackfill(SNAPSHOT))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void hear(final int peer, final long firstSlotKept)
+    {
+        if (firstSlotKept >= 0)
+        {
+            replica.inbox().onHeartbeat(peer,
+                new Heartbeat().links(BALLOT, BALLOT, -1L, true, true).log(BALLOT, 12, 12).firstSlotKept(firstSlotKept));
+        }
+    }
+
+    private void fill(final long fromSlot, final long throughSlot)
+    {
+        for (long slot = fromSlot; slot <= throughSlot; slot++)
+        {
+            replica.inbox().onFill(2, 12, Entries.noOp(slot, BALLOT));
+        }
+    }
+
+    private void assertLog(final long firstSlot, final long decidedThrough)
+    {
+        assertEquals(List.of(firstSlot, decidedThrough), List.of(journal.firstSlotKept(), replica.decidedThrough()));
+    }
+
+    @Test
+    void itKeepsAllThatAnyPeerRetains()
+    {
+        assertFalse(run(0, 7, 4));
+        fill(4, 9);
+        assertFalse(run(1, 7, 4));
+        assertLog(4, 0);
+        fill(10, 11);
+        assertTrue(run(0, 7, 4));
+        assertLog(4, 11);
+    }
+
+    @Test
+    void itContinuesAfterARestart()
+    {
+        assertFalse(run(0, 4, 4));
+        fill(4, 6);
+        replica = new Replica(config, journal, new RecordingOutbox());
+        assertFalse(run(1, 4, 4));
+        fill(7, 10);
+        assertTrue(run(0, 4, 4));
+        assertLog(4, 10);
+    }
+
+    @Test
+    void itWaitsBrieflyForAPeerThatMayRetainMore()
+    {
+        assertFalse(run(5, 7, -1));
+        assertLog(1, 0);
+        assertFalse(run(6, 7, -1));
+        assertLog(7, 0);
+    }
+
+    @Test
+    void itGivesNothingUpWhileItIsCutOff()
+    {
+        assertFalse(run(0, 4, 4));
+        fill(4, 6);
+        assertFalse(run(300, -1, -1));
+        assertLog(4, 0);
+    }
+
+    @Test
+    void itSkipsWhatThePeersTruncateMeanwhile()
+    {
+        assertFalse(run(0, 4, 4));
+        assertFalse(run(0, 8, 9));
+        assertLog(8, 0);
+        assertTrue(run(0, 11, 11));
+        assertLog(11, 10);
+    }
+
+    @Test
+    void itSkipsAnEntryThatNoPeerCanSend()
+    {
+        assertFalse(run(0, 4, 4));
+        assertFalse(run(201, 4, 4));
+        assertLog(5, 0);
+    }
+
+    @Test
+    void itInstallsAtOnceIfThePeersRunAnOlderRelease()
+    {
+        assertTrue(run(0, 0, 0));
+        assertLog(11, 10);
+    }
+}
