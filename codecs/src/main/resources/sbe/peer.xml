@@ -18,7 +18,7 @@
     Version 3 has the messages of version 2. It tells peers that the sender knows the state machine commands of 0.1.0.
     Version 4 has the messages of version 3. It tells peers that the sender knows the catalog commands of 0.2.0.
     Version 5 adds Clock and StateSample.
-    Version 6 adds firstSlotKept to Heartbeat.
+    Version 6 adds NodeState, and firstSlotKept to Heartbeat.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.peer"
@@ -104,6 +104,10 @@
 
         <set name="ClockFlags" encodingType="uint32">
             <choice name="wantsAnswer" description="The sender needs a reading of the receiver's clock now">0</choice>
+        </set>
+
+        <set name="NodeStateFlags" encodingType="uint32">
+            <choice name="wantsAnswer" description="The sender has not had the receiver's NodeState yet">0</choice>
         </set>
 
         <set name="HelloFlags" encodingType="uint32">
@@ -314,5 +318,16 @@
         <field name="wallNs" id="3" type="int64" description="The sender's wall clock: nanoseconds since 1970, up to 2^62"/>
         <field name="agreedNs" id="4" type="int64" description="The majority's time as the sender knows it, up to 2^62; 0 for none"/>
         <field name="flags" id="5" type="ClockFlags" description="Whether an answer is wanted"/>
+    </sbe:message>
+
+    <sbe:message name="NodeState" id="25" sinceVersion="6" description="From the file 'node'. See docs/internals/peer-gate.md">
+        <field name="mark" id="1" type="int64" description="The sender's latest mark; 0 until it has checked the receiver's record"/>
+        <field name="recordedDigest" id="2" type="int64" description="The incarnation that recordedMark belongs to; 0 for none"/>
+        <field name="recordedMark" id="3" type="int64" description="The receiver's latest mark that the sender has seen"/>
+        <field name="doubtThroughNs" id="4" type="int64" description="The latest entry time that no majority of clocks agreed on; 0 for none"/>
+        <field name="doubtEndNs" id="5" type="int64" description="When a majority agreed again"/>
+        <field name="doubtLagNs" id="6" type="int64" description="How far such a time may have been behind"/>
+        <field name="featureLevel" id="7" type="int32" description="A schema version that all members have reached"/>
+        <field name="flags" id="8" type="NodeStateFlags" description="Whether an answer is wanted"/>
     </sbe:message>
 </sbe:messageSchema>

@@ -24,6 +24,12 @@ public interface LocalCatalog
     /** Whether this member knows of one whose version of the protocol between members is lower. */
     boolean hasMemberBefore(int version);
 
+    /** The version of that protocol that all members have reached. It never decreases, and is 0 while unknown. */
+    default int featureLevel()
+    {
+        return 0;
+    }
+
     /** Lists the logs whose names start with a prefix, in the order of the names. */
     List<LogInfo> list(String prefix);
 

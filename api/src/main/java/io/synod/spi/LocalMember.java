@@ -24,6 +24,12 @@ public interface LocalMember
     /** The time in milliseconds since 1970: this member's clock, or the majority's time if that clock is wrong. */
     long currentTimeMs();
 
+    /** As {@link #currentTimeMs}, but by the latest clock that may be right while no majority of clocks agrees. */
+    default long latestTimeMs()
+    {
+        return currentTimeMs();
+    }
+
     /**
      * Passes this member's metrics to a visitor, without the metrics of the process.
      *

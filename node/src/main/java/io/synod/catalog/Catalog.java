@@ -43,7 +43,7 @@ public final class Catalog
     private static final int FIRST_FORMAT = 1;
     private static final int FORMAT = 2;
     /** The version of the protocol between members that release 0.2.0 introduced. */
-    private static final int UPGRADED_VERSION = 4;
+    public static final int UPGRADED_VERSION = 4;
     private static final int MAX_FAILURES = 256;
 
     private final int maxLogs;

@@ -9,8 +9,10 @@ import org.agrona.concurrent.EpochNanoClock;
 import org.agrona.concurrent.NanoClock;
 
 import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaView;
+import io.synod.transport.ClockInbox;
 import io.synod.transport.FrameSink;
 import io.synod.transport.PeerIdentity;
 
@@ -45,11 +47,14 @@ public final class ClusterClock implements ExpiryClock
     private final NanoClock monotonic;
     private final EpochNanoClock wall;
     private final Readings readings = new Readings();
+    private final TimeDoubt doubt = new TimeDoubt();
     /** Null until the member takes part in the main log. */
     private ClockExchange exchange;
     private long connectedNs;
     private Basis basis = Basis.NONE;
     private boolean isSettled;
+    /** Whether this node has led a log with clients before it knew an agreed time. */
+    private boolean hasUsedUncheckedTime;
     /** The best estimate of the time, minus the monotonic clock. */
     private long offsetNs;
     /** As {@link #offsetNs}, for a time that has certainly been reached. */
@@ -63,6 +68,8 @@ public final class ClusterClock implements ExpiryClock
     private long logTimeNs;
 
     private volatile long publishedOffsetNs;
+    /** How far the latest clock that may be right is ahead of this node's time. */
+    private volatile long rivalLeadNs;
     /** The offset of {@link #checkedTimeNs}, or {@link PeerClock#NONE}. */
     private volatile long checkedOffsetNs = PeerClock.NONE;
     private volatile long skewNs;
@@ -124,6 +131,14 @@ public final class ClusterClock implements ExpiryClock
         if (Math.abs(ownOffsetNs - offsetNs) > TOLERANCE_NS + readings.errorNs())
         {
             timeNs = nowNs + offsetNs;
+        }
+        if (basis == Basis.AGREEMENT)
+        {
+            doubt.onAgreedTime(timeNs);
+        }
+        else if (hasUsedUncheckedTime)
+        {
+            doubt.onUncheckedTime(Math.min(Math.max(timeNs, logTimeNs), ClockInbox.MAX_TIME_NS));
         }
         if (!isDue)
         {
@@ -191,6 +206,8 @@ public final class ClusterClock implements ExpiryClock
         final boolean hasRival = !isAgreed && !readings.isEmpty();
         publishedOffsetNs = timeNs - nowNs;
         checkedOffsetNs = basis == Basis.NONE || !isSettled ? PeerClock.NONE : isAgreed ? timeNs - nowNs : pastOffsetNs;
+        rivalLeadNs = basis == Basis.DISPUTE && readings.hasMajority() ?
+            Math.max(0, readings.latestNs() - publishedOffsetNs) : 0;
         errorNs = readings.errorNs();
         disputedMember = hasRival ? readings.memberFarthestFrom(ownOffsetNs) : MemberSet.NOBODY;
         skewNs = ownOffsetNs - (hasRival ? readings.offsetFarthestFrom(ownOffsetNs) : offsetNs);
@@ -212,6 +229,10 @@ public final class ClusterClock implements ExpiryClock
         {
             isSettled = false;
         }
+        if (hasClients && (basis == Basis.NONE || basis == Basis.DISPUTE) && replica.role() == Role.LEADER)
+        {
+            hasUsedUncheckedTime = true;
+        }
         replica.timeSettled(isSettled);
         return replica.doWork(stepNowNs, basis != Basis.NONE || hasClients ? timeNs : 0);
     }
@@ -226,7 +247,7 @@ public final class ClusterClock implements ExpiryClock
         final long pastNs = basis == Basis.AGREEMENT ? timeNs : nowNs + pastOffsetNs;
         // Commands from the future were written after replicated time had run ahead, so only it can measure their age.
         final boolean isFromFuture = basis != Basis.DISPUTE && oldestNs > pastNs;
-        return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs);
+        return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - doubt.delayOf(oldestNs));
     }
 
     // Called by any thread.
@@ -235,6 +256,17 @@ public final class ClusterClock implements ExpiryClock
     public long currentTimeMs()
     {
         return TimeUnit.NANOSECONDS.toMillis(monotonic.nanoTime() + publishedOffsetNs);
+    }
+
+    /** As {@link #currentTimeMs}, but by the latest clock that may be right while the clocks disagree. */
+    public long latestTimeMs()
+    {
+        return currentTimeMs() + TimeUnit.NANOSECONDS.toMillis(rivalLeadNs);
+    }
+
+    public TimeDoubt doubt()
+    {
+        return doubt;
     }
 
     /** A time that the majority's clocks have certainly reached, in nanoseconds since 1970; 0 if none is known. */

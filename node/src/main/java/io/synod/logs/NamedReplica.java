@@ -120,7 +120,7 @@ public final class NamedReplica
         journal.repairs().onReport(replica::wake);
         member = new Member(config, journal, metrics,
             new MemberWiring(context.streams(), replica, syncer, feeder, threads.snapshots, this::report,
-            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.isUpgraded(),
+            plan.id() == LogPlan.CATALOG ? LogScope.CATALOG : LogScope.named(plan.name()), context.gate(),
             context.clock()));
         final ApplierMailbox mailbox =
             machine == null ? null : ApplierMailbox.small(this::report, replica, applier);

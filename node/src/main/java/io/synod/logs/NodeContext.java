@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.logs;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.synod.applier.DivergenceReports;
@@ -9,6 +8,7 @@ import io.synod.applier.HeapBudget;
 import io.synod.clock.ClusterClock;
 import io.synod.member.clients.NodeStreams;
 import io.synod.member.config.MemberConfig;
+import io.synod.member.peers.PeerGate;
 
 /**
  * The dependencies that the named logs get from their node.
@@ -17,7 +17,7 @@ import io.synod.member.config.MemberConfig;
  * @param heap        the heap that the state machines of all logs share.
  * @param reports     receives errors that do not stop the node.
  * @param nodeFaults  receives errors that stop the node.
- * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
+ * @param gate        filters the node's frames from peers, and has the feature level.
  * @param clock       the node's time, for the replica thread.
  */
 public record NodeContext(
@@ -27,7 +27,7 @@ public record NodeContext(
     DivergenceReports divergences,
     Consumer<Throwable> reports,
     Consumer<Throwable> nodeFaults,
-    AtomicBoolean isUpgraded,
+    PeerGate gate,
     ClusterClock clock)
 {
 }

@@ -19,11 +19,13 @@ import io.synod.member.config.LiveOptions;
 import io.synod.member.config.MemberConfig;
 import io.synod.member.membership.BootstrapSenders;
 import io.synod.member.membership.KnownMembers;
+import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipManager;
 import io.synod.member.metrics.DecisionLatencies;
 import io.synod.member.metrics.LogReport;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
 import io.synod.protocol.Ballot;
@@ -82,6 +84,7 @@ final class ReplicaState
     private final MachineBridge bridge;
     private final ApplierMailbox mailbox;
     private final GuardedLimit limit;
+    private final FeatureLevel level;
     private final RetentionManager retention;
     private final LogReport logReport;
     private final DamageReport damage;
@@ -109,6 +112,7 @@ final class ReplicaState
         this.member = member;
         this.mailbox = mailbox;
         limit = mailbox == null ? GuardedLimit.none() : mailbox.limit();
+        level = member.wiring.gate().records().level();
         links = member.links;
         current = initial.newMembership();
         identity = new PeerIdentity(config.peerIdentity(), current);
@@ -140,6 +144,7 @@ final class ReplicaState
         if (!config.isNamed())
         {
             member.wiring.clock().connect(view, identity, peers, peerAdapter::versionOf);
+            member.wiring.gate().connect(current);
         }
         snapshotAdapter = new SnapshotAdapter(identity, retention.inbox());
         bridge = mailbox == null ? null : new MachineBridge(
@@ -161,9 +166,16 @@ final class ReplicaState
         return sessionId > replica.decidedThrough() ? RightsCheck.UNDECIDED : replica.sessions().ownerOf(sessionId);
     }
 
-    private int clusterVersion()
+    /** Every node is a member of the main log. One that the others have never met is checked when it first arrives. */
+    private void raiseFeatureLevel()
     {
-        return peerAdapter.lowestVersion(current.get().members());
+        final long members = current.get().members();
+        long met = members;
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            met = current.digest(id) == MembersFile.NOT_MET ? MemberSet.without(met, id) : met;
+        }
+        level.onLowestVersion(peerAdapter.lowestVersion(met));
     }
 
     Role role()
@@ -207,6 +219,8 @@ final class ReplicaState
 
     boolean onClientFrame(final DirectBuffer buffer, final int offset, final int length)
     {
+        // The level may have risen while this log was idle.
+        limit.onClusterVersion(level.get());
         return requestAdapter.onFrame(buffer, offset, length);
     }
 
@@ -237,7 +251,11 @@ final class ReplicaState
         }
         retention.release(member.snapshots.released.get());
         membership.work(nowNs);
-        limit.onClusterVersion(clusterVersion());
+        if (!config.isNamed() && level.get() < FeatureLevel.HIGHEST)
+        {
+            raiseFeatureLevel();
+        }
+        limit.onClusterVersion(level.get());
         final int machineWork = bridge == null ? 0 : bridge.work(nowNs);
         final int replicaWork = machineWork +
             member.wiring.clock().run(replica, view, nowNs, service.connectionCount() > 0) +
@@ -446,8 +464,7 @@ final class ReplicaState
         @Override
         public int clusterVersion()
         {
-            final int version = ReplicaState.this.clusterVersion();
-            return version == 0 && member.wiring.isUpgraded().get() ? PRODUCERS_SINCE_VERSION : version;
+            return level.get();
         }
 
         @Override

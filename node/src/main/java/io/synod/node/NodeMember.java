@@ -84,6 +84,12 @@ final class NodeMember implements LocalMember
     }
 
     @Override
+    public long latestTimeMs()
+    {
+        return process.member().wiring().clock().latestTimeMs();
+    }
+
+    @Override
     public void visitMetrics(final MetricVisitor visitor)
     {
         connector.refuseIfClosed();

@@ -80,7 +80,8 @@ public final class SynodNode extends MainLog
         this.process = process;
         this.threads = threads;
         local = new NodeMember(process, connector,
-            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs),
+            new CatalogCopy(() -> catalog == null ? null : catalog.catalog(), this::catalogBallot, logs,
+            process.member().wiring().gate().records().level()),
             () -> this.setup);
         process.onFault(() -> process.member().onFault(process.fault()));
         process.onFault(() -> futures().onFault(process.fault()));

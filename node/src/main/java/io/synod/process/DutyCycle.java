@@ -13,7 +13,8 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 import io.synod.clock.ClusterClock;
 import io.synod.logs.ReplicaRouter;
 import io.synod.member.MemberDuty;
-import io.synod.member.clients.NodeStreams;
+import io.synod.member.clients.MemberWiring;
+import io.synod.member.peers.PeerGate;
 import io.synod.transport.FrameGroups;
 import io.synod.transport.aeron.ClientIngress;
 import io.synod.transport.aeron.ControlledFrameHandler;
@@ -49,6 +50,7 @@ final class DutyCycle implements Agent
     private final ControlledFrameHandler clientFrames;
     private final BatchDelay batchDelay = new BatchDelay();
     private final ClusterClock clock;
+    private final PeerGate gate;
     private final String name;
     private final AtomicLong steps = new AtomicLong();
     private volatile Path threadPath;
@@ -60,20 +62,20 @@ final class DutyCycle implements Agent
 
     DutyCycle(
         final TransportDriver driver,
-        final NodeStreams streams,
+        final MemberWiring wiring,
         final MemberDuty main,
         final ReplicaRouter named,
-        final ClusterClock clock,
         final String name)
     {
         this.driver = driver;
-        peers = streams.peers();
-        ingress = streams.ingress();
+        peers = wiring.streams().peers();
+        ingress = wiring.streams().ingress();
         this.main = main;
         this.named = named;
-        peerFrames = named == null ? main::onPeerFrame : this::onPeerFrame;
+        peerFrames = this::onPeerFrame;
         clientFrames = named == null ? main::onClientFrame : this::onClientFrame;
-        this.clock = clock;
+        clock = wiring.clock();
+        gate = wiring.gate();
         this.name = name;
     }
 
@@ -138,7 +140,7 @@ final class DutyCycle implements Agent
     private int runReplicas(final long nowNs)
     {
         peerFragments = peers.poll(peerFrames, FRAGMENT_LIMIT);
-        int workCount = peerFragments + clock.work(nowNs) + main.prepare(nowNs);
+        int workCount = peerFragments + gate.work(nowNs, isActive) + clock.work(nowNs) + main.prepare(nowNs);
         if (main.takesPart())
         {
             isGathering = batchDelay.isWaiting(nowNs, undecidedSlots());
@@ -169,8 +171,12 @@ final class DutyCycle implements Agent
 
     private void onPeerFrame(final DirectBuffer buffer, final int offset, final int length)
     {
+        if (!gate.admits(buffer, offset, length))
+        {
+            return;
+        }
         final int id = FrameGroups.of(buffer, offset, length);
-        if (id == 0)
+        if (id == 0 || named == null)
         {
             main.onPeerFrame(buffer, offset, length);
         }

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -55,6 +54,8 @@ import io.synod.member.config.MemberConfig;
 import io.synod.member.config.StartRules;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.peers.NodeRecords;
+import io.synod.member.peers.PeerGate;
 import io.synod.member.storage.SnapshotThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
@@ -110,6 +111,7 @@ public final class NodeProcess implements AutoCloseable
     private final NodeObserver observer;
     private final StallWatch stalls;
     private final DiskScan scan;
+    private final GateWatch gateWatch;
     private NodeLog log;
     /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -147,10 +149,13 @@ public final class NodeProcess implements AutoCloseable
         final ClusterClock clock = member.wiring().clock();
         manager = config.hasNamedLogs() ? newReplicaManager() : null;
         final DutyCycle cycle = new DutyCycle(
-            driver, streams, duty, manager == null ? null : manager.router(), clock, "synod-replica-" + memberId);
+            driver, member.wiring(), duty, manager == null ? null : manager.router(), "synod-replica-" + memberId);
         stalls = new StallWatch(cycle, member.metrics(), driver.probes(), System.nanoTime());
         scan = new DiskScan(config.scan(), memberId, member, manager, errorLog::record);
         observer = newObserver();
+        gateWatch = new GateWatch(member.wiring().gate(), member.metrics().alarms(),
+            new CallQueue("synod-records-" + memberId, errorLog::record));
+        observer.onTick(gateWatch);
         observer.onTick(
             new ClockReport(clock, SystemNanoClock.INSTANCE, member.metrics(), text -> log.write(Level.WARNING, text)));
         if (driver.keyFile() != null)
@@ -186,7 +191,7 @@ public final class NodeProcess implements AutoCloseable
         }
         return new ReplicaManager(
             new NodeContext(config.member(), streams, heap, config.divergences(), errorLog::record,
-            faults::onError, member.wiring().isUpgraded(), member.wiring().clock()), member.metrics(), replica);
+            faults::onError, member.wiring().gate(), member.wiring().clock()), member.metrics(), replica);
     }
 
     private void addRunners(final ReplicatedStateMachine machine, final DutyCycle cycle)
@@ -316,6 +321,9 @@ public final class NodeProcess implements AutoCloseable
             // Open the journal first: its lock keeps a second process away from the other files.
             journal = Member.openJournal(memberConfig);
             StartChecks.checkAddress(memberConfig);
+            final ClusterClock clock = newClock(memberConfig.memberId());
+            final NodeRecords records = new NodeRecords(
+                memberConfig.directory(), journal.incarnation().digest(), clock.doubt(), System.nanoTime());
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
             driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));
@@ -323,8 +331,8 @@ public final class NodeProcess implements AutoCloseable
             member = new Member(memberConfig, journal,
                 new MemberMetrics(file.countersMetadata(), file.countersValues()),
                 new MemberWiring(streams, streams.peers(), new Sleeper(), new Sleeper(),
-                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT, new AtomicBoolean(),
-                newClock(memberConfig.memberId())));
+                new SnapshotThreads(memberConfig.memberId()), errorLog::record, LogScope.DEFAULT,
+                new PeerGate(records, memberConfig.peerIdentity(), streams.peers(), streams.peers()::mute), clock));
             process = new NodeProcess(config, journal, driver, member, file, errorLog, machine, spare);
             process.startThreads();
             isStarted = true;
@@ -519,7 +527,7 @@ public final class NodeProcess implements AutoCloseable
     private void end()
     {
         Closing.closeAll(this::leave, scan, () -> Closing.closeAll(runners.toArray(new AgentRunner[0])),
-            this::closeFiles, observer, faults, metricsFile);
+            gateWatch, this::closeFiles, observer, faults, metricsFile);
     }
 
     private void leave()

@@ -41,6 +41,7 @@ final class ClockNodes
         boolean isPaused;
         /** Whether the node acts as a release that knows no readings. */
         boolean isOld;
+        boolean hasClients;
         int unknownFrames;
 
         private final MemoryJournal journal = new MemoryJournal();
@@ -91,7 +92,7 @@ final class ClockNodes
             else
             {
                 clock.work(nowNs);
-                clock.run(replica, replica.view(), nowNs, false);
+                clock.run(replica, replica.view(), nowNs, hasClients);
             }
             replica.onDurable(journal.tailPosition());
         }

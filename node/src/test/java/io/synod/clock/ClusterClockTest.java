@@ -203,6 +203,29 @@ class ClusterClockTest
     }
 
     @Test
+    void commandsThatWereStampedByAClockThatWasBehindKeepTheirAgeWhenItIsOutvoted()
+    {
+        final ClockNodes nodes = new ClockNodes(3);
+        nodes.node(1).wrongByNs = -DAY_NS;
+        nodes.node(2).isPaused = true;
+        nodes.node(0).hasClients = true;
+        nodes.node(1).hasClients = true;
+        nodes.runMs(8000);
+        final ClockNodes.Node leader = nodes.node(Ballot.memberId(nodes.node(0).replica.leaderBallot()));
+        final long stampNs = leader.replica.timeNs();
+        assertNear((nodes.trueNs() - DAY_NS) / MS, stampNs / MS);
+        assertNear(nodes.trueNs() / MS, leader.clock.latestTimeMs());
+
+        nodes.node(2).isPaused = false;
+        nodes.runMs(3000);
+        final long ageMs = (leader.clock.expiryTimeNs(nodes.trueNs(), stampNs) - stampNs) / MS;
+
+        assertNear(0, leader.errorMs());
+        assertTrue(ageMs > 1000 && ageMs <= 3000 + ERROR_MS, ageMs + " ms");
+        assertNear(nodes.trueNs() / MS, leader.clock.expiryTimeNs(nodes.trueNs(), nodes.trueNs() - MS) / MS);
+    }
+
+    @Test
     void aNodeThatHasNeverMetAMajorityLetsNothingExpire()
     {
         final ClockNodes nodes = new ClockNodes(3);

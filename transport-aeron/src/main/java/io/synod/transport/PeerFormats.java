@@ -14,6 +14,7 @@ import io.synod.codecs.peer.HandOverDecoder;
 import io.synod.codecs.peer.HeartbeatDecoder;
 import io.synod.codecs.peer.HelloDecoder;
 import io.synod.codecs.peer.NackDecoder;
+import io.synod.codecs.peer.NodeStateDecoder;
 import io.synod.codecs.peer.PrepareDecoder;
 import io.synod.codecs.peer.PromiseDecoder;
 import io.synod.codecs.peer.PulseDecoder;
@@ -102,6 +103,9 @@ final class PeerFormats
 
     /** The messages for {@link ClockChannel}. */
     static final FrameFormat CLOCKS = format().with(ClockDecoder.TEMPLATE_ID, ClockDecoder.BLOCK_LENGTH);
+
+    /** The messages for {@link NodeStateChannel}. */
+    static final FrameFormat NODE_STATES = format().with(NodeStateDecoder.TEMPLATE_ID, NodeStateDecoder.BLOCK_LENGTH);
 
     private PeerFormats()
     {

@@ -80,9 +80,9 @@ public final class KafkaGateway implements AutoCloseable
         {
             own(authenticator).addTo(apis);
             parts.push(member.addMetrics(server.traffic()::visit)::run);
-            brokers = own(new Brokers(logs, brokerOf(node, config, server.port())));
-            final Leaders leaders = new Leaders(node, brokers);
             final TopicCache topics = new TopicCache(logs, member.catalog());
+            brokers = own(new Brokers(logs, brokerOf(node, config, server.port()), topics::areMembersUpgraded));
+            final Leaders leaders = new Leaders(node, brokers);
             new MetadataApi(brokers, leaders, topics, config.autoCreatesTopics() ?
                 name -> Topics.on(logs).create(
                     name, config.defaultPartitions(), brokers.withTopicId(LogOptions.defaults())) : null).addTo(apis);

@@ -13,6 +13,7 @@ import io.synod.LogOptions;
 import io.synod.catalog.Catalog;
 import io.synod.catalog.CatalogEntry;
 import io.synod.client.logs.ClusterLogs;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.spi.LocalCatalog;
 
 /** Shows a node's copy of the {@link Catalog} to gateways. */
@@ -21,10 +22,13 @@ public final class CatalogCopy implements LocalCatalog
     private final Supplier<Catalog> copy;
     private final LongSupplier leaderBallot;
     private final ClusterLogs logs;
+    private final FeatureLevel level;
 
     /** {@code copy} returns null until the member has started its named logs. */
-    public CatalogCopy(final Supplier<Catalog> copy, final LongSupplier leaderBallot, final ClusterLogs logs)
+    public CatalogCopy(
+        final Supplier<Catalog> copy, final LongSupplier leaderBallot, final ClusterLogs logs, final FeatureLevel level)
     {
+        this.level = level;
         this.copy = copy;
         this.leaderBallot = leaderBallot;
         this.logs = logs;
@@ -57,9 +61,13 @@ public final class CatalogCopy implements LocalCatalog
     @Override
     public boolean hasMemberBefore(final int version)
     {
-        final Catalog catalog = copy.get();
-        final int lowest = catalog == null ? 0 : catalog.clusterVersion();
-        return lowest > 0 && lowest < version;
+        return level.hasMemberBefore(version);
+    }
+
+    @Override
+    public int featureLevel()
+    {
+        return level.get();
     }
 
     @Override

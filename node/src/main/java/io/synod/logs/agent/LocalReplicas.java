@@ -77,7 +77,7 @@ final class LocalReplicas implements Replicas, Salvage
     @Override
     public void onUpgraded()
     {
-        manager.context().isUpgraded().set(true);
+        manager.context().gate().records().level().raiseTo(Catalog.UPGRADED_VERSION);
     }
 
     @Override

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.member.clients;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.synod.clock.ClusterClock;
+import io.synod.member.peers.PeerGate;
 import io.synod.member.storage.SnapshotThreads;
 import io.synod.server.LogScope;
 import io.synod.transport.FrameSink;
@@ -19,7 +19,7 @@ import io.synod.transport.aeron.Sleeper;
  * @param writers    writes the snapshots.
  * @param reports    receives errors that do not stop the member.
  * @param scope      determines which credentials grant access to the log.
- * @param isUpgraded set once the catalog knows that all nodes run release 0.2.0 or later.
+ * @param gate       filters the node's frames from peers, and has the feature level.
  * @param clock      the node's time, for the replica thread.
  */
 public record MemberWiring(
@@ -30,7 +30,7 @@ public record MemberWiring(
     SnapshotThreads writers,
     Consumer<Throwable> reports,
     LogScope scope,
-    AtomicBoolean isUpgraded,
+    PeerGate gate,
     ClusterClock clock)
 {
 }

@@ -2,8 +2,8 @@
 /**
  * Connects a member to its clients: the Aeron streams for responses, and subscriptions in the same process.
  * <p>
- * May import: member.config, member.storage, server, retention, feed, clock, handle, and the modules that this module
- * depends on.
+ * May import: member.config, member.storage, member.peers, server, retention, feed, clock, handle, and the modules that
+ * this module depends on.
  */
 @Internal
 package io.synod.member.clients;

@@ -28,7 +28,7 @@ public record MembersFile(Path directory)
      * The digest of a member that was absent when the others formed the cluster. Such a member is treated like one that
      * has lost its disk: it counts as a voter, but cannot vote until it has been admitted.
      */
-    static final long NOT_MET = 1;
+    public static final long NOT_MET = 1;
 
     private static final String NAME = "members";
     private static final String HEAD = "synod-members 1";
@@ -54,7 +54,7 @@ public record MembersFile(Path directory)
      * Returns the lines between a file's header and its checksum; null if there is no file. Throws if the file is
      * invalid, or has fewer than {@code minLines} such lines.
      */
-    static List<String> readLines(final Path path, final String head, final int minLines)
+    public static List<String> readLines(final Path path, final String head, final int minLines)
     {
         if (!Files.exists(path))
         {

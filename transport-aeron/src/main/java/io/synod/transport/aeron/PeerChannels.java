@@ -12,6 +12,7 @@ import org.agrona.DirectBuffer;
 import io.synod.annotation.Internal;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.InvariantViolation;
+import io.synod.protocol.MemberSet;
 import io.synod.protocol.Verify;
 import io.synod.transport.FrameSink;
 import io.synod.transport.client.LinkStatus;
@@ -36,6 +37,7 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     private final HostNames names;
     private final FrameSubscriptions subscriptions;
     private final FrameSubscriptions heartbeats;
+    private long muted;
 
     /** Binds the address of the member. Does not wait for peers. The driver must belong to this thread. */
     public PeerChannels(
@@ -116,7 +118,14 @@ public final class PeerChannels implements FrameSink, AutoCloseable
     {
         Verify.that(to != memberId && to >= 0 && to < streams.length, "a frame is for a peer", to, memberId);
         // A frame for a peer without an address is dropped, as if the network had lost it.
-        return streams[to] == null || streams[to].offer(head, headLength, body, bodyOffset, bodyLength);
+        return streams[to] == null || MemberSet.contains(muted, to) ||
+            streams[to].offer(head, headLength, body, bodyOffset, bodyLength);
+    }
+
+    /** Drops all frames for the peers in a {@link MemberSet}, until the next call. */
+    public void mute(final long peers)
+    {
+        muted = peers;
     }
 
     private PeerStreams stream(final int memberId)

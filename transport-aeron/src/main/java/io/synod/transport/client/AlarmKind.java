@@ -103,7 +103,13 @@ public enum AlarmKind
     CLOCK_SKEW(
         "has a wrong clock",
         "its logs use the majority's time instead; but if most clocks are wrong, records expire and timers fire early",
-        "compare the date and the time service (NTP) on the machines of all members; no restart is needed");
+        "compare the date and the time service (NTP) on the machines of all members; no restart is needed"),
+
+    /** A peer runs a release below the cluster's feature level. */
+    OLD_PEER(
+        "refuses a member that runs an old release",
+        "the logs may hold data that this release cannot read, so that member takes no part in the cluster",
+        "upgrade that member, and start it with the same data directory");
 
     private static final AlarmKind[] ALL = values();
 

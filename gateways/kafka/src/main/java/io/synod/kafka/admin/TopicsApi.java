@@ -123,7 +123,7 @@ public final class TopicsApi
     /** Clients give up at {@code UNSUPPORTED_VERSION}, which is wrong while a member has merely not responded yet. */
     private Topic retryIfReleaseIsUnknown(final Throwable failure)
     {
-        if (KafkaErrors.reasonOf(failure) == Reason.UNSUPPORTED && cache.areMembersUpgraded())
+        if (KafkaErrors.reasonOf(failure) == Reason.UNSUPPORTED && !cache.hasOlderMember())
         {
             throw Errors.REQUEST_TIMED_OUT.exception(KafkaErrors.messageOf(failure));
         }
@@ -149,7 +149,7 @@ public final class TopicsApi
                 "the replication factor must be from 1 to " + LogOptions.MAX_REPLICAS + ", or -1 for the default");
         }
         final LogOptions plain = LogOptions.defaults().withReplicas(replicas);
-        final boolean isCompacted = (cache.areMembersUpgraded() || !policy.acceptsCompacted()) &&
+        final boolean isCompacted = (!cache.hasOlderMember() || !policy.acceptsCompacted()) &&
             topic.configs().stream().anyMatch(config -> TopicConfigs.asksForCompaction(config.name(), config.value()));
         final TopicConfigs configs = new TopicConfigs(policy, isCompacted ? Compaction.on(plain) : plain);
         topic.configs().forEach(config -> configs.set(TopicConfig.named(config.name()), config.value()));

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
@@ -47,6 +48,7 @@ public final class Brokers implements AutoCloseable
 
     private final NamedLogs logs;
     private final Broker self;
+    private final BooleanSupplier areMembersUpgraded;
     private final Thread thread = new Daemon("synod-kafka-brokers").newThread(this::run);
     private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final PortChecks ports = new PortChecks();
@@ -60,8 +62,10 @@ public final class Brokers implements AutoCloseable
     private volatile NavigableMap<Integer, Broker> brokers;
     private volatile boolean haveEpochs;
 
-    public Brokers(final NamedLogs logs, final Broker self)
+    /** {@code areMembersUpgraded} says whether the cluster refuses members of releases before 0.3.0. */
+    public Brokers(final NamedLogs logs, final Broker self, final BooleanSupplier areMembersUpgraded)
     {
+        this.areMembersUpgraded = areMembersUpgraded;
         this.logs = logs;
         this.self = self;
         brokers = new TreeMap<>(Map.of(self.id(), self));
@@ -257,6 +261,11 @@ public final class Brokers implements AutoCloseable
         final NavigableMap<Integer, Broker> all = new TreeMap<>();
         addresses.forEach((key, address) -> Broker.parse(key.substring(PREFIX.length()), address)
             .ifPresent(broker -> all.put(broker.id(), broker)));
+        if (areMembersUpgraded.getAsBoolean())
+        {
+            // The gateway of a refused member can still register, as a client of the others.
+            all.keySet().removeIf(id -> !addresses.containsKey(PREFIX + id + EPOCHS));
+        }
         all.put(self.id(), self);
         haveEpochs = all.keySet().stream().allMatch(id -> addresses.containsKey(PREFIX + id + EPOCHS));
         brokers = all;

@@ -136,4 +136,10 @@ public final class Leaders
     {
         return member.currentTimeMs();
     }
+
+    /** See {@link LocalMember#latestTimeMs}. */
+    public long latestTimeMs()
+    {
+        return member.latestTimeMs();
+    }
 }

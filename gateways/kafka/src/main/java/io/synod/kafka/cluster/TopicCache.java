@@ -259,16 +259,22 @@ public final class TopicCache
         return Optional.ofNullable(TopicLogs.configsOf(optionsOf(partition.info())).get(key));
     }
 
-    /** Whether the partition's topic stores batches now, and no member is known to be too old for that. */
+    /** Whether the partition's topic stores batches now, and all members can read them. */
     public boolean storesBatches(final Partition partition)
     {
         return TopicLogs.storesBatches(optionsOf(partition.info())) && areMembersUpgraded();
     }
 
-    /** Whether no member is known to run a release before 0.3.0. */
+    /** Whether all members are known to run release 0.3.0 or later. */
     public boolean areMembersUpgraded()
     {
-        return !catalog.hasMemberBefore(StoredBatch.SINCE_VERSION);
+        return catalog.featureLevel() >= StoredBatch.SINCE_VERSION;
+    }
+
+    /** Whether a member is known to run a release before 0.3.0. */
+    public boolean hasOlderMember()
+    {
+        return catalog.hasMemberBefore(StoredBatch.SINCE_VERSION);
     }
 
     /** Returns a log's options from the member's copy of the catalog, which may be newer than the argument. */

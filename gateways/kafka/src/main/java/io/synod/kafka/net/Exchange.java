@@ -138,7 +138,8 @@ final class Exchange
         {
             // Kafka's library cannot build an error response if a partition's records are null.
             produce.data().topicData().forEach(
-                topic -> topic.partitionData().forEach(partition -> partition.setRecords(MemoryRecords.EMPTY)));
+                topic -> topic.partitionData().stream().filter(partition -> partition.records() == null)
+                .forEach(partition -> partition.setRecords(MemoryRecords.EMPTY)));
         }
         final AbstractResponse error =
             request.getErrorResponse(KafkaErrors.of(failure).exception(KafkaErrors.messageOf(failure)));

@@ -214,7 +214,7 @@ public final class ProduceApi implements AutoCloseable
         }
         final Permit permit = isTransactional ? part.permit.join() : null;
         final Batch batch = (isTransactional ? taggedParser : parser).parse(part.data.records(), request.version(),
-            leaders.currentTimeMs(), leaders.areGatewaysUpgraded() && topics.storesBatches(partition),
+            leaders.latestTimeMs(), leaders.areGatewaysUpgraded() && topics.storesBatches(partition),
             Compaction.isOn(partition.info().options()) && Compaction.removesKeys(topics.optionsOf(partition.info())));
         if (isTransactional)
         {

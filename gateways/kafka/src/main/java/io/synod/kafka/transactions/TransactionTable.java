@@ -173,6 +173,11 @@ final class TransactionTable
             .forEach(each -> each.set(each.current)));
     }
 
+    boolean isEmpty()
+    {
+        return entries.isEmpty();
+    }
+
     Optional<Entry> find(final String id)
     {
         return Optional.ofNullable(entries.get(id)).filter(entry -> entry.current != null);

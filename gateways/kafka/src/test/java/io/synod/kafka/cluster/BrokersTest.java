@@ -71,7 +71,8 @@ final class BrokersTest
         try (LocalCluster cluster = LocalCluster.builder(1).namedLogs().start();
             Store store = GatewayStore.open(cluster.node(0).logs()).store())
         {
-            try (Brokers brokers = new Brokers(stalling(cluster.node(0).logs()), new Broker(0, "localhost", 1)))
+            try (Brokers brokers =
+                new Brokers(stalling(cluster.node(0).logs()), new Broker(0, "localhost", 1), () -> true))
             {
                 brokers.start();
                 brokers.registered().get();

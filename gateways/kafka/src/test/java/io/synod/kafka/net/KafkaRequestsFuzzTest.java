@@ -23,9 +23,11 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
+import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.MetadataRequest;
@@ -191,6 +193,11 @@ class KafkaRequestsFuzzTest extends FuzzTarget
 
         final List<ApiMessage> expected = sent.stream().map(Sent::body).filter(Objects::nonNull)
             .filter(body -> body.apiKey() != ApiKeys.API_VERSIONS).map(AbstractRequest::data).toList();
+        // An error response replaces null records in the request.
+        expected.stream().filter(ProduceRequestData.class::isInstance)
+            .flatMap(data -> ((ProduceRequestData)data).topicData().stream())
+            .flatMap(topic -> topic.partitionData().stream()).filter(partition -> partition.records() == null)
+            .forEach(partition -> partition.setRecords(MemoryRecords.EMPTY));
         assertEquals(isValid ? expected : expected.stream().limit(handled.size()).toList(), handled);
         assertTrue(isValid ? responses.size() == sent.size() : responses.size() <= sent.size());
         for (int index = 0; index < responses.size(); index++)

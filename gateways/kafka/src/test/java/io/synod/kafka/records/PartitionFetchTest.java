@@ -55,7 +55,8 @@ class PartitionFetchTest
             // The replica of the empty partition 1 stands in for one that is behind.
             final Partition partition = new Partition(
                 "t", node.logs().find("t/1").get().orElseThrow(), topic.partitionLog(0), new AtomicLong());
-            final Leaders leaders = new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1)));
+            final Leaders leaders =
+                new Leaders(node, new Brokers(node.logs(), new Broker(0, "localhost", 1), () -> true));
             final Fetch.Context context = new Fetch.Context(leaders,
                 new TopicCache(node.logs(), node.localMember().catalog()), cursors, new MemoryBudget(), () -> {},
                 text -> {});

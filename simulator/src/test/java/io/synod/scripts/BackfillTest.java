@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.replica;
+package io.synod.scripts;
 
+import java.io.IOException;
 import java.util.List;
 
 import org.junit.jupiter.api.Test;
@@ -10,7 +11,10 @@ import io.synod.protocol.Ballot;
 import io.synod.protocol.Heartbeat;
 import io.synod.quorum.Membership;
 import io.synod.quorum.Quorum;
+import io.synod.replica.Replica;
+import io.synod.replica.ReplicaConfig;
 import io.synod.session.LogState;
+import io.synod.simulator.mutant.TestScript;
 import io.synod.testkit.Entries;
 import io.synod.testkit.RecordingOutbox;
 
@@ -19,7 +23,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** A member that has received a snapshot at slot 10, while its peers retain earlier entries. */
-final class BackfillTest
+public final class BackfillTest
 {
     private static final long BALLOT = Ballot.pack(1, 0);
     private static final LogState SNAPSHOT = new LogState(
@@ -30,6 +34,12 @@ final class BackfillTest
     private final MemoryJournal journal = new MemoryJournal();
     private Replica replica = new Replica(config, journal, new RecordingOutbox());
     private long nowNs;
+
+    /** Runs these tests against a mutant. */
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(BackfillTest.class);
+    }
 
     /** Runs for some leader timeouts. Each peer has decided slot 12, and retains from a slot on; -1 if it is down. */
     private boolean run(final int timeouts, final long firstOf0, final long firstOf2)
@@ -53,8 +63,8 @@ final class BackfillTest
     {
         if (firstSlotKept >= 0)
         {
-            replica.inbox().onHeartbeat(peer,
-                new Heartbeat().links(BALLOT, BALLOT, -1L, true, true).log(BALLOT, 12, 12).firstSlotKept(firstSlotKept));
+            replica.inbox().onHeartbeat(peer, new Heartbeat().links(BALLOT, BALLOT, -1L, true, true)
+                .log(BALLOT, 12, 12).firstSlotKept(firstSlotKept));
         }
     }
 
@@ -92,6 +102,17 @@ final class BackfillTest
         assertFalse(run(1, 4, 4));
         fill(7, 10);
         assertTrue(run(0, 4, 4));
+        assertLog(4, 10);
+    }
+
+    @Test
+    void itKeepsACompleteCopyAfterARestartEvenIfThePeersHaveTruncatedIt()
+    {
+        assertFalse(run(1, 4, 4));
+        fill(4, 10);
+        replica = new Replica(config, journal, new RecordingOutbox());
+
+        assertTrue(run(1, 11, 11));
         assertLog(4, 10);
     }
 

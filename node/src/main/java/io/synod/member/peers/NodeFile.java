@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.peers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+
+import io.synod.clock.TimeDoubt;
+import io.synod.member.membership.ChecksummedText;
+import io.synod.member.membership.MembersFile;
+import io.synod.protocol.MemberSet;
+
+/**
+ * The contents of the file {@code node}. It is a text file with hexadecimal numbers:
+ *
+ * <pre>
+ *   synod-node 1
+ *   self 91f0c2ba0e44d601 3c5d2c01f2    this directory's digest and latest mark
+ *   starts 17e0a44b1 2e5d2c01f2         see {@link StartHistory}
+ *   level 5
+ *   doubt 0 0 0                         see {@link TimeDoubt}
+ *   witnesses 0                         the set of members that have seen a later mark
+ *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa  a peer's id, digest and latest mark
+ *   crc 5e1f09aa
+ * </pre>
+ */
+record NodeFile(long digest, StartHistory history, int level, Doubt doubt, long witnesses, List<Peer> peers)
+{
+    private static final String NAME = "node";
+    private static final String HEAD = "synod-node 1";
+    private static final int FIXED_LINES = 5;
+    private static final int RADIX = 16;
+
+    record Doubt(long throughNs, long endNs, long lagNs)
+    {
+    }
+
+    record Peer(int id, long digest, long mark)
+    {
+    }
+
+    /** Returns empty contents if there is no file, or if it remains from another incarnation. Throws at damage. */
+    static NodeFile read(final Path directory, final long digest)
+    {
+        final List<String> text = MembersFile.readLines(directory.resolve(NAME), HEAD, FIXED_LINES);
+        final List<long[]> lines = text == null ? List.of() : text.stream().map(NodeFile::numbersOf).toList();
+        if (lines.isEmpty() || lines.get(0)[0] != digest)
+        {
+            return new NodeFile(digest, StartHistory.EMPTY, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of());
+        }
+        final long[] doubt = lines.get(3);
+        return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)lines.get(2)[0],
+            new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0], lines.stream().skip(FIXED_LINES)
+            .map(peer -> new Peer((int)peer[0], peer[1], peer[2])).toList());
+    }
+
+    private static long[] numbersOf(final String line)
+    {
+        return Arrays.stream(line.split(" ")).skip(1).mapToLong(word -> Long.parseUnsignedLong(word, RADIX)).toArray();
+    }
+
+    /** Replaces the file atomically and durably. */
+    void write(final Path directory) throws IOException
+    {
+        final StringBuilder text = new StringBuilder(HEAD).append('\n');
+        addLine(text, "self", digest, history.mark());
+        addLine(text, "starts", history.starts());
+        addLine(text, "level", level);
+        addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
+        addLine(text, "witnesses", witnesses);
+        peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark));
+        ChecksummedText.store(directory, NAME, text);
+    }
+
+    private static void addLine(final StringBuilder text, final String name, final long... numbers)
+    {
+        text.append(name);
+        for (final long number : numbers)
+        {
+            text.append(' ').append(Long.toHexString(number));
+        }
+        text.append('\n');
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.peers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+import io.synod.clock.TimeDoubt;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.PeerIdentity;
+
+/**
+ * What a node remembers about itself and its peers across restarts. The replica thread changes it without waiting, and
+ * another thread calls {@link #save} when {@link #isSaveDue}.
+ */
+public final class NodeRecords
+{
+    /** How often an active node advances its mark. A copy that is less than twice this old may go unnoticed. */
+    static final long MARK_INTERVAL_NS = TimeUnit.SECONDS.toNanos(10);
+
+    final long digest;
+    final FeatureLevel level = new FeatureLevel();
+    final TimeDoubt doubt;
+
+    private final Path directory;
+    private final int startId = new SecureRandom().nextInt();
+    private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
+    private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
+    /** Only marks that are durable may be announced. */
+    private volatile NodeFile saved;
+    private volatile long witnesses;
+    private volatile boolean hasBeenActive = true;
+    private volatile boolean hasChanges;
+    private volatile boolean hasUrgentChanges;
+    private volatile boolean isFailing;
+    private volatile long savedNs;
+
+    /** Reads the directory's file, and adds this start to it. Throws if the directory is known to be outdated. */
+    public NodeRecords(final Path directory, final long digest, final TimeDoubt doubt, final long nowNs)
+    {
+        this.directory = directory;
+        this.digest = digest;
+        this.doubt = doubt;
+        saved = NodeFile.read(directory, digest);
+        witnesses = saved.witnesses();
+        if (witnesses != MemberSet.EMPTY)
+        {
+            throw outdated();
+        }
+        level.raiseTo(saved.level());
+        doubt.merge(saved.doubt().throughNs(), saved.doubt().endNs(), saved.doubt().lagNs());
+        saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
+        save(nowNs);
+    }
+
+    public FeatureLevel level()
+    {
+        return level;
+    }
+
+    long mark()
+    {
+        return saved.history().mark();
+    }
+
+    long digestOf(final int peer)
+    {
+        return peerDigests.get(peer);
+    }
+
+    long markOf(final int peer)
+    {
+        return peerMarks.get(peer);
+    }
+
+    /** Remembers a peer's mark, unless a later one of that incarnation is known. */
+    void record(final int peer, final long peerDigest, final long mark)
+    {
+        if (peerDigest != digestOf(peer))
+        {
+            // In this order, save() never pairs the new digest with the former incarnation's mark.
+            peerMarks.set(peer, 0);
+            peerDigests.set(peer, peerDigest);
+        }
+        final long before = peerMarks.get(peer);
+        if (Long.compareUnsigned(mark, before) > 0)
+        {
+            peerMarks.set(peer, mark);
+            hasChanges = true;
+            if ((int)mark != (int)before)
+            {
+                hasUrgentChanges = true;
+            }
+        }
+    }
+
+    /** Throws if a peer has seen a mark that this directory does not have, and makes every later startup throw too. */
+    void check(final int peer, final long recordedMark)
+    {
+        if (!saved.history().contains(recordedMark))
+        {
+            witnesses = MemberSet.of(peer);
+            save(savedNs);
+            throw outdated();
+        }
+    }
+
+    private ConfigException outdated()
+    {
+        return new ConfigException("dataDirectory: " + directory + " has gone back to an earlier state: member " +
+            MemberSet.first(witnesses) + " has seen a later one. It may have forgotten votes and acknowledged " +
+            "commands, so it must not take part again. Start the member with an empty directory, and run 'synod " +
+            "member replace'. If most members are affected, see docs/operating/recovery.md");
+    }
+
+    /** Call this whenever the node may have voted. */
+    void onActive()
+    {
+        if (!hasBeenActive)
+        {
+            hasBeenActive = true;
+        }
+    }
+
+    /** Whether the file lacks anything that this node knows. */
+    public boolean hasUnsavedChanges()
+    {
+        return hasChanges || level.get() != saved.level() || doubt.throughNs() != saved.doubt().throughNs() ||
+            doubt.endNs() != saved.doubt().endNs() || doubt.lagNs() != saved.doubt().lagNs();
+    }
+
+    public boolean isSaveDue(final long nowNs)
+    {
+        final boolean isUrgent = hasUrgentChanges || level.get() != saved.level() ||
+            doubt.throughNs() - saved.doubt().throughNs() > TimeDoubt.MARGIN_NS / 2;
+        return isUrgent && !isFailing ||
+            nowNs - savedNs >= MARK_INTERVAL_NS && (hasBeenActive || isFailing || hasUnsavedChanges());
+    }
+
+    /**
+     * Writes the file, with a new mark if the node has been active. A failure is not reported, because a member must
+     * run on a full disk, for which it has an alarm. It keeps its mark, and tries again later.
+     */
+    public synchronized void save(final long nowNs)
+    {
+        final StartHistory history = hasBeenActive || isFailing ? saved.history().advanced(startId) : saved.history();
+        hasBeenActive = false;
+        hasChanges = false;
+        hasUrgentChanges = false;
+        savedNs = nowNs;
+        final NodeFile next = new NodeFile(digest, history, level.get(),
+            new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses,
+            IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
+            .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer))).toList());
+        try
+        {
+            next.write(directory);
+            saved = next;
+            isFailing = false;
+        }
+        catch (final IOException ex)
+        {
+            isFailing = true;
+        }
+    }
+}

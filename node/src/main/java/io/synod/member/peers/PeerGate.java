@@ -1,0 +1,209 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.member.peers;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.protocol.MemberSet;
+import io.synod.quorum.CurrentMembership;
+import io.synod.transport.AdmissionAdapter;
+import io.synod.transport.FrameOrigin;
+import io.synod.transport.FrameSink;
+import io.synod.transport.HelloAdapter;
+import io.synod.transport.MemberIdentity;
+import io.synod.transport.NodeState;
+import io.synod.transport.NodeStateChannel;
+
+/**
+ * Filters the frames from peers before any log sees them. It drops those of a peer below the {@link FeatureLevel}. It
+ * also drops a peer's frames until that peer has said what it remembers of this node's directory, so that an outdated
+ * directory never votes with a peer that knows better. Only for the replica thread, except where stated. Does not
+ * allocate after construction.
+ */
+public final class PeerGate
+{
+    static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(2);
+
+    private final NodeRecords records;
+    private final int memberId;
+    private final FrameOrigin origin;
+    private final NodeStateChannel channel;
+    private final LongConsumer mute;
+    private final NodeState state = new NodeState();
+    /** Null until the member takes part in the main log. */
+    private CurrentMembership membership;
+    /** The peers that are known to send their state. This and the following fields are {@link MemberSet}s. */
+    private long speakers;
+    private long checked;
+    private long due;
+    private long muted;
+    private long refusedLately;
+    private volatile long refused;
+    private long roundNs;
+    private long sentNs;
+    private long announcedMark;
+    private long announcedDoubtNs;
+
+    /** {@code mute} receives the set of peers to which nothing may be sent. */
+    public PeerGate(final NodeRecords records, final MemberIdentity own, final FrameSink sink, final LongConsumer mute)
+    {
+        this.records = records;
+        this.mute = mute;
+        memberId = own.memberId();
+        origin = new FrameOrigin(own);
+        channel = new NodeStateChannel(own, records.digest, sink);
+    }
+
+    /** Any thread may call this. */
+    public NodeRecords records()
+    {
+        return records;
+    }
+
+    /** The {@link MemberSet} of the peers that were refused lately for their release. Any thread may call this. */
+    public long refused()
+    {
+        return refused;
+    }
+
+    /** Call this when the member starts to take part in the main log. */
+    public void connect(final CurrentMembership main)
+    {
+        membership = main;
+    }
+
+    /** Returns whether a frame may be passed to its log. Throws if the frame proves this directory to be outdated. */
+    public boolean admits(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (!origin.wrap(buffer, offset, length))
+        {
+            // The log rejects it, and counts the reason.
+            return true;
+        }
+        final int peer = origin.senderId();
+        final boolean isTooOld = origin.version() < records.level.get();
+        if (origin.isForMainLog() && isTooOld != MemberSet.contains(muted, peer) &&
+            (!isTooOld || isMember(peer, origin.digest())))
+        {
+            // An old member that still got frames would follow the logs, and serve data that it misreads.
+            muted ^= MemberSet.of(peer);
+            mute.accept(muted);
+        }
+        if (isTooOld)
+        {
+            refusedLately = MemberSet.with(refusedLately, peer);
+            return false;
+        }
+        if (origin.version() < NodeStateChannel.SINCE_VERSION)
+        {
+            speakers = MemberSet.without(speakers, peer);
+            return true;
+        }
+        speakers = MemberSet.with(speakers, peer);
+        if (origin.templateId() == NodeStateChannel.TEMPLATE_ID)
+        {
+            onStateFrame(buffer, offset, length);
+            return false;
+        }
+        if (MemberSet.contains(checked, peer))
+        {
+            return true;
+        }
+        due = MemberSet.with(due, peer);
+        return carriesNoVote();
+    }
+
+    private boolean carriesNoVote()
+    {
+        return origin.isForMainLog() && (membership == null || origin.templateId() == HelloAdapter.TEMPLATE_ID ||
+            AdmissionAdapter.takes(origin.templateId()));
+    }
+
+    private boolean isMember(final int peer, final long digest)
+    {
+        return membership != null && membership.digest(peer) == digest;
+    }
+
+    private void onStateFrame(final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (!channel.read(buffer, offset, length, state))
+        {
+            return;
+        }
+        final int peer = state.senderId;
+        if (state.recordedDigest == records.digest)
+        {
+            records.check(peer, state.recordedMark);
+        }
+        if (state.wantsAnswer || !MemberSet.contains(checked, peer))
+        {
+            due = MemberSet.with(due, peer);
+        }
+        checked = MemberSet.with(checked, peer);
+        if (isMember(peer, state.senderDigest))
+        {
+            records.record(peer, state.senderDigest, state.mark);
+            records.level.raiseTo(state.featureLevel);
+            records.doubt.merge(state.doubtThroughNs, state.doubtEndNs, state.doubtLagNs);
+        }
+    }
+
+    /** Sends the states that are due, and returns their number. {@code isActive}: whether the node may have voted. */
+    public int work(final long nowNs, final boolean isActive)
+    {
+        if (isActive)
+        {
+            records.onActive();
+        }
+        if (membership == null)
+        {
+            roundNs = nowNs - INTERVAL_NS;
+            sentNs = nowNs - RETRY_NS;
+            return 0;
+        }
+        if (nowNs - roundNs >= INTERVAL_NS)
+        {
+            roundNs = nowNs;
+            refused = refusedLately;
+            refusedLately = MemberSet.EMPTY;
+            due |= membership.peersOf(memberId) & speakers;
+        }
+        if (records.mark() != announcedMark || records.doubt.throughNs() - announcedDoubtNs > INTERVAL_NS)
+        {
+            announcedMark = records.mark();
+            announcedDoubtNs = records.doubt.throughNs();
+            due |= membership.peersOf(memberId) & speakers;
+        }
+        return due == MemberSet.EMPTY || nowNs - sentNs < RETRY_NS ? 0 : sendDue(nowNs);
+    }
+
+    private int sendDue(final long nowNs)
+    {
+        sentNs = nowNs;
+        int count = 0;
+        for (int peer = MemberSet.first(due); peer != MemberSet.NOBODY; peer = MemberSet.next(due, peer))
+        {
+            count += sendTo(peer) ? 1 : 0;
+        }
+        // Nothing is lost under back pressure: a peer that needs a state keeps asking.
+        due = MemberSet.EMPTY;
+        return count;
+    }
+
+    private boolean sendTo(final int peer)
+    {
+        state.wantsAnswer = !MemberSet.contains(checked, peer);
+        // The peer must keep its record until this node has been checked against it.
+        state.mark = state.wantsAnswer ? 0 : records.mark();
+        state.recordedDigest = records.digestOf(peer);
+        state.recordedMark = records.markOf(peer);
+        state.featureLevel = records.level.get();
+        state.doubtThroughNs = records.doubt.throughNs();
+        state.doubtEndNs = records.doubt.endNs();
+        state.doubtLagNs = records.doubt.lagNs();
+        return channel.send(peer, state);
+    }
+}

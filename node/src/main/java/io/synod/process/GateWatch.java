@@ -1,0 +1,70 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.process;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.synod.member.metrics.Alarms;
+import io.synod.member.peers.NodeRecords;
+import io.synod.member.peers.PeerGate;
+import io.synod.protocol.MemberSet;
+import io.synod.transport.client.AlarmKind;
+
+/** Saves the {@link NodeRecords} on a thread of its own, and raises the alarm for the peers that the gate refuses. */
+final class GateWatch implements Runnable, AutoCloseable
+{
+    private final PeerGate gate;
+    private final NodeRecords records;
+    private final Alarms alarms;
+    private final CallQueue writer;
+    private final AtomicBoolean isSaving = new AtomicBoolean();
+    private long refused;
+
+    GateWatch(final PeerGate gate, final Alarms alarms, final CallQueue writer)
+    {
+        this.gate = gate;
+        this.alarms = alarms;
+        this.writer = writer;
+        records = gate.records();
+    }
+
+    @Override
+    public void run()
+    {
+        if (gate.refused() != refused)
+        {
+            refused = gate.refused();
+            alarms.set(AlarmKind.OLD_PEER, refused == MemberSet.EMPTY ? null : "member " + MemberSet.first(refused) +
+                " is below the cluster's feature level " + records.level().get() + "; see docs/reference/releases.md");
+        }
+        if (records.isSaveDue(System.nanoTime()) && isSaving.compareAndSet(false, true))
+        {
+            writer.add(this::save);
+        }
+    }
+
+    private void save()
+    {
+        try
+        {
+            // If the path leads to another directory now, that must not get this one's history.
+            if (!alarms.isRaised(AlarmKind.DIRECTORY_GONE))
+            {
+                records.save(System.nanoTime());
+            }
+        }
+        finally
+        {
+            isSaving.set(false);
+        }
+    }
+
+    @Override
+    public void close()
+    {
+        if (records.hasUnsavedChanges())
+        {
+            writer.add(this::save);
+        }
+        writer.close();
+    }
+}

@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.scripts;
+
+import java.io.IOException;
+import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.clock.TimeDoubt;
+import io.synod.member.peers.NodeRecords;
+import io.synod.member.peers.PeerGate;
+import io.synod.protocol.Ballot;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.MembershipDescriptor;
+import io.synod.quorum.CurrentMembership;
+import io.synod.transport.FrameOrigin;
+import io.synod.transport.MemberIdentity;
+import io.synod.transport.PeerEncoder;
+import io.synod.transport.PeerIdentity;
+
+/** Three nodes with a {@link PeerGate} and a real directory each, in virtual time. Each step sends a vote to all. */
+final class GateNodes
+{
+    private static final int COUNT = 3;
+    private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final int VERSION_OFFSET = 6;
+
+    private final Path root;
+    private final Node[] nodes = new Node[COUNT];
+    private final long[] digests = { 10, 11, 12 };
+    private long nowNs = 1;
+
+    final class Node
+    {
+        final TimeDoubt doubt = new TimeDoubt();
+        final NodeRecords records;
+        final PeerGate gate;
+        /** The schema version of its frames, if it acts as an older release; otherwise 0. */
+        int oldVersion;
+        boolean isActive = true;
+        long votesFrom;
+        long muted;
+        ConfigException fault;
+
+        private final int id;
+        private final Queue<UnsafeBuffer> frames = new ArrayDeque<>();
+        private final PeerEncoder encoder;
+
+        private Node(final int id)
+        {
+            this.id = id;
+            final MemberIdentity own = new MemberIdentity(1, 0, id);
+            final CurrentMembership membership = newMembership();
+            records = new NodeRecords(directory(id), digests[id], doubt, nowNs);
+            gate = new PeerGate(records, own, this::offer, peers -> muted = peers);
+            gate.connect(membership);
+            encoder = new PeerEncoder(new PeerIdentity(own, membership), this::offer);
+        }
+
+        private boolean offer(final int to, final DirectBuffer head, final int headLength, final DirectBuffer body,
+            final int bodyOffset, final int bodyLength)
+        {
+            final UnsafeBuffer frame = new UnsafeBuffer(new byte[headLength]);
+            frame.putBytes(0, head, 0, headLength);
+            if (oldVersion != 0)
+            {
+                frame.putShort(VERSION_OFFSET, (short)oldVersion, ByteOrder.LITTLE_ENDIAN);
+            }
+            return nodes[to] != null && !MemberSet.contains(muted, to) && nodes[to].frames.add(frame);
+        }
+
+        private void step()
+        {
+            for (UnsafeBuffer frame = frames.poll(); frame != null; frame = frames.poll())
+            {
+                final FrameOrigin origin = new FrameOrigin(new MemberIdentity(1, 0, id));
+                origin.wrap(frame, 0, frame.capacity());
+                if (oldVersion != 0 || gate.admits(frame, 0, frame.capacity()))
+                {
+                    votesFrom = MemberSet.with(votesFrom, origin.senderId());
+                }
+            }
+            for (int peer = 0; peer < COUNT; peer++)
+            {
+                if (peer != id)
+                {
+                    encoder.sendAccepted(peer, Ballot.pack(1, 0), 1);
+                }
+            }
+            if (oldVersion == 0)
+            {
+                gate.work(nowNs, isActive);
+                if (records.isSaveDue(nowNs))
+                {
+                    records.save(nowNs);
+                }
+            }
+        }
+    }
+
+    GateNodes(final Path root)
+    {
+        this.root = root;
+    }
+
+    private CurrentMembership newMembership()
+    {
+        final UnsafeBuffer description = new UnsafeBuffer(
+            new byte[MembershipDescriptor.HEADER_LENGTH + COUNT * MembershipDescriptor.memberLength(0)]);
+        int at = MembershipDescriptor.putHeader(description, 0, 1, 2, 2, MemberSet.ofFirst(COUNT), MemberSet.EMPTY);
+        for (final long digest : digests)
+        {
+            at += MembershipDescriptor.putMember(description, at, digest, "");
+        }
+        return new CurrentMembership(description, 0);
+    }
+
+    Path directory(final int id)
+    {
+        final Path directory = root.resolve("member" + id);
+        directory.toFile().mkdir();
+        return directory;
+    }
+
+    Node start(final int id)
+    {
+        nodes[id] = new Node(id);
+        return nodes[id];
+    }
+
+    void startAll()
+    {
+        IntStream.range(0, COUNT).forEach(this::start);
+        runSeconds(1);
+    }
+
+    Node node(final int id)
+    {
+        return nodes[id];
+    }
+
+    void crash(final int... ids)
+    {
+        IntStream.of(ids).forEach(id -> nodes[id] = null);
+    }
+
+    /** Gives a member another incarnation. The nodes that start later know it. */
+    void replace(final int id)
+    {
+        digests[id] += COUNT;
+    }
+
+    byte[] copy(final int id) throws IOException
+    {
+        return Files.readAllBytes(directory(id).resolve("node"));
+    }
+
+    void revert(final int id, final byte[] copy) throws IOException
+    {
+        Files.write(directory(id).resolve("node"), copy);
+    }
+
+    void runSeconds(final int seconds)
+    {
+        for (long step = TimeUnit.SECONDS.toNanos(seconds) / STEP_NS; step > 0; step--)
+        {
+            nowNs += STEP_NS;
+            Stream.of(nodes).filter(node -> node != null && node.fault == null).forEach(node ->
+            {
+                try
+                {
+                    node.step();
+                }
+                catch (final ConfigException ex)
+                {
+                    node.fault = ex;
+                }
+            });
+        }
+    }
+}

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.scripts;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.clock.TimeDoubt;
+import io.synod.member.peers.FeatureLevel;
+import io.synod.protocol.ConfigException;
+import io.synod.protocol.MemberSet;
+import io.synod.simulator.mutant.TestScript;
+import io.synod.transport.NodeStateChannel;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The rules of {@code docs/internals/peer-gate.md}. */
+public final class PeerGateTest
+{
+    @TempDir
+    private Path root;
+
+    /** Runs these tests against a mutant. */
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(PeerGateTest.class);
+    }
+
+    private GateNodes running()
+    {
+        final GateNodes nodes = new GateNodes(root);
+        nodes.startAll();
+        return nodes;
+    }
+
+    private static void assertOutdated(final GateNodes nodes, final int id)
+    {
+        final GateNodes.Node node = nodes.start(id);
+        nodes.runSeconds(3);
+
+        assertEquals(MemberSet.EMPTY, node.votesFrom);
+        assertNotNull(node.fault);
+        assertTrue(node.fault.getMessage().contains("has gone back to an earlier state"), node.fault.getMessage());
+    }
+
+    private static void assertTakesPart(final GateNodes nodes, final int id)
+    {
+        final GateNodes.Node node = nodes.start(id);
+        nodes.runSeconds(1);
+
+        assertNull(node.fault);
+        assertEquals(MemberSet.without(MemberSet.ofFirst(3), id), node.votesFrom);
+    }
+
+    @Test
+    void aCopyFromBeforeTheLastStartDoesNotVoteEvenAfterAllHaveCrashed() throws IOException
+    {
+        final GateNodes nodes = running();
+        final byte[] copy = nodes.copy(2);
+        assertTakesPart(nodes, 2);
+        nodes.crash(0, 1, 2);
+        nodes.revert(2, copy);
+        nodes.start(1);
+
+        assertOutdated(nodes, 2);
+    }
+
+    @Test
+    void aCopyOfARunningMemberDoesNotVote() throws IOException
+    {
+        final GateNodes nodes = running();
+        nodes.runSeconds(11);
+        final byte[] copy = nodes.copy(2);
+        nodes.runSeconds(31);
+        nodes.crash(0, 1, 2);
+        nodes.revert(2, copy);
+        nodes.start(0);
+
+        assertOutdated(nodes, 2);
+    }
+
+    @Test
+    void aCopyDoesNotCatchUpByRunningAlone() throws IOException
+    {
+        final GateNodes nodes = running();
+        final byte[] copy = nodes.copy(2);
+        assertTakesPart(nodes, 2);
+        nodes.crash(0, 1, 2);
+        nodes.revert(2, copy);
+        for (int start = 0; start < 3; start++)
+        {
+            nodes.start(2);
+            nodes.runSeconds(25);
+        }
+        nodes.start(1);
+
+        assertOutdated(nodes, 2);
+    }
+
+    @Test
+    void anOutdatedDirectoryDoesNotStartAgain() throws IOException
+    {
+        final GateNodes nodes = running();
+        final byte[] copy = nodes.copy(2);
+        assertTakesPart(nodes, 2);
+        nodes.revert(2, copy);
+        assertOutdated(nodes, 2);
+        nodes.crash(0, 1, 2);
+
+        assertThrows(ConfigException.class, () -> nodes.start(2));
+    }
+
+    @Test
+    void aDirectoryFromBeforeTheUpgradeDoesNotVote() throws IOException
+    {
+        final GateNodes nodes = running();
+        Files.delete(nodes.directory(2).resolve("node"));
+
+        assertOutdated(nodes, 2);
+    }
+
+    @Test
+    void aMemberMayRestartAnyNumberOfTimesWhileItsPeersAreDown()
+    {
+        final GateNodes nodes = running();
+        nodes.crash(0, 1);
+        IntStream.range(0, 70).forEach(start -> nodes.start(2));
+        nodes.start(0);
+        nodes.start(1);
+
+        assertTakesPart(nodes, 2);
+    }
+
+    @Test
+    void aReplacementIsNotJudgedByItsPredecessor() throws IOException
+    {
+        final GateNodes nodes = running();
+        nodes.runSeconds(30);
+        nodes.replace(2);
+        assertTakesPart(nodes, 2);
+        nodes.startAll();
+        final byte[] copy = nodes.copy(2);
+        assertTakesPart(nodes, 2);
+        nodes.revert(2, copy);
+
+        assertOutdated(nodes, 2);
+    }
+
+    @Test
+    void aMarkThatCannotBeWrittenIsNotAnnounced() throws IOException
+    {
+        final GateNodes nodes = running();
+        final Path obstacle = Files.createDirectory(nodes.directory(2).resolve("node.tmp"));
+        assertTakesPart(nodes, 2);
+        nodes.runSeconds(25);
+        Files.delete(obstacle);
+
+        assertTakesPart(nodes, 2);
+    }
+
+    @Test
+    void anIdleNodeStopsWriting() throws IOException
+    {
+        final GateNodes nodes = running();
+        IntStream.range(0, 3).forEach(id -> nodes.node(id).isActive = false);
+        nodes.runSeconds(25);
+        final byte[] copy = nodes.copy(0);
+        nodes.runSeconds(25);
+
+        assertArrayEquals(copy, nodes.copy(0));
+    }
+
+    @Test
+    void theLevelReachesPeersAndSurvivesACrash()
+    {
+        final GateNodes nodes = running();
+        nodes.node(0).records.level().onLowestVersion(NodeStateChannel.SINCE_VERSION);
+        nodes.runSeconds(3);
+        nodes.crash(0, 1, 2);
+        final FeatureLevel level = nodes.start(1).records.level();
+        level.onLowestVersion(0);
+
+        assertEquals(FeatureLevel.HIGHEST, level.get());
+    }
+
+    @Test
+    void aMemberThatIsDownIsNotKnownToBeOlder()
+    {
+        final FeatureLevel level = new FeatureLevel();
+        level.raiseTo(4);
+        level.onLowestVersion(0);
+        assertFalse(level.hasMemberBefore(5));
+
+        level.onLowestVersion(4);
+        assertTrue(level.hasMemberBefore(5));
+
+        level.onLowestVersion(5);
+        assertFalse(level.hasMemberBefore(5));
+    }
+
+    @Test
+    void aMemberBelowTheLevelIsCutOffUntilItIsUpgraded()
+    {
+        final GateNodes nodes = running();
+        nodes.node(0).records.level().raiseTo(5);
+        nodes.runSeconds(3);
+        final GateNodes.Node old = nodes.start(2);
+        old.oldVersion = 4;
+        nodes.runSeconds(1);
+        old.votesFrom = MemberSet.EMPTY;
+        nodes.node(0).votesFrom = MemberSet.EMPTY;
+        nodes.runSeconds(3);
+
+        assertEquals(MemberSet.EMPTY, old.votesFrom);
+        assertEquals(MemberSet.of(1), nodes.node(0).votesFrom);
+        assertEquals(MemberSet.of(2), nodes.node(0).gate.refused());
+
+        old.oldVersion = 5;
+        nodes.runSeconds(5);
+
+        assertEquals(0b011, old.votesFrom);
+        assertEquals(0b110, nodes.node(0).votesFrom);
+        assertEquals(MemberSet.EMPTY, nodes.node(0).gate.refused());
+    }
+
+    @Test
+    void aDoubtAboutTheTimeSurvivesACrashAndReachesAPeerThatWasDown()
+    {
+        final long throughNs = TimeUnit.DAYS.toNanos(20_000);
+        final GateNodes nodes = running();
+        nodes.crash(1, 2);
+        nodes.node(0).doubt.merge(throughNs, 2, 3);
+        nodes.runSeconds(1);
+        nodes.start(0);
+        final TimeDoubt doubt = nodes.start(2).doubt;
+        nodes.runSeconds(1);
+
+        assertEquals(List.of(throughNs, 2L, 3L), List.of(doubt.throughNs(), doubt.endNs(), doubt.lagNs()));
+    }
+}

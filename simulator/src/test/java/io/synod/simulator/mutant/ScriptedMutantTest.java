@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+
+import io.synod.scripts.BackfillTest;
+import io.synod.scripts.PeerGateTest;
+
+/** Breaks rules that unit tests check; see {@link TestScript}. */
+@Tag("once")
+@Tag("slow")
+final class ScriptedMutantTest
+{
+    private static final String GATE = "member/peers/PeerGate.java";
+    private static final String RECORDS = "member/peers/NodeRecords.java";
+    private static final String HISTORY = "member/peers/StartHistory.java";
+    private static final String MARKS = "peer-gate.md, marks";
+    private static final String LEVEL = "peer-gate.md, feature level";
+
+    private static final List<Mutant> GATES = List.of(
+        Mutant.of("Votes pass before the peer's record is checked", MARKS, GATE, "return carriesNoVote();",
+            "return true;"),
+        Mutant.of("A mark is announced before the peer's record is checked", MARKS, GATE,
+            "state.wantsAnswer ? 0 : records.mark()", "records.mark()"),
+        Mutant.of("A record of another incarnation is checked", MARKS, GATE,
+            "if (state.recordedDigest == records.digest)", "if (true)"),
+        Mutant.of("Only the generation of a mark is compared", MARKS, HISTORY, "return (int)starts[i] == (int)other;",
+            "return true;"),
+        Mutant.of("A forgotten start counts as a foreign one", MARKS, HISTORY, "        return true;",
+            "        return false;"),
+        Mutant.of("A running member keeps its mark", MARKS, GATE, "records.onActive();", ""),
+        Mutant.of("A peer's new start is saved late", MARKS, RECORDS, "hasUrgentChanges = true;", ""),
+        Mutant.of("A mark is announced before it is durable", MARKS, RECORDS, "next.write(directory);",
+            "saved = next; next.write(directory);"),
+        Mutant.of("An outdated directory may try another peer", MARKS, RECORDS, "save(savedNs);", ""),
+        Mutant.of("A replacement inherits its predecessor's mark", MARKS, RECORDS, "peerMarks.set(peer, 0);", ""),
+        Mutant.of("A restart forgets the level", LEVEL, RECORDS, "level.raiseTo(saved.level());", ""),
+        Mutant.of("The level does not reach a peer", LEVEL, GATE, "records.level.raiseTo(state.featureLevel);", ""),
+        Mutant.of("A member below the level is heard", LEVEL, GATE, "if (isTooOld)", "if (false)"),
+        Mutant.of("A member below the level still gets frames", LEVEL, GATE, "mute.accept(muted);", ""),
+        Mutant.of("A doubt about the time does not reach a peer", "time.md", GATE,
+            "state.doubtThroughNs = records.doubt.throughNs();", "state.doubtThroughNs = 0;"));
+
+    private static final String BACKFILL = "replica/Backfill.java";
+    private static final String RETAINED = "protocol-truncation.md, backfill";
+
+    private static final List<Mutant> BACKFILLS = List.of(
+        Mutant.of("A snapshot replaces entries that a peer retains", RETAINED, BACKFILL, "if (first > snapshot.slot())",
+            "if (true)"),
+        Mutant.of("A peer that is down is not waited for", RETAINED, BACKFILL,
+            "hasAskedAll || timeouts >= ABSENT_TIMEOUTS ? first : next", "first"),
+        Mutant.of("A member that is cut off gives its entries up", RETAINED, BACKFILL, " || isIsolated ||", " ||"),
+        Mutant.of("A damaged entry is waited for forever", RETAINED, BACKFILL,
+            "timeouts >= DAMAGED_TIMEOUTS ? next + 1 : next", "next"),
+        Mutant.of("A restart ends the backfill", RETAINED, BACKFILL, "log.resumeBackfill();", ""));
+
+    @TestFactory
+    List<DynamicTest> killsEveryMutant()
+    {
+        return MutantSuite.of(getClass(),
+            MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1));
+    }
+}

@@ -1,0 +1,20 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+
+/** What a node tells a peer before they exchange anything else. The fields are described in {@code peer.xml}. */
+public final class NodeState
+{
+    /** From the frame's header; ignored when sending. */
+    public int senderId;
+    /** From the frame's header; ignored when sending. */
+    public long senderDigest;
+    public long mark;
+    public long recordedDigest;
+    public long recordedMark;
+    public long doubtThroughNs;
+    public long doubtEndNs;
+    public long doubtLagNs;
+    public int featureLevel;
+    public boolean wantsAnswer;
+}

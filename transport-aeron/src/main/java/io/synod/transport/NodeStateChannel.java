@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.transport;
+
+import org.agrona.DirectBuffer;
+
+import io.synod.codecs.peer.NodeStateDecoder;
+import io.synod.codecs.peer.NodeStateEncoder;
+
+/**
+ * Encodes and decodes {@link NodeState}s. Like hellos, they are independent of the membership, because a member that
+ * lags may not know the sender yet. Does not allocate after construction. Not thread-safe.
+ */
+public final class NodeStateChannel extends CountedFrames
+{
+    public static final int TEMPLATE_ID = NodeStateDecoder.TEMPLATE_ID;
+    /** Members with an older schema version send no state, and would count those that they receive as refused. */
+    public static final int SINCE_VERSION = 6;
+
+    private static final int KNOWN_FLAGS = 0b1;
+
+    private final NodeStateEncoder encoder = new NodeStateEncoder();
+    private final NodeStateDecoder decoder = new NodeStateDecoder();
+    private final FrameHead head;
+    private final AddressCheck check;
+
+    public NodeStateChannel(final MemberIdentity own, final long ownDigest, final FrameSink sink)
+    {
+        head = new FrameHead(own, ownDigest, sink);
+        check = new AddressCheck(own, PeerFormats.NODE_STATES);
+    }
+
+    /** Returns false under back pressure. */
+    public boolean send(final int to, final NodeState state)
+    {
+        encoder.wrap(head.buffer, FrameHead.BLOCK)
+            .mark(state.mark)
+            .recordedDigest(state.recordedDigest)
+            .recordedMark(state.recordedMark)
+            .doubtThroughNs(state.doubtThroughNs)
+            .doubtEndNs(state.doubtEndNs)
+            .doubtLagNs(state.doubtLagNs)
+            .featureLevel(state.featureLevel)
+            .flags().clear().wantsAnswer(state.wantsAnswer);
+        return head.to(to).send(TEMPLATE_ID, NodeStateEncoder.BLOCK_LENGTH, encoder.limit());
+    }
+
+    /** Validates a frame and decodes it into {@code state}. Returns whether it was accepted. */
+    public boolean read(final DirectBuffer buffer, final int offset, final int length, final NodeState state)
+    {
+        final FrameError refusal = check.checkWithLayout(AddressCheck.ANYBODY, buffer, offset, length);
+        return counted(refusal == FrameError.NONE ? read(check.layout(), state) : refusal);
+    }
+
+    private FrameError read(final FrameLayout frame, final NodeState state)
+    {
+        decoder.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        if (frame.version() < SINCE_VERSION || !frame.isNewer() && (decoder.flags().getRaw() & ~KNOWN_FLAGS) != 0)
+        {
+            return FrameError.FLAGS;
+        }
+        state.senderId = check.senderId();
+        state.senderDigest = check.header.incarnationDigest();
+        state.mark = decoder.mark();
+        state.recordedDigest = decoder.recordedDigest();
+        state.recordedMark = decoder.recordedMark();
+        state.doubtThroughNs = decoder.doubtThroughNs();
+        state.doubtEndNs = decoder.doubtEndNs();
+        state.doubtLagNs = decoder.doubtLagNs();
+        state.featureLevel = decoder.featureLevel();
+        state.wantsAnswer = decoder.flags().wantsAnswer();
+        return isTime(state.doubtThroughNs) && isTime(state.doubtEndNs) && isTime(state.doubtLagNs) &&
+            state.featureLevel >= 0 ? FrameError.NONE : FrameError.RANGE;
+    }
+
+    private static boolean isTime(final long timeNs)
+    {
+        return timeNs >= 0 && timeNs <= ClockInbox.MAX_TIME_NS;
+    }
+}
