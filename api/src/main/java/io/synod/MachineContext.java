@@ -38,8 +38,7 @@ public interface MachineContext
      * Returns whether the state machine that is being created is a spare instance. A member restores a replica's first
      * snapshot into such an instance, to prove that the snapshot works before the log is truncated. The instance gets
      * {@code onStart}, but no commands or queries. It never leads, and its executor discards all tasks. It must share
-     * no state and no files with the real instance. If that is not possible, {@link MachineKind#create} returns null
-     * for it.
+     * no state and no files with the real instance. It exists only if the kind {@link MachineKind#allowsTrial}.
      */
     default boolean isTrial()
     {

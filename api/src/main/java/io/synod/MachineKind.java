@@ -17,13 +17,22 @@ public interface MachineKind
      * Creates an empty state machine each time this member opens a replica of a log. This method must not wait for any
      * log. If it throws, that replica stays closed and the member's other logs keep running.
      * <p>
-     * A member calls this method twice for each replica: first for a {@linkplain MachineContext#isTrial spare
-     * instance}, and then for the real one.
+     * If the kind {@link #allowsTrial}, a member calls this method twice for each replica: first for a spare instance,
+     * and then for the real one.
      *
      * @param context describes the log and this member.
      * @return a new instance; may be null for a spare instance.
      */
     ReplicatedStateMachine create(MachineContext context);
+
+    /**
+     * Returns whether members may create a {@linkplain MachineContext#isTrial spare instance}, to prove that snapshots
+     * can be restored before the log is truncated. Return true if instances share no state, files or ports.
+     */
+    default boolean allowsTrial()
+    {
+        return false;
+    }
 
     /**
      * Wraps the handler of a subscription to a log of this kind. Override it if the log stores commands in a different

@@ -183,11 +183,7 @@ final class StuckMachineTest implements MachineKind
     @Override
     public ReplicatedStateMachine create(final MachineContext context)
     {
-        if (context.isTrial())
-        {
-            // A spare instance would block in its snapshot or in the trial restore, before the test gets that far.
-            return null;
-        }
+        assertFalse(context.isTrial(), "a kind gets a spare instance only if it asks for one");
         contexts.put(context.logName(), context);
         return new Blocking(context.logName());
     }

@@ -95,8 +95,8 @@ public final class Messaging
 
     /**
      * Creates a state machine with an outbox. Use it to implement {@link MachineKind#create} in a class of your own,
-     * for example for the {@link java.util.ServiceLoader}, or to return null for a {@linkplain MachineContext#isTrial
-     * spare instance}.
+     * for example for the {@link java.util.ServiceLoader}, or to allow a {@linkplain MachineKind#allowsTrial trial
+     * restore}.
      *
      * @param context the replica's context.
      * @param factory creates an empty state machine.

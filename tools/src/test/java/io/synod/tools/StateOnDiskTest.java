@@ -158,6 +158,12 @@ class StateOnDiskTest
         }
 
         @Override
+        public boolean allowsTrial()
+        {
+            return true;
+        }
+
+        @Override
         public ReplicatedStateMachine create(final MachineContext context)
         {
             return new Shelf(context.logName() + context.memberId(), context.isTrial());

@@ -88,7 +88,7 @@ final class NamedMachines
         }
         final Context context = new Context(log, memberId, logs, replicas);
         final ReplicatedStateMachine machine = Objects.requireNonNull(
-            builtIn.contains(name) ? kind.create(context) : createWithSpare(kind, context),
+            kind.allowsTrial() ? createWithSpare(kind, context) : kind.create(context),
             () -> "the kind '" + name + "' returned no state machine");
         if (builtIn.contains(name))
         {
