@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import io.synod.LogInfo;
 import io.synod.LogOptions;
+import io.synod.support.BackgroundLog;
 
 /**
  * The properties that describe one partition of a topic, unlike those that all its partitions share. Their keys contain
@@ -71,7 +72,7 @@ public record PartitionMarks(String log, LogOptions options)
 
     private void warnOfLength()
     {
-        System.getLogger("io.synod").log(System.Logger.Level.WARNING, "consumers that use a gateway will not " +
+        BackgroundLog.warn("consumers that use a gateway will not " +
             "notice that the log '" + log + "' has lost records, because its options are too long: reset their groups");
     }
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.synod.MachineContext;
+import io.synod.support.BackgroundLog;
 
 /**
  * Delivers the messages in a replica's outbox to their target logs. It is active while the replica leads, and submits
@@ -86,7 +87,7 @@ final class Courier
 
     private void onDiscarded(final String what)
     {
-        System.getLogger("io.synod").log(System.Logger.Level.WARNING, "log " + context.logName() + ": " + what);
+        BackgroundLog.warn("log " + context.logName() + ": " + what);
         discarded = what;
         final long count = ++discards;
         executor.schedule(() -> discarded = count == discards ? null : discarded, DISCARD_ALARM_MS);

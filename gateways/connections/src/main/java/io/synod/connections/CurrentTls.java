@@ -2,7 +2,6 @@
 package io.synod.connections;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -16,6 +15,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
+import io.synod.support.BackgroundLog;
 
 /** Supplies the TLS context for new connections, and reloads it when its files change, as on certificate renewal. */
 @Internal
@@ -53,7 +53,7 @@ public final class CurrentTls implements Supplier<SslContext>
             }
             catch (final ConfigException ex)
             {
-                System.getLogger("io.synod").log(Level.WARNING,
+                BackgroundLog.warn(
                     "the TLS files cannot be reloaded, so the gateway keeps its certificate: " + ex.getMessage());
             }
         }

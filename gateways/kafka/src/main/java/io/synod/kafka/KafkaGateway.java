@@ -2,7 +2,6 @@
 package io.synod.kafka;
 
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -44,6 +43,7 @@ import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.spi.ClusterKeys;
 import io.synod.spi.LocalMember;
+import io.synod.support.BackgroundLog;
 import io.synod.topics.Topics;
 
 /**
@@ -151,7 +151,7 @@ public final class KafkaGateway implements AutoCloseable
             config.anonymousGrants() == null && node.localMember().keys().map(ClusterKeys::isOpen).orElse(true);
         if (!config.address().getAddress().isLoopbackAddress() && (isOpen || config.tls().isEmpty()))
         {
-            System.getLogger("io.synod").log(Level.WARNING, "member " + node.config().memberId() + ": " + (isOpen ?
+            BackgroundLog.warn("member " + node.config().memberId() + ": " + (isOpen ?
                 "the Kafka gateway does not authenticate its clients, so each can read and delete every topic" :
                 "the Kafka gateway does not use TLS, so its records and PLAIN passwords are not encrypted"));
         }

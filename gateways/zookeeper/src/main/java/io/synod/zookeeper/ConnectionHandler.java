@@ -18,6 +18,7 @@ import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 
+import io.synod.support.BackgroundLog;
 import io.synod.tree.Identity;
 
 /** Passes a socket's frames and events to its {@link Connection}. */
@@ -112,7 +113,7 @@ final class ConnectionHandler extends ChannelInboundHandlerAdapter
             cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (!(reason instanceof IOException))
         {
-            System.getLogger("io.synod").log(System.Logger.Level.WARNING,
+            BackgroundLog.log(System.Logger.Level.WARNING,
                 "closing a ZooKeeper client connection after an error", cause);
         }
         context.close();

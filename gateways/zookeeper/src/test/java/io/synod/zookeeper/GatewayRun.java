@@ -10,6 +10,8 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.stream.IntStream;
 
+import io.synod.support.BackgroundLog;
+
 /**
  * Members with gateways, of which one stands apart, and clients, for some seconds of virtual time in one thread. The
  * log is there at once, and all else fails: gateways stand still or die, members get snapshots while they have clients,
@@ -62,6 +64,7 @@ public final class GatewayRun
         try
         {
             final int answers = new GatewayRun(seed).run();
+            BackgroundLog.flush();
             SimTree.check(faults.first == null, () -> "a gateway has failed: " + faults.first);
             return answers;
         }

@@ -16,6 +16,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.simulation.PartialLog;
+import io.synod.support.BackgroundLog;
 import io.synod.tree.Acl;
 import io.synod.tree.Identity;
 import io.synod.tree.RecordReader;
@@ -136,6 +137,7 @@ class ZooKeeperRequestsFuzzTest extends FuzzTarget
         try
         {
             final boolean isAccepted = serve(Messages.split(input));
+            BackgroundLog.flush();
             if (!logged.isEmpty())
             {
                 throw new AssertionError("the gateway threw an exception", logged.get(0));

@@ -7,10 +7,13 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.logging.ConsoleHandler;
+import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
+import io.synod.support.BackgroundLog;
 import io.synod.tools.cli.Mistakes;
 
 /**
@@ -34,6 +37,44 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     void captureLog()
     {
         NODE_LOGGER.setFilter(this::print);
+        // Libraries log on the gateways' threads.
+        final Logger root = Logger.getLogger("");
+        for (final Handler handler : root.getHandlers())
+        {
+            if (handler instanceof ConsoleHandler)
+            {
+                root.removeHandler(handler);
+                root.addHandler(new BackgroundHandler(handler));
+            }
+        }
+    }
+
+    private static final class BackgroundHandler extends Handler
+    {
+        private final Handler next;
+
+        private BackgroundHandler(final Handler next)
+        {
+            this.next = next;
+        }
+
+        @Override
+        public void publish(final LogRecord line)
+        {
+            BackgroundLog.write(() -> next.publish(line));
+        }
+
+        @Override
+        public void flush()
+        {
+            BackgroundLog.flush();
+        }
+
+        @Override
+        public void close()
+        {
+            flush();
+        }
     }
 
     /** Prints a message from the server command, not the node. The {@code logLevel} option does not apply. */
@@ -64,6 +105,7 @@ record NodeLogFormat(String subject, PrintWriter out, Clock clock)
     private void print(final Instant time, final Level level, final String text)
     {
         final String name = Level.SEVERE.equals(level) ? "ERROR" : level.getName();
-        out.println(String.format("%s %-7s %s", TIME.format(time), name, text.replaceAll("\\R+", " ")));
+        final String line = String.format("%s %-7s %s", TIME.format(time), name, text.replaceAll("\\R+", " "));
+        BackgroundLog.write(() -> out.println(line));
     }
 }

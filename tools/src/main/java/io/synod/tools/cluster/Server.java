@@ -24,6 +24,7 @@ import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.support.BackgroundLog;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.GatewayOptions;
 import io.synod.tools.cli.Mistakes;
@@ -233,7 +234,7 @@ final class Server
     private synchronized int close()
     {
         isStopping = true;
-        Closing.closeAll(() -> CloseHelper.closeAll(gateways), log, front::onStopped);
+        Closing.closeAll(() -> CloseHelper.closeAll(gateways), log, BackgroundLog::flush, front::onStopped);
         return exitCode;
     }
 

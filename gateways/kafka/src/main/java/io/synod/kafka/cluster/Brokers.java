@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.cluster;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -28,6 +27,7 @@ import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.store.Txn;
 import io.synod.store.Watch;
+import io.synod.support.BackgroundLog;
 import io.synod.support.Daemon;
 
 /**
@@ -196,7 +196,7 @@ public final class Brokers implements AutoCloseable
     {
         if (!Objects.equals(problem, lastProblem))
         {
-            System.getLogger("io.synod").log(Level.WARNING, "the Kafka gateway cannot register in the log '" +
+            BackgroundLog.warn("the Kafka gateway cannot register in the log '" +
                 GatewayStore.LOG_NAME + "', and keeps trying: " + problem);
         }
         return problem;

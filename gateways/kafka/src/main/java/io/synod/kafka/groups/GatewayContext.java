@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -31,6 +30,7 @@ import io.synod.kafka.cluster.TopicCache;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.CoordinatorContext;
 import io.synod.store.Store;
+import io.synod.support.BackgroundLog;
 import io.synod.support.Daemon;
 import io.synod.topics.compaction.CompactedSearch;
 import io.synod.topics.compaction.CompactedStatus;
@@ -174,7 +174,7 @@ final class GatewayContext implements CoordinatorContext
         }
         if (warnings.size() < MAX_WARNINGS && warnings.add(message))
         {
-            System.getLogger("io.synod").log(Level.WARNING, message);
+            BackgroundLog.warn(message);
         }
     }
 }

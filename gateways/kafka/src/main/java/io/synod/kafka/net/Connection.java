@@ -23,6 +23,7 @@ import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.protocol.Traffic;
+import io.synod.support.BackgroundLog;
 
 /**
  * Runs the requests of one client, and sends the responses in the same order. It stops reading while earlier requests
@@ -289,8 +290,8 @@ final class Connection extends ChannelInboundHandlerAdapter
                 traffic.onDrop();
             }
             frames.discard();
-            System.getLogger("io.synod").log(level, () -> "the Kafka gateway closes the connection from " +
-                session.remote() + ": " + cause.replaceAll("\\p{Cntrl}", "?"));
+            BackgroundLog.log(level, "the Kafka gateway closes the connection from " +
+                session.remote() + ": " + cause.replaceAll("\\p{Cntrl}", "?"), null);
             final Future<?> unused = channel.close();
         }
     }

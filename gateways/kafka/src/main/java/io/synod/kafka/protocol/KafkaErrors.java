@@ -10,6 +10,7 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.failure.Reason;
 import io.synod.failure.SynodFailure;
+import io.synod.support.BackgroundLog;
 import io.synod.support.Causes;
 
 /** Translates exceptions into Kafka's error codes. For a specific code, a handler throws an {@link ApiException}. */
@@ -39,7 +40,7 @@ public final class KafkaErrors
         {
             return Errors.REQUEST_TIMED_OUT;
         }
-        System.getLogger("io.synod").log(Level.WARNING, "the Kafka gateway could not serve a request", cause);
+        BackgroundLog.log(Level.WARNING, "the Kafka gateway could not serve a request", cause);
         return Errors.UNKNOWN_SERVER_ERROR;
     }
 

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
-import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -30,6 +29,7 @@ import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
+import io.synod.support.BackgroundLog;
 import io.synod.support.Daemon;
 
 /**
@@ -174,7 +174,7 @@ public final class FetchApi implements AutoCloseable
         if (!description.equals(lastCorruption))
         {
             lastCorruption = description;
-            System.getLogger("io.synod").log(Level.WARNING,
+            BackgroundLog.warn(
                 "a Kafka consumer has stopped in " + description + ". Move its offset past that command");
         }
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
-import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
@@ -19,6 +18,7 @@ import org.agrona.concurrent.NanoClock;
 import io.synod.LogInfo;
 import io.synod.kafka.protocol.Request;
 import io.synod.spi.MetricVisitor;
+import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.compaction.TombstonesRemovedException;
@@ -169,7 +169,7 @@ public final class Scans
 
         private void warn(final String event)
         {
-            System.getLogger("io.synod").log(Level.WARNING,
+            BackgroundLog.warn(
                 "the Kafka consumer '" + id.replaceAll("\\p{Cntrl}", "?") + "' " + event);
         }
     }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.security;
 
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +30,7 @@ import io.synod.kafka.protocol.Session;
 import io.synod.spi.ClientRights;
 import io.synod.spi.ClusterKeys;
 import io.synod.spi.ClusterKeys.Login;
+import io.synod.support.BackgroundLog;
 import io.synod.support.Daemon;
 
 /**
@@ -175,7 +175,7 @@ public final class Authenticator implements AutoCloseable
         {
             client.mechanism = null;
             // Do not log the exception. Its message may quote the token, which can contain the password.
-            System.getLogger("io.synod").log(Level.WARNING,
+            BackgroundLog.warn(
                 "audit: the Kafka gateway rejected the user name or password from " + session.remote());
             client.deadlineNs = System.nanoTime() + LINGER_NS;
             throw Errors.SASL_AUTHENTICATION_FAILED.exception("the user name or password is wrong, or the " +

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import java.util.logging.Logger;
 
@@ -41,6 +42,7 @@ import io.synod.kafka.protocol.Apis;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.protocol.Traffic;
+import io.synod.support.BackgroundLog;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -178,7 +180,7 @@ class KafkaRequestsFuzzTest extends FuzzTarget
         final boolean isValid = parse(ByteBuffer.wrap(stream.toByteArray()), isAdmitted, sent) &&
             sent.stream().noneMatch(Sent::hasNoErrorResponse);
 
-        final List<String> logged = new ArrayList<>();
+        final List<String> logged = new CopyOnWriteArrayList<>();
         final List<ByteBuffer> responses = new ArrayList<>();
         handled.clear();
         LOGGER.setFilter(record -> !logged.add(record.getMessage()));
@@ -188,6 +190,7 @@ class KafkaRequestsFuzzTest extends FuzzTarget
         }
         finally
         {
+            BackgroundLog.flush();
             LOGGER.setFilter(null);
         }
 
