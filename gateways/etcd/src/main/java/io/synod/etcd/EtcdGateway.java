@@ -184,6 +184,8 @@ public final class EtcdGateway implements AutoCloseable
             .bossEventLoopGroup(connections.loops()).workerEventLoopGroup(connections.loops())
             .channelType(ConnectionThreads.channelType())
             .directExecutor()
+            // SharedPort has its own timeouts. gRPC's would also end HTTP/1.1 connections, which have no handshake.
+            .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)
             .maxInboundMessageSize(MAX_REQUEST_BYTES)
             .permitKeepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
             .permitKeepAliveWithoutCalls(true)

@@ -40,6 +40,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.timeout.IdleStateEvent;
 
 import io.synod.spi.MetricsPage;
 
@@ -198,6 +199,16 @@ final class HttpCalls extends SimpleChannelInboundHandler<FullHttpRequest>
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_METHODS, "POST, GET, OPTIONS, PUT, DELETE")
                 .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_HEADERS, "accept, content-type, authorization");
         }
+    }
+
+    @Override
+    public void userEventTriggered(final ChannelHandlerContext context, final Object event)
+    {
+        if (event instanceof IdleStateEvent && calls.isEmpty())
+        {
+            context.close().addListener(ChannelFutureListener.CLOSE);
+        }
+        context.fireUserEventTriggered(event);
     }
 
     /** Cancels all calls, so that a disconnected client does not acquire a lock that it was waiting for. */

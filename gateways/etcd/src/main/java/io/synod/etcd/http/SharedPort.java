@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.grpc.Attributes;
@@ -27,6 +28,7 @@ import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
 
@@ -34,6 +36,8 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 public final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator
 {
     private static final int MAX_BODY_BYTES = 4 << 20;
+    /** How long a connection may take for its handshake, and an HTTP/1.1 connection for its next request. */
+    private static final long IDLE_MS = Long.getLong("synod.etcd.idleMs", 120_000);
 
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
     private final Supplier<SslContext> tls;
@@ -94,6 +98,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
     private final class FirstBytes extends ByteToMessageDecoder
     {
         private final GrpcHttp2ConnectionHandler handler;
+        private Future<?> deadline;
 
         private FirstBytes(final GrpcHttp2ConnectionHandler handler)
         {
@@ -103,6 +108,14 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
         @Override
         public void handlerAdded(final ChannelHandlerContext context)
         {
+            deadline = context.executor().schedule(() ->
+            {
+                if (!handler.decoder().prefaceReceived())
+                {
+                    final Future<?> unused = context.channel().close();
+                }
+            }, IDLE_MS, TimeUnit.MILLISECONDS);
+            context.channel().closeFuture().addListener(closed -> deadline.cancel(false));
             if (tls != null)
             {
                 context.pipeline().addFirst(tls.get().newHandler(context.alloc()));
@@ -138,8 +151,12 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
             }
             else
             {
+                deadline.cancel(false);
                 connections.add(context.channel());
                 context.pipeline().addAfter(context.name(), null, new HttpCalls(backend));
+                // After the aggregator, so that only complete requests count.
+                context.pipeline().addAfter(
+                    context.name(), null, new IdleStateHandler(0, 0, IDLE_MS, TimeUnit.MILLISECONDS));
                 context.pipeline().addAfter(context.name(), null, new HttpObjectAggregator(MAX_BODY_BYTES));
                 context.pipeline().addAfter(context.name(), null, new HttpServerCodec());
             }
