@@ -6,11 +6,14 @@
 
     Requests have ids 1 to 20, 45 to 47 and 54, answers 21 to 40, 44, 48 and 50 to 53; the data of subscriptions has ids 41 to 43 and a separate
     stream, so that a client that is slow to read commands still gets its acknowledgements.
+
+    The version in a client's frames also declares which stored formats it can read. Releases 0.2.0 and 0.3.0 both have
+    version 4. Version 5 declares all formats of 0.3.0.
 -->
 <sbe:messageSchema xmlns:sbe="http://fixprotocol.io/2016/sbe"
                    package="io.synod.codecs.client"
                    id="102"
-                   version="4"
+                   version="5"
                    semanticVersion="0.1"
                    description="What clients and members say to each other"
                    byteOrder="littleEndian"
@@ -225,6 +228,8 @@
         <field name="backupAgeMs" id="29" type="int64" sinceVersion="3" description="Since the member last gave a whole backup; -1: never"/>
         <field name="commandTimes" id="30" type="Times" sinceVersion="3" description="From the arrival of a command until its client is told"/>
         <field name="forceTimes" id="31" type="Times" sinceVersion="3" description="Of the journal to the disk"/>
+        <field name="featureLevel" id="32" type="int32" sinceVersion="5" description="A version of the peer schema that all members have reached"/>
+        <field name="undeclaredReaders" id="33" type="int32" sinceVersion="5" description="Connections of schema 4 or older that read named logs"/>
         <group name="members" id="20" dimensionType="groupSize" description="All of the membership, itself included">
             <field name="memberId" id="21" type="int32" description="Which"/>
             <field name="isHeard" id="22" type="int32" description="1 if heard within the leader timeout"/>

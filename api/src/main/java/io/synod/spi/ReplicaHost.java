@@ -33,6 +33,14 @@ public interface ReplicaHost
     /** Shows a problem of this replica in {@code synod status} and {@code synod doctor}; null if there is none. */
     void alarm(String cause);
 
+    /**
+     * Reports that a file of the state is damaged. If another replica is running, the member opens this one again, so
+     * that a new instance gets the state from the journal or from a peer's snapshot.
+     */
+    default void onDamagedState()
+    {
+    }
+
     /** Logs and counts an error that does not stop the replica. */
     void report(Throwable error);
 }

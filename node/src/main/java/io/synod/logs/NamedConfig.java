@@ -3,6 +3,7 @@ package io.synod.logs;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 import org.agrona.BitUtil;
@@ -19,6 +20,7 @@ import io.synod.quorum.Quorum;
 import io.synod.replica.ReplicaConfig;
 import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
+import io.synod.server.ReaderLevel;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.RetentionSize;
 import io.synod.transport.aeron.MemberAddress;
@@ -85,10 +87,22 @@ public final class NamedConfig
         final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL))
             .withDeletedThrough(
             options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough(plan.id()) : 0);
-        return capped.withRetention(new RetentionConfig(
+        return capped.withReadersFrom(readersOf(options)).withRetention(new RetentionConfig(
             isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),
             options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
+    }
+
+    /**
+     * A topic that is compacted, or stores batches, has formats of release 0.3.0. The names are those
+     * of {@code TopicLogs}, in a module above this one.
+     */
+    private static ReaderLevel readersOf(final LogOptions options)
+    {
+        final boolean mayHaveBatches = options.machine().isEmpty() && options.property("topic.config.synod.batches")
+            .map(Boolean::parseBoolean).orElse(options.property("topic.kafkaId").isPresent());
+        return mayHaveBatches || options.machine().equals(Optional.of("compacted-partition")) ?
+            ReaderLevel.UNDECLARED : ReaderLevel.ANY;
     }
 
     /**

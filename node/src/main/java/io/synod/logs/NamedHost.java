@@ -20,6 +20,7 @@ final class NamedHost implements ReplicaHost
     private final List<Runnable> optionListeners = new CopyOnWriteArrayList<>();
     private volatile boolean isScratchUsed;
     private volatile String alarm;
+    private volatile boolean isStateDamaged;
 
     NamedHost(final NamedReplica replica, final Path directory, final ClusterClock clock)
     {
@@ -86,6 +87,26 @@ final class NamedHost implements ReplicaHost
     String alarm()
     {
         return alarm;
+    }
+
+    @Override
+    public void onDamagedState()
+    {
+        isStateDamaged = true;
+    }
+
+    /** Snapshots have hard links to the files in the scratch directory, so their damage is that of the state. */
+    void onDamagedSnapshot()
+    {
+        if (isScratchUsed)
+        {
+            onDamagedState();
+        }
+    }
+
+    boolean isStateDamaged()
+    {
+        return isStateDamaged;
     }
 
     @Override

@@ -302,6 +302,12 @@ public final class NamedReplica
         return host.alarm();
     }
 
+    /** See {@link ReplicaHost#onDamagedState}. */
+    boolean isStateDamaged()
+    {
+        return host.isStateDamaged();
+    }
+
     /** Describes where the application's code has been stuck for several seconds; null if it is not stuck. */
     String stall(final long nowNs)
     {
@@ -403,6 +409,7 @@ public final class NamedReplica
     {
         if (takesPart() && !ended.isDone() && member.scan(input))
         {
+            host.onDamagedSnapshot();
             replica.wake();
         }
     }

@@ -136,6 +136,7 @@ final class ReplicaState
             service, this::ownerOf, limit));
         final LiveOptions options = member.options();
         service.limits(options.clients());
+        service.requireReaders(options.readers());
         retention = snapshots.newRetentionManager(
             options.retention(), replica, journal, mailbox == null ? null : mailbox.snapshots(), identity, peers);
         logReport = new LogReport(replica, journal, retention, snapshots.store, metrics);
@@ -248,6 +249,7 @@ final class ReplicaState
             retention.deleteThrough(options.deletedThrough());
             retention.retain(options.retention(), options.maxBytes());
             service.limits(options.clients());
+            service.requireReaders(options.readers());
         }
         retention.release(member.snapshots.released.get());
         membership.work(nowNs);
@@ -441,6 +443,7 @@ final class ReplicaState
             metrics.pendingInNamedLogs().stream().filter(version -> links.reaches(version.log()))
                 .limit(LISTED_VERSIONS).forEach(status.versions::add);
             status.release = Release.NAME;
+            status.featureLevel = level.get();
             status.voters = current.voters();
             status.epoch = current.epoch();
             status.durability = config.desk().durability();
@@ -489,6 +492,18 @@ final class ReplicaState
         public void onRefused(final String line)
         {
             links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        }
+
+        @Override
+        public void onOldReader(final String line)
+        {
+            links.audit.refusals.write(line, SystemNanoClock.INSTANCE.nanoTime());
+        }
+
+        @Override
+        public String logName()
+        {
+            return member.wiring.scope().toString();
         }
 
         @Override

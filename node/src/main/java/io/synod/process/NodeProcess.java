@@ -43,6 +43,7 @@ import io.synod.logs.LogSurvey;
 import io.synod.logs.NamedReplica;
 import io.synod.logs.NodeContext;
 import io.synod.logs.ReplicaManager;
+import io.synod.logs.StateRepairs;
 import io.synod.machine.TrialRestore;
 import io.synod.member.MachineReport;
 import io.synod.member.Member;
@@ -66,6 +67,7 @@ import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.aeron.TransportDriver;
+import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.keys.KeyFile;
 
@@ -156,6 +158,8 @@ public final class NodeProcess implements AutoCloseable
         gateWatch = new GateWatch(member.wiring().gate(), member.metrics().alarms(),
             new CallQueue("synod-records-" + memberId, errorLog::record));
         observer.onTick(gateWatch);
+        observer.onTick(() -> member.metrics().alarms()
+            .set(AlarmKind.OLD_READER, streams.clients.oldReaders.recentRefusal(System.nanoTime())));
         observer.onTick(
             new ClockReport(clock, SystemNanoClock.INSTANCE, member.metrics(), text -> log.write(Level.WARNING, text)));
         if (driver.keyFile() != null)
@@ -369,6 +373,7 @@ public final class NodeProcess implements AutoCloseable
         {
             manager.threads().appliers().start(this::idleUntilWoken, () -> faults.fault() != null);
             observer.onTick(manager.threads()::check);
+            observer.onTick(new StateRepairs(manager));
         }
         observer.start();
         scan.start();

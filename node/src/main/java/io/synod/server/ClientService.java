@@ -40,6 +40,7 @@ public final class ClientService implements RequestInbox
     private final PositionReplies positions;
     private final StartLookups starts;
     private final ClientThrottle throttle;
+    private final ReaderCheck readers;
     private final ClientAppends appends;
     private final MachineAnswers machineAnswers;
     private final boolean isNamedLog;
@@ -64,6 +65,7 @@ public final class ClientService implements RequestInbox
         positions = new PositionReplies(replica, services);
         starts = new StartLookups(replica, connections, positions, feeds);
         throttle = clients.throttle;
+        readers = new ReaderCheck(connections, services, links);
         appends = new ClientAppends(replica, config.maxInFlight(), links, connections, services, watch, replies);
         machineAnswers = new MachineAnswers(replica, connections, services);
         isNamedLog = links.isNamedLog();
@@ -105,6 +107,12 @@ public final class ClientService implements RequestInbox
         {
             throttle.use(limits);
         }
+    }
+
+    /** Refuses subscriptions and backups to the clients below a level, including those that are reading. */
+    public void requireReaders(final ReaderLevel level)
+    {
+        readers.require(level);
     }
 
     /** The number of clients that were throttled in the last second. */
@@ -321,6 +329,7 @@ public final class ClientService implements RequestInbox
         {
             final MemberStatus status = new MemberStatus();
             services.fill(status);
+            status.undeclaredReaders = readers.undeclaredOnNode();
             if (!services.mayReadLog())
             {
                 status.alarms = status.alarms.stream().map(ClientService::withoutStoredData).toList();
@@ -375,7 +384,7 @@ public final class ClientService implements RequestInbox
     @Override
     public void onSubscribe(final long connectionId, final long subscriptionId, final long fromSequence)
     {
-        if (connections.served(connectionId) != null)
+        if (readers.admits(connectionId, nowNs))
         {
             feeds.subscribe(connectionId, subscriptionId, fromSequence);
         }
@@ -403,7 +412,7 @@ public final class ClientService implements RequestInbox
     public void onAskBackup(
         final long connectionId, final long backupId, final long leastSlot, final long bytesPerSecond)
     {
-        if (connections.served(connectionId) != null)
+        if (readers.admits(connectionId, nowNs))
         {
             feeds.backUp(connectionId, backupId, leastSlot, bytesPerSecond);
         }

@@ -4,6 +4,8 @@ package io.synod.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
@@ -313,6 +315,11 @@ final class ConnectionTable
         }
     }
 
+    void forgetIf(final Predicate<Connection> condition)
+    {
+        Stream.of(byId.values().toArray(new Connection[0])).filter(condition).forEach(this::forget);
+    }
+
     void forget(final Connection connection)
     {
         byId.remove(connection.connectionId);
@@ -322,6 +329,7 @@ final class ConnectionTable
             served--;
             clients.remove(connection.client);
         }
+        clients.oldReaders.addUndeclared(connection.isUndeclaredReader ? -1 : 0);
         if (connection.isBusy)
         {
             busy.remove(connection);

@@ -30,7 +30,7 @@ public interface MemberServices
         return false;
     }
 
-    /** The lowest protocol version among the members; 0 while the version of one is unknown. */
+    /** The protocol version that all members have reached; 0 while it is unknown. */
     default int clusterVersion()
     {
         return Integer.MAX_VALUE;
@@ -64,6 +64,18 @@ public interface MemberServices
     default void onRefused(final String line)
     {
         // There is no audit log.
+    }
+
+    /** Receives a line for the audit log about a reader that is served, but has not declared what it can read. */
+    default void onOldReader(final String line)
+    {
+        // There is no audit log.
+    }
+
+    /** Describes the log, for the audit log. */
+    default String logName()
+    {
+        return "the log";
     }
 
     /** The current membership; null if unchanged since the cluster formed. Each change creates a new object. */

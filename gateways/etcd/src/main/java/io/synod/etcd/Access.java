@@ -323,7 +323,7 @@ final class Access implements ServerInterceptor
                 if (!isUpToDate)
                 {
                     throw Status.UNAVAILABLE.withDescription("synod: to add the first user or role, all " +
-                        "members must be reachable and run release 0.0.3 or later").asRuntimeException();
+                        "members must run release 0.0.3 or later").asRuntimeException();
                 }
             });
     }

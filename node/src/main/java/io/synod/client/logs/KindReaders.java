@@ -12,6 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.synod.CommandHandler;
 import io.synod.MachineKind;
 import io.synod.OrderedLog;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 /**
  * Finds the {@link MachineKind#reader} for a subscription to a named log. A reader converts commands from the form in
@@ -21,6 +23,8 @@ final class KindReaders
 {
     /** Bounds the search, because a {@link ServiceLoader} may keep failing at the same provider. */
     private static final int MAX_FAILURES = 16;
+    /** The only one of Synod's own kinds that has a reader. */
+    private static final String APPENDER_TARGET = "atomic-target";
     private static final Map<String, MachineKind> FOUND = new ConcurrentHashMap<>();
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
@@ -30,13 +34,19 @@ final class KindReaders
 
     /**
      * Wraps a handler in the reader of the log's machine kind. {@code kind} is null for a log without a state machine.
-     * If the kind is not on the class path, the handler is returned unchanged, with one warning per kind: only the
-     * kind knows whether it has a reader.
+     * If an application's kind is not on the class path, the handler is returned unchanged, with one warning per kind:
+     * only the kind knows whether it has a reader.
      */
     static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
     {
         Objects.requireNonNull(handler, "handler must not be null");
         final MachineKind found = kind == null ? null : FOUND.computeIfAbsent(kind, KindReaders::find);
+        if (found == null && APPENDER_TARGET.equals(kind))
+        {
+            throw new SynodException(Reason.UNSUPPORTED, "the " + log + " is the target of an atomic appender, and " +
+                "its subscribers need the MachineKind '" + kind + "' to remove envelopes and duplicates: add " +
+                "synod-partitions, and merge META-INF/services if you build a single jar");
+        }
         if (found == null && kind != null && REPORTED.add(kind))
         {
             System.getLogger("io.synod").log(System.Logger.Level.WARNING, "subscribers of the " + log + " get its " +

@@ -21,7 +21,7 @@ public final class NodeStreams implements AutoCloseable
      */
     final ReplyStreams commands;
     final Senders senders = new Senders();
-    final NodeClients clients = new NodeClients();
+    public final NodeClients clients = new NodeClients();
     final Audit audit = new Audit();
     private final PeerChannels peers;
     private final ClientIngress ingress;

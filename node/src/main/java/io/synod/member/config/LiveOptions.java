@@ -3,14 +3,20 @@ package io.synod.member.config;
 
 import io.synod.retention.RetentionConfig;
 import io.synod.server.ClientLimits;
+import io.synod.server.ReaderLevel;
 
 /**
  * Options that can change while a member runs: retention, client limits and log level. {@code maxBytes} caps the log's
  * size, unless it is {@link RetentionConfig#ALL}. {@code deletedThrough} is the last sequence that an application has
- * deleted, or 0.
+ * deleted, or 0. {@code readers} is the level that subscribers and backup tools need.
  */
 public record LiveOptions(
-    RetentionConfig retention, long maxBytes, ClientLimits clients, LogLevel logLevel, long deletedThrough)
+    RetentionConfig retention,
+    long maxBytes,
+    ClientLimits clients,
+    LogLevel logLevel,
+    long deletedThrough,
+    ReaderLevel readers)
 {
     public static final LiveOptions DEFAULT =
         new LiveOptions(RetentionConfig.all(), RetentionConfig.ALL, ClientLimits.NONE, LogLevel.INFO);
@@ -18,21 +24,28 @@ public record LiveOptions(
     public LiveOptions(
         final RetentionConfig retention, final long maxBytes, final ClientLimits clients, final LogLevel logLevel)
     {
-        this(retention, maxBytes, clients, logLevel, 0);
+        this(retention, maxBytes, clients, logLevel, 0, ReaderLevel.ANY);
     }
 
     public LiveOptions withDeletedThrough(final long sequence)
     {
-        return new LiveOptions(retention, maxBytes, clients, logLevel, sequence);
+        return new LiveOptions(retention, maxBytes, clients, logLevel, sequence, readers);
+    }
+
+    /** Raises the readers' level to at least {@code least}. */
+    public LiveOptions withReadersFrom(final ReaderLevel least)
+    {
+        return least.compareTo(readers) <= 0 ? this :
+            new LiveOptions(retention, maxBytes, clients, logLevel, deletedThrough, least);
     }
 
     public LiveOptions withRetention(final RetentionConfig newRetention)
     {
-        return new LiveOptions(newRetention, maxBytes, clients, logLevel, deletedThrough);
+        return new LiveOptions(newRetention, maxBytes, clients, logLevel, deletedThrough, readers);
     }
 
     public LiveOptions withMaxBytes(final long newMaxBytes)
     {
-        return new LiveOptions(retention, newMaxBytes, clients, logLevel, deletedThrough);
+        return new LiveOptions(retention, newMaxBytes, clients, logLevel, deletedThrough, readers);
     }
 }

@@ -251,6 +251,11 @@ final class CompactedLog
         damage = found;
     }
 
+    boolean isDamaged()
+    {
+        return damage != null;
+    }
+
     /** Describes a damaged file, or else a write that has failed. */
     synchronized Optional<String> problem()
     {

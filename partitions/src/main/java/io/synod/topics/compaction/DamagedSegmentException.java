@@ -11,7 +11,7 @@ final class DamagedSegmentException extends IOException
 
     DamagedSegmentException(final Path file, final String found)
     {
-        super(file + " " + found + ": check the disk, and restart the member, which then " +
-            "rebuilds the file from its log or copies it from another replica");
+        super(file + " " + found + ": check the disk. The member rebuilds the file as soon as another replica is " +
+            "running. If there is none, restore a backup");
     }
 }

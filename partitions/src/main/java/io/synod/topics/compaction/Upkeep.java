@@ -103,6 +103,10 @@ final class Upkeep
             schedule(retryDelayNs);
         }
         host.alarm(problem().orElse(null));
+        if (current.get().isDamaged())
+        {
+            host.onDamagedState();
+        }
     }
 
     /** Does what is due and quick, and returns the time until the next check. */
@@ -216,6 +220,10 @@ final class Upkeep
         failure = thrown instanceof DamagedSegmentException ? thrown.getMessage() :
             "compaction has failed, and will be retried (" + thrown + "): check the free disk space and the heap";
         host.report(new IllegalStateException(failure, thrown));
+        if (thrown instanceof DamagedSegmentException)
+        {
+            host.onDamagedState();
+        }
     }
 
     /** What is wrong with the partition's files or its cleaning. Any thread may call this. */

@@ -109,7 +109,13 @@ public enum AlarmKind
     OLD_PEER(
         "refuses a member that runs an old release",
         "the logs may hold data that this release cannot read, so that member takes no part in the cluster",
-        "upgrade that member, and start it with the same data directory");
+        "upgrade that member, and start it with the same data directory"),
+
+    /** A client has asked to read a log whose formats it may not know. The alarm lasts for a minute. */
+    OLD_READER(
+        "refuses a reader that runs an old release",
+        "that client gets no commands and no backups, because it could skip data that it cannot decode",
+        "upgrade that client; it continues where it has stopped");
 
     private static final AlarmKind[] ALL = values();
 

@@ -101,6 +101,8 @@ final class ClientFormats
         .withGroup(StatusDecoder.TEMPLATE_ID, StatusDecoder.BLOCK_LENGTH,
             StatusDecoder.MembersDecoder.sbeBlockLength(), MemberStatus.MAX_PEERS)
         .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.releaseSinceVersion(), StatusDecoder.releaseEncodingOffset())
+        .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.featureLevelSinceVersion(),
+            StatusDecoder.featureLevelEncodingOffset())
         .withBody(MemberListDecoder.TEMPLATE_ID, MemberListDecoder.BLOCK_LENGTH)
         .with(LogStatusDecoder.TEMPLATE_ID, LogStatusDecoder.BLOCK_LENGTH)
         .with(KeyStatusDecoder.TEMPLATE_ID, KeyStatusDecoder.BLOCK_LENGTH)

@@ -125,6 +125,12 @@ public final class MemberStatus
     /** Milliseconds since the member last served a complete backup; -1 if it never has, or does not report it. */
     public long backupAgeMs = -1;
 
+    /** The version of the protocol between members that all have reached; 0 if it is unknown, or not reported. */
+    public int featureLevel;
+
+    /** The number of connections that read named logs, and whose client is of release 0.3.0 or older. */
+    public int undeclaredReaders;
+
     /** Number of rejected frames from peers and clients since startup. */
     public long refusedFrames;
 

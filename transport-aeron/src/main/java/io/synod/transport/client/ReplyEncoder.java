@@ -418,7 +418,9 @@ public final class ReplyEncoder implements ReplyOutbox
             .hasHole(flag(status.hasHole))
             .release(status.release)
             .forces(status.forces)
-            .backupAgeMs(status.backupAgeMs);
+            .backupAgeMs(status.backupAgeMs)
+            .featureLevel(status.featureLevel)
+            .undeclaredReaders(status.undeclaredReaders);
         for (int i = 0; i < MemberStatus.TIMES; i++)
         {
             statusEncoder.commandTimes(i, status.commandTimes[i]);

@@ -86,6 +86,8 @@ final class StatusReader
         // Older members do not report the following fields.
         status.forces = Math.max(0, decoder.forces());
         status.backupAgeMs = Math.max(-1, decoder.backupAgeMs());
+        status.featureLevel = Math.max(0, decoder.featureLevel());
+        status.undeclaredReaders = Math.max(0, decoder.undeclaredReaders());
         final boolean hasTimes = decoder.actingVersion() >= StatusDecoder.commandTimesSinceVersion();
         for (int i = 0; i < MemberStatus.TIMES && hasTimes; i++)
         {

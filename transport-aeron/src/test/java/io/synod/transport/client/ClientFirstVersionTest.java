@@ -61,10 +61,22 @@ class ClientFirstVersionTest
         isReadAsToday(message, 3);
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void messageOfVersion4IsReadAsToday(final ClientMessage message) throws IOException
+    {
+        isReadAsToday(message, 4);
+    }
+
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
-        final String released = today.replace("knowsProducers=true", "knowsProducers=false");
+        final String undeclared = today.replaceAll("((featureLevel|undeclaredReaders)=.)[^]]*", "$10");
+        if (version == 4)
+        {
+            return undeclared;
+        }
+        final String released = undeclared.replace("knowsProducers=true", "knowsProducers=false");
         if (version == 3)
         {
             return released;

@@ -258,6 +258,8 @@ enum ClientMessage
         status.hasHole = false;
         status.forces = 12;
         status.backupAgeMs = 13;
+        status.featureLevel = 5;
+        status.undeclaredReaders = 14;
         Arrays.setAll(status.commandTimes, i -> 14 + i);
         Arrays.setAll(status.forceTimes, i -> 31 + i);
         status.release = "0.1.0-SNAPSHOT+27624d4b";
