@@ -3,6 +3,7 @@ package io.synod.services;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.function.ObjLongConsumer;
 import io.synod.Consistency;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
@@ -48,13 +50,31 @@ final class EventPoller
         this.codec = codec;
     }
 
-    /** Asks for the position of the newest event. */
-    CompletableFuture<Long> head()
+    /**
+     * Returns the position of the newest event. It waits for the service's activation, because the position is {@link
+     * EventQuery#OLDEST} until then, and a stream at that position cannot notice that it has missed events.
+     */
+    long awaitHead(final Duration timeout)
     {
+        final long startNs = System.nanoTime();
         try
         {
-            return log.query(EventQuery.encode(EventQuery.NONE, List.of()), Consistency.LINEARIZABLE)
-                .thenApply(response -> decode(response).head());
+            while (true)
+            {
+                final Duration left = timeout.minusNanos(System.nanoTime() - startNs);
+                if (left.isNegative())
+                {
+                    throw new SynodException(Reason.TIMED_OUT, "cannot listen, because no version of the service is " +
+                        "active yet: see 'synod status'");
+                }
+                final long head = Waits.unchecked(log.query(EventQuery.encode(EventQuery.NONE, List.of()),
+                    Consistency.LINEARIZABLE).thenApply(response -> decode(response).head()), left, "listen", false);
+                if (head != EventQuery.OLDEST)
+                {
+                    return head;
+                }
+                Thread.sleep(RETRY_MS);
+            }
         }
         catch (final InterruptedException ex)
         {

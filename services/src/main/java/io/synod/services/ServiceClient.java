@@ -154,7 +154,7 @@ public final class ServiceClient<T>
      */
     public <E> EventStream listen(final String key, final Class<E> type, final Consumer<Event<E>> handler)
     {
-        return listen(key, Waits.unchecked(events.head(), timeout, "listen", false), type, handler);
+        return listen(key, events.awaitHead(timeout), type, handler);
     }
 
     /**

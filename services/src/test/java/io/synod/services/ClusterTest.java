@@ -119,11 +119,10 @@ class ClusterTest
         {
             final SynodClient log = cluster.newClient();
             final ServiceClient<Shop> client = clientOf(log);
-            // A command waits for the service's activation. Until then the position is 0, which means the oldest event.
-            client.blocking().draw();
             final BlockingQueue<Event<Object>> received = new LinkedBlockingQueue<>();
             final EventStream healthy = client.listen("ann", Object.class, received::add);
             final long start = healthy.position();
+            assertTrue(start > 0, "position 0 never reports a truncation");
             final EventStream throwing = client.listen("ann", Object.class, event ->
             {
                 Thread.currentThread().interrupt();
