@@ -36,9 +36,9 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 public final class SharedPort implements InternalProtocolNegotiator.ProtocolNegotiator
 {
     private static final int MAX_BODY_BYTES = 4 << 20;
-    /** How long a connection may take for its handshake, and an HTTP/1.1 connection for its next request. */
-    private static final long IDLE_MS = Long.getLong("synod.etcd.idleMs", 120_000);
 
+    /** How long a connection may take for its handshake, and an HTTP/1.1 connection for its next request. */
+    private final long idleMs = Long.getLong("synod.etcd.idleMs", 120_000);
     private final InternalProtocolNegotiator.ProtocolNegotiator grpc = InternalProtocolNegotiators.serverPlaintext();
     private final Supplier<SslContext> tls;
     private final HttpCalls.Backend backend;
@@ -114,7 +114,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
                 {
                     final Future<?> unused = context.channel().close();
                 }
-            }, IDLE_MS, TimeUnit.MILLISECONDS);
+            }, idleMs, TimeUnit.MILLISECONDS);
             context.channel().closeFuture().addListener(closed -> deadline.cancel(false));
             if (tls != null)
             {
@@ -156,7 +156,7 @@ public final class SharedPort implements InternalProtocolNegotiator.ProtocolNego
                 context.pipeline().addAfter(context.name(), null, new HttpCalls(backend));
                 // After the aggregator, so that only complete requests count.
                 context.pipeline().addAfter(
-                    context.name(), null, new IdleStateHandler(0, 0, IDLE_MS, TimeUnit.MILLISECONDS));
+                    context.name(), null, new IdleStateHandler(0, 0, idleMs, TimeUnit.MILLISECONDS));
                 context.pipeline().addAfter(context.name(), null, new HttpObjectAggregator(MAX_BODY_BYTES));
                 context.pipeline().addAfter(context.name(), null, new HttpServerCodec());
             }
