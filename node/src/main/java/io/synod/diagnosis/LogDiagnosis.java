@@ -75,8 +75,9 @@ final class LogDiagnosis
                 .collect(Collectors.joining(", "));
             symptoms.add(new Symptom(found + (largest.isEmpty() ? "" : "; the largest: " + largest),
                 "all logs of a member share its disk, and its retention options apply only to the main log",
-                "run 'synod topic alter NAME --retention-max-bytes SIZE', which caps each partition, or set " +
-                    "--retention-age; 'synod log alter' does the same for a log. Neither needs a restart", found));
+                "unless a topic is compacted, run 'synod topic alter NAME --retention-max-bytes SIZE', which caps " +
+                    "each partition, or set --retention-age; 'synod log alter' does the same for a log. Neither " +
+                    "needs a restart. A compacted topic needs more disk space instead", found));
         }
     }
 

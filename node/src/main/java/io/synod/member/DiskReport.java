@@ -179,8 +179,8 @@ final class DiskReport
         if (named != null && named.bytes() > Math.max(1 << MIB_SHIFT, logLength + metrics.get(Metric.SNAPSHOT_BYTES)))
         {
             return "; named logs take " + (named.bytes() >> MIB_SHIFT) + " MiB: 'synod status' lists the largest. " +
-                "Set --retention-max-bytes or --retention-age with 'synod topic alter' or 'synod log alter'; the " +
-                "member's retention options do not apply to them";
+                "Set --retention-max-bytes or --retention-age with 'synod topic alter' or 'synod log alter', except " +
+                "on compacted topics; the member's retention options do not apply to them";
         }
         return truncationAdvice(TruncationBlocker.of(metrics.get(Metric.LOG_HOLD)), isTruncating);
     }

@@ -22,6 +22,7 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.topics.compaction.CompactedReader;
+import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.ProducerMark;
 import io.synod.topics.format.RecordFormat;
 
@@ -197,6 +198,13 @@ final class PartitionProducers
         }
         if (records.isEmpty())
         {
+            if (Compaction.isStrictForProducers(topic.info().options()))
+            {
+                throw new SynodException(Reason.TRUNCATED, "cannot " + action() + ", because compaction has removed " +
+                    "its last record in partition " + partition + ". Resent records would be stored again, and " +
+                    "replace newer values. If it resends none, set " + Compaction.STRICT_PRODUCERS + "=false with " +
+                    "'synod topic alter --compaction', and open the topic again");
+            }
             System.getLogger("io.synod").log(Level.WARNING, "the producer '" + name + "' does not recognize resent " +
                 "records in partition " + partition + " of the " + topic + ": compaction has removed its last one");
         }

@@ -87,7 +87,8 @@ public final class Topics
      *
      * @param settings none, or some of {@code delete.retention.ms}, {@code min.compaction.lag.ms}, {@code
      *     max.compaction.lag.ms}, {@code min.cleanable.dirty.ratio}, {@code segment.ms}, {@code segment.bytes} and
-     *     {@code cleanup.policy}, as in Kafka, and {@code synod.strict.tombstones}. The others stay as they are.
+     *     {@code cleanup.policy}, as in Kafka, and {@code synod.strict.tombstones} and {@code
+     *     synod.strict.producers}. The others stay as they are.
      * @throws IllegalArgumentException if a setting is invalid, or the options are for an atomic appender's target.
      */
     public static LogOptions withCompaction(final LogOptions options, final Map<String, String> settings)

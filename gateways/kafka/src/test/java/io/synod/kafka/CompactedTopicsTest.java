@@ -1,9 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +16,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -40,7 +46,9 @@ import org.junit.jupiter.api.Test;
 import io.synod.Codec;
 import io.synod.Consistency;
 import io.synod.ErrorPolicy;
+import io.synod.LogDescription;
 import io.synod.LogOptions;
+import io.synod.NamedLogs;
 import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
@@ -316,6 +324,55 @@ class CompactedTopicsTest
         try (NumberedProducer<String> numbered = state.openProducer("import", Codec.utf8()))
         {
             assertEquals(Optional.empty(), numbered.send(1, io.synod.topics.ProducerRecord.of("d", "1")).get());
+        }
+    }
+
+    @Test
+    void aNumberedProducerWhoseLastRecordWasReplacedDoesNotOpenUnlessTheTopicAllowsIt() throws Exception
+    {
+        create("replaced", EAGER);
+        final Topic topic = topics.open("replaced").get();
+        try (NumberedProducer<String> numbered = topic.openProducer("import", Codec.utf8()))
+        {
+            numbered.send(1, io.synod.topics.ProducerRecord.of("a", "old")).get();
+        }
+        final long newer = topic.producer(Codec.utf8()).send("a", "new").get().sequence();
+        KafkaCluster.await("the truncation", () -> cluster.node(0).logs().describe("replaced/0").get().leader()
+            .filter(leader -> leader.firstSequence() > newer).isPresent());
+
+        assertTrue(assertThrows(SynodException.class, () -> topic.openProducer("import", Codec.utf8()))
+            .getMessage().contains("compaction has removed its last record"));
+        set("replaced", "synod.strict.producers", "false").get();
+        Topics.on(cluster.members().newClient().logs()).open("replaced").get().openProducer("import", Codec.utf8())
+            .close();
+    }
+
+    @Test
+    void aDamagedFileIsRebuiltWhileTheMemberRuns() throws Exception
+    {
+        try (KafkaCluster three = KafkaCluster.start(3))
+        {
+            three.admin().createTopics(List.of(new NewTopic("prices", 1, (short)3).configs(EAGER))).all().get();
+            final KafkaProducer<String, String> producer = three.producer();
+            final List<Future<?>> sent = IntStream.range(0, 200).<Future<?>>mapToObj(
+                key -> producer.send(new ProducerRecord<>("prices", "key" + key, "v".repeat(1000)))).toList();
+            sent.get(sent.size() - 1).get();
+            final NamedLogs logs = three.node(0).logs();
+            KafkaCluster.await("the truncation", () -> logs.describe("prices/0").get().replicas().stream()
+                .allMatch(replica -> replica.firstSequence() > sent.size()));
+            final LogDescription log = logs.describe("prices/0").get();
+            try (Stream<Path> files = Files.walk(three.members().directory(log.leader().orElseThrow().member())
+                .resolve("logs/" + log.info().id() + "/scratch")))
+            {
+                final Path file = files.max(Comparator.comparing(path -> path.toFile().length())).orElseThrow();
+                final byte[] bytes = Files.readAllBytes(file);
+                bytes[bytes.length / 2] ^= 1;
+                Files.write(file, bytes, StandardOpenOption.WRITE);
+            }
+
+            final KafkaConsumer<String, String> consumer = three.consumer("auto.offset.reset", "earliest");
+            consumer.assign(List.of(new TopicPartition("prices", 0)));
+            assertEquals(sent.size(), KafkaCluster.poll(consumer, sent.size()).size());
         }
     }
 

@@ -24,10 +24,6 @@ public final class CompactedKind implements MachineKind
     @Override
     public ReplicatedStateMachine create(final MachineContext context)
     {
-        if (context.isTrial())
-        {
-            return null;
-        }
         final ReplicaHost host = context instanceof ReplicaContext replica ? replica.host() : null;
         final Path directory = host == null ? Path.of(System.getProperty("java.io.tmpdir")) : host.scratchDirectory();
         final CompactedMachine machine = new CompactedMachine(directory, context::options, cleaner, host);

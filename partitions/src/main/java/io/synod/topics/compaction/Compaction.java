@@ -15,6 +15,7 @@ public final class Compaction
     public static final String KIND = TopicLogs.COMPACTED_KIND;
     public static final String POLICY = "cleanup.policy";
     public static final String STRICT = "synod.strict.tombstones";
+    public static final String STRICT_PRODUCERS = "synod.strict.producers";
 
     private static final String COMPACT = "compact";
     private static final String DELETE = "delete";
@@ -113,6 +114,18 @@ public final class Compaction
     public static boolean isStrictForKafka(final LogOptions partition)
     {
         return TopicLogs.config(partition, STRICT).map(Boolean::parseBoolean).orElse(false);
+    }
+
+    /** Whether a numbered producer fails to open if compaction has removed its last record. */
+    public static boolean isStrictForProducers(final LogOptions partition)
+    {
+        return TopicLogs.config(partition, STRICT_PRODUCERS).map(Boolean::parseBoolean).orElse(true);
+    }
+
+    /** Whether the partition is compacted, and no retention deletes the latest record of a key. */
+    public static boolean keepsLiveKeys(final LogOptions partition)
+    {
+        return isOn(partition) && !hasPolicy(stored(partition), DELETE);
     }
 
     private static boolean hasPolicy(final LogOptions options, final String word)

@@ -16,6 +16,7 @@ public final class CompactionConfigs
     private static final Map<String, Predicate<String>> RULES = Map.of(
         Compaction.POLICY, Set.of("compact", "delete", "compact,delete", "delete,compact")::contains,
         Compaction.STRICT, Set.of("true", "false")::contains,
+        Compaction.STRICT_PRODUCERS, Set.of("true", "false")::contains,
         "delete.retention.ms", text -> Long.parseLong(text) >= 0,
         "min.compaction.lag.ms", text -> Long.parseLong(text) >= 0,
         "max.compaction.lag.ms", text -> Long.parseLong(text) >= 1,

@@ -50,6 +50,7 @@ enum TopicConfig
     SEGMENT_JITTER_MS(ConfigDef.Type.LONG, 0, 0),
     SEGMENT_MS(ConfigDef.Type.LONG, 604_800_000, 1),
     SYNOD_BATCHES(ConfigDef.Type.BOOLEAN, "false"),
+    SYNOD_STRICT_PRODUCERS(ConfigDef.Type.BOOLEAN, "true"),
     SYNOD_STRICT_TOMBSTONES(ConfigDef.Type.BOOLEAN, "false"),
     UNCLEAN_LEADER_ELECTION_ENABLE(ConfigDef.Type.BOOLEAN, "false");
 
