@@ -230,6 +230,7 @@
         <field name="forceTimes" id="31" type="Times" sinceVersion="3" description="Of the journal to the disk"/>
         <field name="featureLevel" id="32" type="int32" sinceVersion="5" description="A version of the peer schema that all members have reached"/>
         <field name="undeclaredReaders" id="33" type="int32" sinceVersion="5" description="Connections of schema 4 or older that read named logs"/>
+        <field name="isSealed" id="34" type="int32" sinceVersion="5" description="1 if it durably refuses commands, and has none that are undecided"/>
         <group name="members" id="20" dimensionType="groupSize" description="All of the membership, itself included">
             <field name="memberId" id="21" type="int32" description="Which"/>
             <field name="isHeard" id="22" type="int32" description="1 if heard within the leader timeout"/>

@@ -301,6 +301,10 @@ public final class CatalogAgent
         if (replica != null && id != Catalog.ID)
         {
             replicas.alter(entry);
+            if (replica.isAdmitted() || catalog.recovery(id).order().firstEpoch() == 0)
+            {
+                replicas.confirm(id);
+            }
         }
         if (replica != null && replica.isLeader())
         {

@@ -52,6 +52,11 @@ public interface Replicas
     {
     }
 
+    /** Called when the current catalog shows that no recovery has replaced a replica. May be called repeatedly. */
+    default void confirm(final int id)
+    {
+    }
+
     /** Durably applies the entry's options to a replica. Called repeatedly, and cheap if they are unchanged. */
     default void alter(final CatalogEntry entry)
     {

@@ -32,6 +32,7 @@ import io.synod.member.config.MemberConfig;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.protocol.Ballot;
+import io.synod.spi.Seal;
 import io.synod.transport.aeron.Sleeper;
 import io.synod.transport.client.NamedLogsStatus;
 
@@ -140,7 +141,8 @@ public final class ReplicaManager
     {
         try
         {
-            startReplica(directories.read(id), () -> {});
+            startReplica(directories.read(id), () -> logs.get(id).metrics().control().mayBeObsolete =
+                id != LogPlan.CATALOG);
         }
         catch (final IOException | StorageFault | IllegalArgumentException ex)
         {
@@ -220,6 +222,7 @@ public final class ReplicaManager
             try
             {
                 preparation.run();
+                log.metrics().control().isSealed = Seal.isOn(plan.options(), plan.id());
                 final ReplicatedStateMachine machine = factory.apply(log);
                 log.open(NamedConfig.of(context.node(), plan, log.keepsCommands(), directories.of(plan.id())), machine);
                 log.member().use(NamedConfig.live(options, plan, log.keepsCommands()));
@@ -246,6 +249,7 @@ public final class ReplicaManager
                 log.alter(newOptions, options);
                 freeSpaceForFile();
                 directories.write(log.plan());
+                log.metrics().control().isSealed = Seal.isOn(newOptions, log.plan().id());
             }
             catch (final IOException | StorageFault ex)
             {

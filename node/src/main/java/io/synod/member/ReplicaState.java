@@ -23,6 +23,7 @@ import io.synod.member.membership.MembersFile;
 import io.synod.member.membership.MembershipManager;
 import io.synod.member.metrics.DecisionLatencies;
 import io.synod.member.metrics.LogReport;
+import io.synod.member.metrics.MemberControl;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
 import io.synod.member.peers.FeatureLevel;
@@ -450,6 +451,7 @@ final class ReplicaState
             // Unlike the metric, this names the leader even if it is silent.
             status.leaderBallot = replica.leaderBallot();
             status.faultySlots = journal.faultyCount();
+            status.isSealed = metrics.control().isSealed && view.acceptedThrough() <= replica.decidedThrough();
             status.hasHole = view.hasHole();
             final long members = current.get().members();
             for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
@@ -562,7 +564,14 @@ final class ReplicaState
         @Override
         public boolean checkHoldsCommand()
         {
-            return bridge != null && bridge.rollout().checkHoldsCommand();
+            final MemberControl control = metrics.control();
+            if (control.mayBeObsolete && heard() == current.get().members())
+            {
+                // A recovery continues the log with one of the replicas, which the others then no longer hear.
+                control.mayBeObsolete = false;
+            }
+            return replica.role() == Role.LEADER && (control.isSealed || control.mayBeObsolete) ||
+                bridge != null && bridge.rollout().checkHoldsCommand();
         }
 
         @Override

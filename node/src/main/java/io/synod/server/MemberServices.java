@@ -146,7 +146,7 @@ public interface MemberServices
         return MachineMethod.NONE;
     }
 
-    /** Whether a client's command must wait, so that the activation of a state machine's version precedes it. */
+    /** Whether a client's command must wait, for example for the activation of a state machine's version. */
     default boolean checkHoldsCommand()
     {
         return false;

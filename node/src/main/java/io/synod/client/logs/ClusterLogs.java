@@ -5,6 +5,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -78,6 +79,12 @@ public final class ClusterLogs implements NamedLogs
     public CompletableFuture<List<LogDescription>> describeListed(final List<CatalogEntry> entries)
     {
         return new LogDescriber(connector, connection).describeListed(entries);
+    }
+
+    /** Returns the ids of the logs with this prefix on which a {@link io.synod.spi.Seal} is in effect everywhere. */
+    public CompletableFuture<Set<Integer>> sealed(final String prefix)
+    {
+        return new LogDescriber(connector, connection).sealed(prefix);
     }
 
     /** Opens the log of a catalog entry without another lookup, and without caching it. */

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -58,6 +59,8 @@ final class LogDescriber
     private final AtomicInteger next = new AtomicInteger();
     /** The members' statuses for the main log. They give the zones, and show which members are down. */
     private final Map<Integer, MemberStatus> nodes = new ConcurrentHashMap<>();
+    /** The logs whose members have all reported that they are sealed. */
+    private final Set<Integer> sealed = ConcurrentHashMap.newKeySet();
     private volatile long respondedNs = System.nanoTime();
 
     LogDescriber(final LogConnector connector, final CatalogLink link)
@@ -76,6 +79,11 @@ final class LogDescriber
     CompletableFuture<List<LogDescription>> describeAll(final String prefix)
     {
         return describe(catalog -> catalog.list(prefix));
+    }
+
+    CompletableFuture<Set<Integer>> sealed(final String prefix)
+    {
+        return describeAll(prefix).thenApply(described -> sealed);
     }
 
     CompletableFuture<List<LogDescription>> describeListed(final List<CatalogEntry> entries)
@@ -182,6 +190,10 @@ final class LogDescriber
         return connector.open(route, entry.options(), 0).call(ask(statuses, waitedNs -> areAllIn(statuses, awaited)))
             .thenComposeAsync(asked ->
             {
+                if (areAllIn(statuses, entry.nodes()) && statuses.values().stream().allMatch(each -> each.isSealed))
+                {
+                    sealed.add(entry.id());
+                }
                 descriptions[index] = new LogDescription(entry.info(), replicasOf(entry, statuses), listing.isCurrent);
                 return askNext(listing, descriptions);
             });

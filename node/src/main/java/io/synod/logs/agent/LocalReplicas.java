@@ -88,6 +88,16 @@ final class LocalReplicas implements Replicas, Salvage
     }
 
     @Override
+    public void confirm(final int id)
+    {
+        final NamedReplica log = manager.log(id);
+        if (log != null)
+        {
+            log.metrics().control().mayBeObsolete = false;
+        }
+    }
+
+    @Override
     public void alter(final CatalogEntry entry)
     {
         final int id = entry.id();

@@ -21,6 +21,10 @@ public final class MemberControl
     public volatile Membership durable;
     public volatile IntPredicate removable = memberId -> true;
     public volatile boolean leadsFirst;
+    /** Whether the log's stored options have a {@link io.synod.spi.Seal}. */
+    public volatile boolean isSealed;
+    /** Whether the replica was found on disk, and the catalog has yet to confirm that no recovery has replaced it. */
+    public volatile boolean mayBeObsolete;
     /** The voters that could not catch up for lack of space, when this replica last got an order as the leader. */
     public volatile long stranded;
     /** Frees disk space for the file {@code membership}, if the node has a reserve. May block. */

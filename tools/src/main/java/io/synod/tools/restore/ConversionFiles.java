@@ -185,19 +185,6 @@ record ConversionFiles(Path directory, TopicLogs names)
         Files.move(directory.resolve(UNFINISHED), directory.resolve(FINISHED));
     }
 
-    void addLateRecord(final String line)
-    {
-        try
-        {
-            Files.writeString(directory.resolve(LATE), line + "\n", StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND, StandardOpenOption.SYNC);
-        }
-        catch (final IOException ex)
-        {
-            throw new UncheckedIOException("a record that arrived during the drop is lost: " + line, ex);
-        }
-    }
-
     Optional<Path> lateRecords()
     {
         return Optional.of(directory.resolve(LATE)).filter(Files::exists);

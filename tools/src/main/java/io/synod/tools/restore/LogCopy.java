@@ -13,6 +13,7 @@ import io.synod.catalog.LogNames;
 import io.synod.messaging.Messaging;
 import io.synod.messaging.TargetCopies;
 import io.synod.protocol.ConfigException;
+import io.synod.spi.Seal;
 import io.synod.support.RetentionSize;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.BatchBoundaries;
@@ -47,7 +48,8 @@ record LogCopy(String name, LogOptions options, BackupInput input, BackupSummary
                 "backup into a separate cluster with 'synod restore', and read the data there");
         }
         final BackupSummary summary = backup.verify(log);
-        final LogOptions options = name.equals(log.name()) ? log.options() : TargetCopies.detached(log.options());
+        final LogOptions options =
+            Seal.off(name.equals(log.name()) ? log.options() : TargetCopies.detached(log.options()));
         return new LogCopy(name, options, backup.input(log), summary, Math.min(log.through(), summary.lastSequence()));
     }
 

@@ -2,33 +2,31 @@
 package io.synod.tools.restore;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
-
-import org.agrona.CloseHelper;
 
 import io.synod.Consistency;
 import io.synod.LogInfo;
 import io.synod.NamedLogs;
 import io.synod.OrderedLog;
-import io.synod.Subscription;
 import io.synod.SynodException;
+import io.synod.client.logs.ClusterLogs;
 import io.synod.failure.Reason;
 import io.synod.protocol.ConfigException;
+import io.synod.spi.Seal;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.Op;
 import io.synod.store.ReadResult;
 import io.synod.store.Store;
 import io.synod.support.Causes;
-import io.synod.tools.cli.CommandText;
 import io.synod.tools.cli.LogsTool;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.KafkaNames;
@@ -36,15 +34,12 @@ import io.synod.topics.format.TopicLogs;
 import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.TransactionKeys;
 
-/**
- * The remaining logs of a topic that {@code synod topic compact} replaces. Nothing can keep a client from appending to
- * a log. So this class checks each partition's end just before it drops the partition, and reads it during the drop.
- */
+/** The remaining logs of a topic that {@code synod topic compact} replaces. */
 final class OriginalTopic
 {
     /** How many logs are read and dropped at a time. */
     private static final int BATCH = 64;
-    private static final int POLL_LIMIT = 1024;
+    private static final long RETRY_MS = 50;
 
     private final LogsTool tool;
     private final NamedLogs cluster;
@@ -169,79 +164,47 @@ final class OriginalTopic
         }
     }
 
-    /**
-     * Drops the logs, as long as their copies are complete.
-     *
-     * @param watched the logs of another client.
-     * @param late    receives a line for each command that a partition gets after its last check.
-     */
-    void drop(final List<LogCopy> copies, final NamedLogs watched, final Consumer<String> late)
-        throws IOException, InterruptedException
+    /** Drops the logs. Call {@link #requireSaved} first. */
+    void drop() throws InterruptedException
     {
-        for (int from = 0; from < logs.size(); from += BATCH)
-        {
-            final List<LogInfo> batch = batchAt(from);
-            final List<Subscription> readers = new ArrayList<>();
-            // What arrives before the check is no loss, because the check then fails.
-            final List<String> arrived = new ArrayList<>();
-            try
-            {
-                for (final LogInfo log : partitionsIn(batch))
-                {
-                    readers.add(tool.await(watched.logAsync(log.name())).subscribe(savedEnd(log, copies),
-                        (sequence, timeNs, sessionId, buffer, offset, length) -> arrived.add(log.name() + "  " +
-                            sequence + "  " + CommandText.escaped(CommandText.bytes(buffer, offset, length)))));
-                }
-                pollUntil(readers, () -> readers.stream().allMatch(Subscription::isServed), () -> {});
-                requireEnds(batch, copies);
-                final CompletableFuture<Void> dropped = CompletableFuture.allOf(
-                    batch.stream().map(log -> cluster.drop(log.name())).toArray(CompletableFuture<?>[]::new));
-                pollUntil(readers, () -> readers.isEmpty() || dropped.isCompletedExceptionally(), () ->
-                {
-                    arrived.forEach(late);
-                    arrived.clear();
-                });
-                tool.await(dropped);
-            }
-            finally
-            {
-                CloseHelper.closeAll(readers);
-            }
-        }
+        inBatches(logs, log -> cluster.drop(log.name()));
     }
 
-    /** Closes and removes each reader whose log has been dropped. */
-    private void pollUntil(final List<Subscription> readers, final BooleanSupplier isDone, final Runnable afterPoll)
-        throws InterruptedException
+    /** Makes every replica of the partitions refuse records, and waits until all have confirmed that. */
+    void seal() throws IOException, InterruptedException
     {
+        final List<LogInfo> partitions = partitionsIn(logs);
+        inBatches(partitions, log -> cluster.alter(log.name(), options -> Seal.on(options, log.id())));
         final long startNs = System.nanoTime();
-        while (!isDone.getAsBoolean())
+        while (true)
         {
+            final Set<Integer> sealed = tool.await(((ClusterLogs)cluster).sealed(names.prefix()));
+            final Optional<LogInfo> open = partitions.stream().filter(log -> !sealed.contains(log.id())).findFirst();
+            if (open.isEmpty())
+            {
+                return;
+            }
             if (System.nanoTime() - startNs > tool.timeoutNs())
             {
-                throw tool.timedOut();
+                throw new IOException("not all replicas of " + open.get().name() + " have confirmed that they accept " +
+                    "no more records: their members must be running, with release 1.0.0 or later");
             }
-            readers.removeIf(reader -> !poll(reader));
-            afterPoll.run();
-            Thread.sleep(1);
+            Thread.sleep(RETRY_MS);
         }
     }
 
-    private static boolean poll(final Subscription reader)
+    void unseal() throws InterruptedException
     {
-        try
+        inBatches(partitionsIn(logs), log -> cluster.alter(log.name(), Seal::off));
+    }
+
+    private void inBatches(final List<LogInfo> all, final Function<LogInfo, CompletableFuture<?>> action)
+        throws InterruptedException
+    {
+        for (int from = 0; from < all.size(); from += BATCH)
         {
-            reader.poll(POLL_LIMIT);
-            return true;
-        }
-        catch (final RuntimeException ex)
-        {
-            if (Causes.reasonOf(ex) != Reason.NO_SUCH_LOG)
-            {
-                throw ex;
-            }
-            reader.close();
-            return false;
+            tool.await(CompletableFuture.allOf(
+                all.stream().skip(from).limit(BATCH).map(action).toArray(CompletableFuture<?>[]::new)));
         }
     }
 }

@@ -20,8 +20,8 @@ import io.synod.SynodException;
 import io.synod.catalog.ImportSource;
 import io.synod.failure.Reason;
 import io.synod.journal.StorageFault;
-import io.synod.node.SynodClient;
 import io.synod.protocol.ConfigException;
+import io.synod.spi.Seal;
 import io.synod.tools.backup.BackupCommand;
 import io.synod.tools.backup.TopicBackup;
 import io.synod.tools.cli.Exit;
@@ -43,17 +43,17 @@ import io.synod.transport.keys.Party.Right;
     name = "compact",
     description = {
         "Converts an existing topic into a compacted one, which keeps only the latest record of each key.",
-        "Stop its producers and consumers first. The command backs the topic up, drops it, and restores it. Records " +
-            "keep their sequences and times, and groups their offsets. If it is interrupted, run it again with the " +
-            "same --backup."
+        "Stop its producers and consumers first. The command seals the topic, backs it up, drops it, and restores " +
+            "it. Records keep their sequences and times, and groups their offsets. If it is interrupted, run it " +
+            "again with the same --backup."
     },
     footer = {
         "",
         "Rights: administer, append and read, for the names that start with the topic's.",
         "",
         "Exit codes: 0 the topic is compacted; 1 it is in use, or a step has failed; 2 usage error or a missing " +
-            "right; 3 the cluster does not respond; 5 it is compacted, but lacks records that arrived at the last " +
-            "moment."
+            "right; 3 the cluster does not respond; 5 it is compacted, but lacks records that arrived while " +
+            "release 0.3.0 dropped it."
     })
 public final class TopicCompactCommand extends LogsTool
 {
@@ -68,6 +68,10 @@ public final class TopicCompactCommand extends LogsTool
         "Limits the bytes copied per second, for example 500k or 1g. A number without a unit is MiB. Default: 32m.")
     private long rate = 32L << 20;
 
+    @Option(names = "--cancel", description = "Lets the topic accept records again, after a conversion that was " +
+        "interrupted before it dropped the topic.")
+    private boolean isCancelled;
+
     private TopicLogs names;
     private ConversionFiles files;
 
@@ -79,7 +83,7 @@ public final class TopicCompactCommand extends LogsTool
         files = new ConversionFiles(directory, names);
         try
         {
-            return convert(new LogImport(this, logs, rate));
+            return isCancelled ? cancel() : convert(new LogImport(this, logs, rate));
         }
         catch (final IOException | UncheckedIOException | StorageFault | StateMachineFault ex)
         {
@@ -183,26 +187,63 @@ public final class TopicCompactCommand extends LogsTool
     private void replace(final LogImport steps, final List<LogInfo> originals) throws IOException, InterruptedException
     {
         final OriginalTopic original = new OriginalTopic(this, logs(), names, originals);
-        if (!originals.isEmpty())
+        try
         {
-            original.requireIdle();
-            final Path backup = files.nextBackup(new TopicParts(names, originals).missing().isEmpty());
-            TopicBackup.write(config(), name, backup, rate, timeoutNs(), this::printError);
-        }
-        final List<LogCopy> copies = files.convert();
-        steps.checkDisks(copies);
-        new TopicImport(steps, files.original(), names).replace(copies, topicId ->
-        {
-            original.requireSaved(copies);
-            files.begin(topicId);
-            // The client that drops a log stops reading it immediately.
-            try (SynodClient watcher = SynodClient.connect(config()))
+            if (!originals.isEmpty())
             {
-                original.drop(copies, watcher.logs(), files::addLateRecord);
+                original.requireIdle();
+                original.seal();
+                final Path backup = files.nextBackup(new TopicParts(names, originals).missing().isEmpty());
+                TopicBackup.write(config(), name, backup, rate, timeoutNs(), this::printError);
             }
-        });
+            final List<LogCopy> copies = files.convert();
+            steps.checkDisks(copies);
+            new TopicImport(steps, files.original(), names).replace(copies, topicId ->
+            {
+                original.requireSaved(copies);
+                files.begin(topicId);
+                original.drop();
+            });
+        }
+        catch (final IOException | RuntimeException ex)
+        {
+            unsealAfter(ex, original);
+            throw ex;
+        }
     }
 
+    /** Lets the producers continue if nothing has been dropped. Otherwise only a repeated run restores the topic. */
+    private void unsealAfter(final Exception failure, final OriginalTopic original) throws InterruptedException
+    {
+        try
+        {
+            if (!files.isUnfinished())
+            {
+                original.unseal();
+            }
+        }
+        catch (final RuntimeException ex)
+        {
+            failure.addSuppressed(ex);
+            printError("the topic may still refuse records: repeat the command, or run it with --cancel");
+        }
+    }
+
+    private int cancel() throws IOException, InterruptedException
+    {
+        final List<LogInfo> listed = list();
+        if (!new TopicParts(names, listed).missing().isEmpty())
+        {
+            throw new IOException("the topic '" + name + "' is missing or incomplete, so a conversion can only be " +
+                "finished: repeat the command without --cancel");
+        }
+        new OriginalTopic(this, logs(), names,
+            listed.stream().filter(log -> Seal.isOn(log.options(), log.id())).toList()).unseal();
+        out().println("the topic " + name + " accepts records");
+        return Exit.OK;
+    }
+
+    /** Release 0.3.0 did not seal the topic, and may have begun this conversion. */
     private int reportLateRecords()
     {
         return files.lateRecords().map(file -> printError("a producer has appended records while the topic was " +

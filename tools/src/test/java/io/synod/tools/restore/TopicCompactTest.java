@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.restore;
 
-import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -20,15 +19,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Codec;
 import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.Start;
-import io.synod.node.SynodClient;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.tools.TopicFixture;
 import io.synod.tools.cli.LogsTool;
 import io.synod.topics.ConsumerOptions;
+import io.synod.topics.Producer;
 import io.synod.topics.Topic;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.GroupKeys;
@@ -142,25 +142,15 @@ final class TopicCompactTest
     {
         private final ConversionFiles files;
         private final OriginalTopic original;
-        private final List<LogCopy> copies;
 
         Run(final String topic, final NamedLogs logs) throws Exception
         {
             files = new ConversionFiles(directory, new TopicLogs(topic));
             original = new OriginalTopic(this, logs, files.names(), member.logs.list(topic + "/").get());
             original.requireIdle();
+            original.seal();
             member.expect(0, "backup --log " + topic + " " + files.nextBackup(true));
-            copies = files.convert();
-            original.requireSaved(copies);
-            files.begin(0);
-        }
-
-        void drop() throws Exception
-        {
-            try (SynodClient watcher = member.cluster.newClient())
-            {
-                original.drop(copies, watcher.logs(), files::addLateRecord);
-            }
+            original.requireSaved(files.convert());
         }
 
         @Override
@@ -171,44 +161,53 @@ final class TopicCompactTest
     }
 
     @Test
-    void aRecordAfterTheBackupStopsTheDropAndARepeatedRunSavesIt() throws Exception
+    void aSealedTopicAcknowledgesNothingUntilTheConversionIsCancelled() throws Exception
     {
-        member.topics.create("raced", 2).get();
-        member.append("raced/0", TopicFixture.record("a", "1"));
-        final Run run = new Run("raced", member.logs);
-        member.append("raced/1", TopicFixture.record("b", "2"));
-        final List<String> before = contents("raced", 2);
-        assertTrue(assertThrows(IOException.class, run::drop).getMessage().contains("appended to raced/1"));
+        final Topic topic = member.topics.create("raced", 1).get();
+        final Producer<String> producer = topic.producer(Codec.utf8());
+        producer.send("a", "1").get();
+        new Run("raced", member.logs);
 
-        // As if the run had been killed after its first drop.
-        member.logs.drop("raced/0").get();
-        member.expect(0, compact("raced"), "is now compacted");
-        assertEquals(before, contents("raced", 2));
+        final CompletableFuture<?> sent = producer.send("b", "2");
+        assertThrows(TimeoutException.class, () -> sent.get(1, TimeUnit.SECONDS));
+        assertEquals(2, topic.partitionLog(0).endSequence().get());
+        member.expect(1, "doctor", "'synod topic compact' has sealed it");
+
+        member.expect(0, compact("raced") + " --cancel", "accepts records");
+        sent.get();
+        assertEquals(2, contents("raced", 1).size());
     }
 
     @Test
-    void aRecordDuringTheDropIsReportedAndATopicThatIsCreatedMeanwhileIsNoResult() throws Exception
+    void aRepeatedRunFinishesAfterTheFirstDropAndTheResultAcceptsRecords() throws Exception
+    {
+        member.topics.create("halved", 2).get();
+        member.append("halved/0", TopicFixture.record("a", "1"));
+        member.append("halved/1", TopicFixture.record("b", "2"));
+        final List<String> before = contents("halved", 2);
+        new Run("halved", member.logs).files.begin(0);
+        member.logs.drop("halved/0").get();
+
+        member.expect(1, compact("halved") + " --cancel", "can only be finished");
+        member.expect(0, compact("halved"), "is now compacted");
+        assertEquals(before, contents("halved", 2));
+        member.append("halved/1", TopicFixture.record("b", "3"));
+    }
+
+    @Test
+    void aTopicThatIsCreatedMeanwhileIsNoResultAndLateRecordsOfTheLastReleaseAreReported() throws Exception
     {
         member.topics.create("late", 1).get();
         member.append("late/0", TopicFixture.record("a", "early"));
-        final Runnable lateDrop = () ->
-        {
-            member.append("late/0", TopicFixture.record("b", "too late"));
-            TopicFixture.await("the saved record", () -> Files.exists(directory.resolve("late-records")));
-            member.logs.drop("late/0").join();
-        };
-        final InvocationHandler logs = (proxy, method, args) ->
-            "drop".equals(method.getName()) && "late/0".equals(args[0]) ?
-            CompletableFuture.runAsync(lateDrop, task -> new Thread(task).start()) : method.invoke(member.logs, args);
-        final Run run = new Run("late",
-            (NamedLogs)Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{NamedLogs.class}, logs));
-        run.drop();
+        final Run run = new Run("late", member.logs);
+        run.files.begin(0);
+        run.original.drop();
+        Files.writeString(directory.resolve("late-records"), "late/0  2  too late\n");
 
         member.topics.create("late", 1, Compaction.on(LogOptions.defaults())).get();
         member.expect(1, compact("late"), "is not the one to convert", "may have the only copy");
         member.topics.drop("late").get();
         member.expect(5, compact("late"), "is now compacted", "late-records has them");
-        assertTrue(Files.readString(run.files.lateRecords().orElseThrow()).matches("late/0  2  .*too late\n"));
         assertTrue(contents("late", 1).get(0).startsWith("0:1 a=early"));
     }
 }

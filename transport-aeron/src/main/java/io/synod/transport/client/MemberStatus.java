@@ -131,6 +131,9 @@ public final class MemberStatus
     /** The number of connections that read named logs, and whose client is of release 0.3.0 or older. */
     public int undeclaredReaders;
 
+    /** Whether this replica of a named log refuses commands, also after a restart, and has none that are undecided. */
+    public boolean isSealed;
+
     /** Number of rejected frames from peers and clients since startup. */
     public long refusedFrames;
 

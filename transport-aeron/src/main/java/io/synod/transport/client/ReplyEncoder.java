@@ -420,7 +420,8 @@ public final class ReplyEncoder implements ReplyOutbox
             .forces(status.forces)
             .backupAgeMs(status.backupAgeMs)
             .featureLevel(status.featureLevel)
-            .undeclaredReaders(status.undeclaredReaders);
+            .undeclaredReaders(status.undeclaredReaders)
+            .isSealed(flag(status.isSealed));
         for (int i = 0; i < MemberStatus.TIMES; i++)
         {
             statusEncoder.commandTimes(i, status.commandTimes[i]);

@@ -88,6 +88,7 @@ final class StatusReader
         status.backupAgeMs = Math.max(-1, decoder.backupAgeMs());
         status.featureLevel = Math.max(0, decoder.featureLevel());
         status.undeclaredReaders = Math.max(0, decoder.undeclaredReaders());
+        status.isSealed = decoder.isSealed() == 1;
         final boolean hasTimes = decoder.actingVersion() >= StatusDecoder.commandTimesSinceVersion();
         for (int i = 0; i < MemberStatus.TIMES && hasTimes; i++)
         {

@@ -71,7 +71,8 @@ class ClientFirstVersionTest
     /** What an earlier version does not say is empty, or 0. */
     private static String asOf(final int version, final String today)
     {
-        final String undeclared = today.replaceAll("((featureLevel|undeclaredReaders)=.)[^]]*", "$10");
+        final String undeclared = today.replaceAll("((featureLevel|undeclaredReaders)=.)[^]]*", "$10")
+            .replaceAll("(isSealed=.)true", "$1false");
         if (version == 4)
         {
             return undeclared;

@@ -260,6 +260,7 @@ enum ClientMessage
         status.backupAgeMs = 13;
         status.featureLevel = 5;
         status.undeclaredReaders = 14;
+        status.isSealed = true;
         Arrays.setAll(status.commandTimes, i -> 14 + i);
         Arrays.setAll(status.forceTimes, i -> 31 + i);
         status.release = "0.1.0-SNAPSHOT+27624d4b";
