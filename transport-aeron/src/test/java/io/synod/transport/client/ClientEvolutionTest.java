@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class ClientEvolutionTest
 {
     private static final int ACKS_GROUP_OFFSET = 52;
-    private static final int STATUS_GROUP_OFFSET = 344;
+    private static final int STATUS_GROUP_OFFSET = 356;
     private static final int THIS_VERSION = ClientFrames.VERSION;
     private static final int NEW_VERSION = THIS_VERSION + 1;
 

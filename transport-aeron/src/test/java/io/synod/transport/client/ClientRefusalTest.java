@@ -41,7 +41,7 @@ class ClientRefusalTest
     private static final long NO_BALLOT = 0xFF;
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
     private static final int ACKS_GROUP_OFFSET = 52;
-    private static final int STATUS_GROUP_OFFSET = 344;
+    private static final int STATUS_GROUP_OFFSET = 356;
     private static final int STATUS_MEMBERS_OFFSET = STATUS_GROUP_OFFSET + 4;
 
     record Case(FrameError refusal, String name, DirectBuffer frame)
