@@ -103,7 +103,8 @@ public final class KafkaGateway implements AutoCloseable
             new ConfigsApi(node, brokers, topics, policy, listenerOf(node, config)).addTo(apis);
             new DeleteRecordsApi(logs, topics).addTo(apis);
             new LogDirsApi(node, topics).addTo(apis);
-            final GroupApis groups = own(new GroupApis(logs, brokers, leaders, topics, config.offsetRetention()));
+            final GroupApis groups = own(new GroupApis(
+                logs, brokers, leaders, topics, config.offsetRetention(), node.config().limits().maxCommandLength()));
             groups.addTo(apis);
             parts.push(member.addMetrics(groups.transactionMetrics()::visit)::run);
             brokers.start();

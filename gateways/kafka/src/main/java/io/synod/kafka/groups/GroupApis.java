@@ -55,12 +55,12 @@ public final class GroupApis implements AutoCloseable
     /** {@code offsetRetention} is null if offsets never expire. */
     public GroupApis(
         final NamedLogs logs, final Brokers brokers, final Leaders leaders, final TopicCache topics,
-        final Duration offsetRetention)
+        final Duration offsetRetention, final int maxCommandLength)
     {
         brokerId = brokers.self().id();
         finder = new FindCoordinatorApi(brokers, leaders);
         context = new GatewayContext(logs, brokers, leaders, topics, offsetRetention);
-        coordinator = new Coordinator(context, GroupLimits.DEFAULTS);
+        coordinator = new Coordinator(context, GroupLimits.DEFAULTS.withinCommands(maxCommandLength));
     }
 
     /**

@@ -19,6 +19,13 @@ record GroupLimits(int groups, int members, int groupBytes, long totalBytes, Dur
     /** The maximum length, in characters, of the metadata that a client commits with an offset. */
     static final int MAX_METADATA_LENGTH = 4096;
 
+    /** Lowers the size of a group to what fits one command. A write that fails would end the term for all groups. */
+    GroupLimits withinCommands(final int maxCommandLength)
+    {
+        final int fitting = maxCommandLength - maxCommandLength / 16;
+        return new GroupLimits(groups, members, Math.min(groupBytes, fitting), totalBytes, minSession);
+    }
+
     boolean allowsSession(final int timeoutMs)
     {
         return timeoutMs >= minSession.toMillis() && timeoutMs <= MAX_SESSION.toMillis();

@@ -272,7 +272,7 @@ final class PartitionFetch
 
     /**
      * Whether the response should be sent because it can take no more. If it has only a gap up to the partition's end,
-     * which the consumer has got before, it waits instead: KafkaJS does not advance on a gap, and would fetch in a loop.
+     * which the consumer has got before, it waits instead: KafkaJS does not advance on a gap, and would loop.
      */
     boolean isFull(final Fetch.Context context)
     {

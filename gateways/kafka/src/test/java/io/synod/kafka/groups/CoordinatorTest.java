@@ -260,6 +260,18 @@ class CoordinatorTest
     }
 
     @Test
+    void aGroupThatFitsNoCommandIsRejectedAlone()
+    {
+        final Gateway gateway =
+            new Gateway(new GroupLimits(10, 10, 1 << 20, 1 << 20, Duration.ZERO).withinCommands(4096));
+        final JoinGroupRequestData large = Messages.join("large", "");
+        large.protocols().find("range").setMetadata(new byte[4000]);
+
+        assertRejected(Errors.GROUP_MAX_SIZE_REACHED, () -> gateway.join(large));
+        gateway.stable("small");
+    }
+
+    @Test
     void allGroupsShareOneBudget()
     {
         final Gateway gateway = new Gateway(new GroupLimits(10, 10, 4096, 2000, Duration.ZERO));

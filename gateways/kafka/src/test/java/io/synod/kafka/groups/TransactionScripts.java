@@ -141,7 +141,8 @@ public final class TransactionScripts
     private Step lateOffsets()
     {
         return steps(init(), add(0), act(this::reconnect), sendOffset(5), expect(NONE, () -> producer.end(false)),
-            addGroup(), () -> check(NETWORK_EXCEPTION, send(gateway, oldSession, producer.sendOffset(INPUT, 5, "", -1))),
+            addGroup(),
+            () -> check(NETWORK_EXCEPTION, send(gateway, oldSession, producer.sendOffset(INPUT, 5, "", -1))),
             expect(NONE, () -> producer.end(true)), sleep(1000), stableOffset(0));
     }
 
