@@ -37,6 +37,11 @@ public interface LocalMember
      */
     void visitMetrics(MetricVisitor visitor);
 
+    /** Makes {@code /readyz} fail with this reason, until it is called with null. */
+    default void holdReadiness(final String reason)
+    {
+    }
+
     /** Adds the metrics of a gateway to this member's, until the returned action is run. */
     Runnable addMetrics(Consumer<MetricVisitor> source);
 }

@@ -254,7 +254,7 @@ public final class MemberPages implements AutoCloseable
             return "the member's named logs have not caught up yet" + RISK;
         }
         final long awaited = metrics.get(Metric.AWAITED_LINKS);
-        return awaited == MemberSet.EMPTY ? null :
+        return awaited == MemberSet.EMPTY ? running.readinessHold() :
             "the member has no two-way link to " + StatusFormat.members(awaited) + " yet" + RISK;
     }
 

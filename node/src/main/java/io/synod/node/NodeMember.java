@@ -84,6 +84,12 @@ final class NodeMember implements LocalMember
     }
 
     @Override
+    public void holdReadiness(final String reason)
+    {
+        process.holdReadiness(reason);
+    }
+
+    @Override
     public long latestTimeMs()
     {
         return process.member().wiring().clock().latestTimeMs();

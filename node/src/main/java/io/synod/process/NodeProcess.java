@@ -121,6 +121,7 @@ public final class NodeProcess implements AutoCloseable
     /** Why the files could not be closed cleanly; null if they could. */
     private volatile Throwable closingFault;
     private volatile LogSurvey survey;
+    private volatile String readinessHold;
 
     private NodeProcess(
         final ProcessConfig config,
@@ -398,6 +399,18 @@ public final class NodeProcess implements AutoCloseable
         {
             manager.use(options);
         }
+    }
+
+    /** See {@link io.synod.spi.LocalMember#holdReadiness}. */
+    public void holdReadiness(final String reason)
+    {
+        readinessHold = reason;
+    }
+
+    /** Null unless readiness is held. */
+    public String readinessHold()
+    {
+        return readinessHold;
     }
 
     public TransportDriver driver()

@@ -142,6 +142,10 @@ final class Server
             final int port = listen(gateways.get(i));
             front.onListening(gateways.get(i).kind(), addresses.get(i).getHostString() + ":" + port, lines);
         }
+        if (log instanceof SynodNode node)
+        {
+            node.localMember().holdReadiness(null);
+        }
         Hangup.listen(this::reload);
         checkGateways();
     }
@@ -164,6 +168,7 @@ final class Server
             gateways.isEmpty() ? null : gateways.get(gateways.size() - 1).newMachine();
         final NodeBuilder builder = SynodNode.builder(setup);
         final SynodNode node = (machine == null ? builder : builder.stateMachine(machine)).start();
+        node.localMember().holdReadiness(gateways.isEmpty() ? null : "the member's gateways are starting");
         Watchdog.watch(node::fault);
         node.onFault(ending::countDown);
         return node;
