@@ -75,9 +75,9 @@ final class TruncationPoints
     }
 
     /**
-     * Returns the base position of the last point whose hole, if it had one, was filled before this position; 0 if there
-     * is none. The entries of a hole are stored after later ones, so truncating at any later point would drop slots
-     * whose records lie beyond the position.
+     * Returns the base position of the last point whose hole, if it had one, was filled before this position; 0 if
+     * there is none. The entries of a hole are stored after later ones, so truncating at any later point would drop
+     * slots whose records lie beyond the position.
      */
     long positionWithoutHole(final long position)
     {

@@ -21,6 +21,7 @@ import io.synod.replica.RoleCause;
 import io.synod.role.Acceptor;
 import io.synod.role.Limits;
 import io.synod.role.PromiseStream;
+import io.synod.testkit.Entries;
 import io.synod.testkit.RecordingOutbox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,7 +36,7 @@ class DamagedReplicaTest
     private static final long BALLOT = Ballot.pack(1, 0);
 
     private final BlockStorage storage = new BlockStorage();
-    private final MappedJournal journal = Journals.open(storage);
+    private MappedJournal journal = Journals.open(storage);
     private final RecordingOutbox outbox = new RecordingOutbox();
     private Replica replica;
     private long nowNs;
@@ -122,6 +123,35 @@ class DamagedReplicaTest
 
         assertEquals(List.of("fetch -> 0 [1, 4)", "fetch -> 0 [3, 4)"),
             outbox.take().stream().filter(sent -> sent.startsWith("fetch")).distinct().toList());
+    }
+
+    @Test
+    void aRepairInPlaceReleasesTheAcknowledgementsThatTheDamageHasHeldBack()
+    {
+        start(1, 3);
+        LongStream.rangeClosed(1, 3)
+            .forEach(slot -> replica.inbox().onAccept(0, BALLOT, 1, 0, 0, Entries.sessionOpen(slot, BALLOT, 7)));
+        run(160, true);
+        damageBody(1);
+        journal.close();
+        journal = Journals.open(storage);
+        start(1, 3);
+        damageBody(2);
+        journal.repairs().recheck(2);
+        replica.inbox().onAccept(0, BALLOT, 1, 0, 0, Entries.sessionOpen(1, BALLOT, 7));
+        run(10, true);
+        outbox.take();
+
+        replica.inbox().onFill(2, 0, Entries.sessionOpen(2, BALLOT, 7));
+        run(10, true);
+
+        assertEquals(List.of("accepted -> 0 1.0 through 3"),
+            outbox.take().stream().filter(sent -> sent.startsWith("accepted")).toList());
+    }
+
+    private void damageBody(final long slot)
+    {
+        storage.flip(SegmentDescriptor.nameOf(0), (int)journal.positionOf(slot) + RecordDescriptor.HEADER_LENGTH, 0xFF);
     }
 
     @Test

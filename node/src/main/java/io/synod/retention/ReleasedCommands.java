@@ -25,6 +25,7 @@ final class ReleasedCommands
     private final long[] digests = new long[Ballot.MAX_MEMBER_ID + 1];
     private int epoch;
     private long releasedByAll;
+    private long searchedThrough;
     private long sentNs = Long.MIN_VALUE / 2;
 
     ReleasedCommands(
@@ -111,12 +112,18 @@ final class ReleasedCommands
     /** The last slot, at most the given one, up to which all commands are released. */
     long throughSlot(final long slot)
     {
+        searchedThrough = slot;
         return search.last(log.firstSlotKept(), slot);
     }
 
+    /** An entry whose header is lost is released with the next intact one. */
     private boolean isReleased(final long slot)
     {
-        final long next = log.sequenceAfter(slot);
+        long next = TruncatableLog.UNKNOWN;
+        for (long intact = slot; next == TruncatableLog.UNKNOWN && intact <= searchedThrough; intact++)
+        {
+            next = log.sequenceAfter(intact);
+        }
         return next != TruncatableLog.UNKNOWN && next - 1 <= releasedByAll;
     }
 }

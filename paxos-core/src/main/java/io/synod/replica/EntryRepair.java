@@ -89,7 +89,7 @@ final class EntryRepair extends ReplicaPart
             return false;
         }
         final boolean isDecided = slot <= log.decidedThrough();
-        if (repairs.restore(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry))
+        if (log.repairInPlace(entry) || isDecided && slot <= peerDecidedThrough && log.storeAgain(entry))
         {
             rounds = 0;
             restartGivingUp(step.nowNs());

@@ -199,6 +199,22 @@ final class LocalLog
         return !countIfFull(acceptor.takeDecided(entry.ballot(ballot)));
     }
 
+    /** Overwrites a damaged entry with an intact copy, and acknowledges the slots that it has held back. */
+    boolean repairInPlace(final Entry copy)
+    {
+        final long acknowledgedBefore = acceptor.acknowledgedThrough();
+        if (!journal.repairs().restore(copy))
+        {
+            return false;
+        }
+        acceptor.onRepairedInPlace();
+        if (acceptor.acknowledgedThrough() > acknowledgedBefore)
+        {
+            deferFilled(journal.tailPosition(), acknowledgedBefore);
+        }
+        return true;
+    }
+
     private void deferFilled(final long position, final long acknowledgedBefore)
     {
         gate.onFilled(position);

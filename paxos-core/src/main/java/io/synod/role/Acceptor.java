@@ -288,6 +288,12 @@ public final class Acceptor implements RecordHandler
         damage.update(chainFrom, acceptedThrough);
     }
 
+    /** Call this when a damaged entry has been repaired without a new record. */
+    public void onRepairedInPlace()
+    {
+        damage.update(chainFrom, acceptedThrough);
+    }
+
     /**
      * Returns the last slot that this member may acknowledge at its chain's ballot, or {@link Slot#NONE}. It is always
      * before the first damaged entry. Fetched slots are included only while no higher ballot is promised, because the
