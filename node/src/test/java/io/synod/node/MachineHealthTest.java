@@ -132,6 +132,12 @@ final class MachineHealthTest
         {
             return factory.get();
         }
+
+        @Override
+        public boolean allowsTrial()
+        {
+            return true;
+        }
     }
 
     private long add() throws Exception

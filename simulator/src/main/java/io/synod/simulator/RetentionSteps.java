@@ -99,8 +99,10 @@ final class RetentionSteps
         final MappedJournal journal = member.snapshots.journal().mapped;
         final long unneeded = replica.snapshots().unneededThrough(replica.decidedThrough());
         // A file is needed until all slots that were undecided when the next file began have been decided.
-        final boolean isOverCap = journal.tailPosition() - journal.firstPosition() > limits.maxBytes() &&
-            journal.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
+        // It is also needed while a later file has the entries of its hole, which can double the size.
+        final long size = journal.tailPosition() - journal.firstPosition();
+        final boolean isOverCap = size > limits.maxBytes() && journal.isTruncatable(replica.decidedThrough(),
+            size / 2 > limits.maxBytes() ? Long.MAX_VALUE : journal.tailPosition() - limits.maxBytes() + segmentLength);
         Violation.check(!isOverCap, "E2", "an idle log exceeds its maximum size on member {}", member.memberId);
         Violation.check(limits.bytes() != 0 || !journal.isTruncatable(unneeded, Long.MAX_VALUE), "E2",
             "an idle log keeps files on member {} that its new retention does not need", member.memberId);

@@ -271,8 +271,17 @@ final class SimMember extends SimPart
         @Override
         protected long restNs()
         {
-            // The main log never sleeps.
-            return logId == 0 ? 0 : Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
+            try
+            {
+                // The main log never sleeps.
+                return logId == 0 ? 0 : Math.min(replica.restNs(), Math.min(clientSide.restNs(), snapshots.restNs()));
+            }
+            catch (final CrashNow died)
+            {
+                // Finding the next expiry may open a segment.
+                fail(options.timing().leaderTimeoutNs());
+                return 0;
+            }
         }
     }
 
