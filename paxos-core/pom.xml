@@ -70,6 +70,8 @@
                                 <include>io/synod/testkit/**</include>
                                 <include>io/synod/fuzz/**</include>
                                 <include>io/synod/memory/**</include>
+                                <include>io/synod/role/PeerCursorTest*</include>
+                                <include>io/synod/role/MeasuredLinks*</include>
                             </includes>
                         </configuration>
                     </execution>

@@ -54,7 +54,7 @@ class CompactedCommandsTest
         expect(0, "topic alter stock --compaction cleanup.policy=compact --compaction delete.retention.ms=5",
             "retention-age 7 days -> none", "delete.retention.ms default -> 5");
         final String cap = "topic alter stock --retention-max-bytes 1g";
-        expect(2, cap, "would delete the only record of a key");
+        expect(1, cap, "would delete the only record of a key");
         expect(0, cap + " --compaction cleanup.policy=compact,delete", "retention-max-bytes none -> 1.0 GiB");
         expect(0, "topic alter stock --compaction cleanup.policy=compact", "retention-max-bytes 1.0 GiB -> none");
         expect(2, "topic alter stock --compaction segment.ms=soon", "segment.ms=soon is not valid");

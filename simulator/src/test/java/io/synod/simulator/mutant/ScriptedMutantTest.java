@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.BackfillTest;
+import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
 
 /** Breaks rules that unit tests check; see {@link TestScript}. */
@@ -58,10 +59,16 @@ final class ScriptedMutantTest
             "timeouts >= DAMAGED_TIMEOUTS ? next + 1 : next", "next"),
         Mutant.of("A restart ends the backfill", RETAINED, BACKFILL, "log.resumeBackfill();", ""));
 
+    private static final Mutant RETURNING_PEER = Mutant.of(
+        "Slots that a returning peer has fetched count as proof of its stream", "13, B4", "role/PeerCursor.java",
+        "wasDown = isInDoubt;", "wasDown = false;")
+        .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ");
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
-            MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1));
+            MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1),
+            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1));
     }
 }

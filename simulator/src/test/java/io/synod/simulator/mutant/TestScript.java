@@ -2,6 +2,8 @@
 package io.synod.simulator.mutant;
 
 import java.io.IOException;
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
@@ -13,12 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the {@link Test} methods of unit tests as the simulation of a {@link MutantGroup}, for rules that random
- * schedules do not reach. Of JUnit's other features, it supports only fields with {@link TempDir}.
+ * schedules do not reach. Of JUnit's other features, it supports
+ * only {@link BeforeEach} and fields with {@link TempDir}.
  */
 public final class TestScript
 {
@@ -33,16 +37,17 @@ public final class TestScript
 
     public static Result run(final Class<?> test) throws IOException, ReflectiveOperationException
     {
-        final List<Method> methods = Stream.of(test.getDeclaredMethods())
-            .filter(method -> method.isAnnotationPresent(Test.class))
-            .sorted(Comparator.comparing(Method::getName)).toList();
-        for (final Method method : methods)
+        for (final Method method : methodsOf(test, Test.class))
         {
             final Path directory = Files.createTempDirectory("synod-script");
             try
             {
-                method.setAccessible(true);
-                method.invoke(newInstance(test, directory));
+                final Object instance = newInstance(test, directory);
+                for (final Method setUp : methodsOf(test, BeforeEach.class))
+                {
+                    setUp.invoke(instance);
+                }
+                method.invoke(instance);
             }
             catch (final InvocationTargetException ex)
             {
@@ -54,6 +59,14 @@ public final class TestScript
             }
         }
         return new Result(null, null);
+    }
+
+    private static List<Method> methodsOf(final Class<?> test, final Class<? extends Annotation> annotation)
+    {
+        final Method[] methods = test.getDeclaredMethods();
+        AccessibleObject.setAccessible(methods, true);
+        return Stream.of(methods).filter(method -> method.isAnnotationPresent(annotation))
+            .sorted(Comparator.comparing(Method::getName)).toList();
     }
 
     private static Object newInstance(final Class<?> test, final Path directory) throws ReflectiveOperationException

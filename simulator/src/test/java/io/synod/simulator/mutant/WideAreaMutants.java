@@ -61,11 +61,6 @@ final class WideAreaMutants
             "ROUND_TRIPS_TO_RESPOND = 3;",
             "ROUND_TRIPS_TO_RESPOND = 2;")
             .and("return next != peer && ", "return next < 0 && "),
-        Mutant.of("Slots that a returning peer has fetched count as proof of its stream", "13, B4",
-            "role/PeerCursor.java",
-            "wasDown = isInDoubt;",
-            "wasDown = false;")
-            .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && "),
         Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
             "times.speaksVersion3(rival) && ",
             "rival < 0 && "),
