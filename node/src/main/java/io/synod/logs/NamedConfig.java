@@ -22,6 +22,7 @@ import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
 import io.synod.server.ReaderLevel;
 import io.synod.spi.PartitionMarks;
+import io.synod.spi.ReservedProperties;
 import io.synod.support.RetentionSize;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
@@ -93,15 +94,12 @@ public final class NamedConfig
             options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
     }
 
-    /**
-     * A topic that is compacted, or stores batches, has formats of release 0.3.0. The names are those
-     * of {@code TopicLogs}, in a module above this one.
-     */
+    /** A topic that is compacted, or stores batches, has formats of release 0.3.0. */
     private static ReaderLevel readersOf(final LogOptions options)
     {
-        final boolean mayHaveBatches = options.machine().isEmpty() && options.property("topic.config.synod.batches")
-            .map(Boolean::parseBoolean).orElse(options.property("topic.kafkaId").isPresent());
-        return mayHaveBatches || options.machine().equals(Optional.of("compacted-partition")) ?
+        final boolean mayHaveBatches = options.machine().isEmpty() && options.property(ReservedProperties.BATCHES)
+            .map(Boolean::parseBoolean).orElse(options.property(ReservedProperties.KAFKA_ID).isPresent());
+        return mayHaveBatches || options.machine().equals(Optional.of(ReservedProperties.COMPACTED_KIND)) ?
             ReaderLevel.UNDECLARED : ReaderLevel.ANY;
     }
 

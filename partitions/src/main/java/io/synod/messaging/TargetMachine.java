@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.messaging.codec.FieldReader;
+import io.synod.spi.ReservedProperties;
 import io.synod.support.FieldWriter;
 
 /**
@@ -19,7 +20,7 @@ import io.synod.support.FieldWriter;
  */
 final class TargetMachine implements ReplicatedStateMachine
 {
-    static final String KIND = "atomic-target";
+    static final String KIND = ReservedProperties.TARGET_KIND;
     /** The log's property that names the only appender that may write to the log. */
     static final String APPENDER = "atomic.appender";
     /**

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.LongFunction;
-
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.protocol.Entry;
@@ -55,7 +53,7 @@ final class LocalLog
         final Step step,
         final Journal journal,
         final Outbox outbox,
-        final LongFunction<LogState> snapshots,
+        final StartSnapshots snapshots,
         final CurrentMembership membership)
     {
         this.step = step;
@@ -72,7 +70,7 @@ final class LocalLog
         neededSlots = new NeededSlots(journal, positions);
         marks = new DecidedMarks(step, journal, acceptor, learner, membership, config.limits().decidedMarkSlots());
         gate.recovered(journal.tailPosition(), acceptor.chainBallot(), acceptor.acknowledgedThrough());
-        loadAtStart(snapshots.apply(acceptor.decidedHint()));
+        loadAtStart(snapshots.choose(acceptor.decidedHint()));
         learner.advanceTo(Math.max(acceptor.decidedHint(), learner.decidedThrough()));
         marks.onDecided(learner.decidedThrough(), 0);
     }

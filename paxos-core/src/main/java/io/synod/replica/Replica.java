@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.LongFunction;
-
 import org.agrona.DirectBuffer;
 
 import io.synod.annotation.Internal;
@@ -86,7 +84,7 @@ public final class Replica extends ReplicaPart
         final CurrentMembership membership,
         final Journal journal,
         final Outbox outbox,
-        final LongFunction<LogState> startFrom,
+        final StartSnapshots startFrom,
         final long restoredSlot)
     {
         super(config, membership, journal, outbox, startFrom);

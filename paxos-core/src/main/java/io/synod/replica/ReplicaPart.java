@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.replica;
 
-import java.util.function.LongFunction;
-
 import io.synod.port.Journal;
 import io.synod.port.Outbox;
 import io.synod.quorum.CurrentMembership;
@@ -13,7 +11,6 @@ import io.synod.role.JournalSpace;
 import io.synod.role.LinkTimes;
 import io.synod.role.Links;
 import io.synod.role.ReadLease;
-import io.synod.session.LogState;
 
 /** Base class with the components that all parts of a replica share. */
 abstract class ReplicaPart
@@ -39,7 +36,7 @@ abstract class ReplicaPart
         final CurrentMembership membership,
         final Journal journal,
         final Outbox outbox,
-        final LongFunction<LogState> snapshots)
+        final StartSnapshots snapshots)
     {
         this.config = config;
         this.membership = membership;

@@ -41,7 +41,7 @@ final class ReturningReplicasTest
             final SynodNode second = cluster.restart(replicas.get(1));
             while (second.localMember().replica(orders.logId()).filter(log -> log.leaderMemberId() >= 0).isEmpty())
             {
-                Thread.sleep(10);
+                Thread.yield();
             }
 
             final CompletableFuture<Long> appended = orders.append(new byte[1]);

@@ -22,7 +22,6 @@ import io.synod.store.StoreMachine;
 import io.synod.testkit.Steady;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** What {@code etcdctl move-leader} asks for, of three members with a gateway each. */
@@ -86,6 +85,6 @@ class MoveLeaderTest
         assertTrue(Stalls.<Boolean>outlast(() -> view.isUpToDate().join(), isUpToDate -> !isUpToDate));
         gateways.get(leader).close();
         nodes.get(leader).close();
-        assertFalse(view.isUpToDate().join(), "whoever is away may be of an earlier release");
+        assertTrue(view.isUpToDate().join(), "the feature level holds for a member that is away");
     }
 }

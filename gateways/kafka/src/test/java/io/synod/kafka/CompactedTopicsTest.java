@@ -364,7 +364,8 @@ class CompactedTopicsTest
             try (Stream<Path> files = Files.walk(three.members().directory(log.leader().orElseThrow().member())
                 .resolve("logs/" + log.info().id() + "/scratch")))
             {
-                final Path file = files.max(Comparator.comparing(path -> path.toFile().length())).orElseThrow();
+                final Path file = files.filter(Files::isRegularFile)
+                    .max(Comparator.comparing(path -> path.toFile().length())).orElseThrow();
                 final byte[] bytes = Files.readAllBytes(file);
                 bytes[bytes.length / 2] ^= 1;
                 Files.write(file, bytes, StandardOpenOption.WRITE);

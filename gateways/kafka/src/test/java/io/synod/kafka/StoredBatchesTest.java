@@ -239,24 +239,31 @@ class StoredBatchesTest
     }
 
     @Test
-    void noBatchIsStoredWhileAnOlderGatewayIsRegistered() throws Exception
+    void theGatewayOfAMemberBelowTheFeatureLevelIsNoBroker() throws Exception
     {
         create("mixed");
         try (Store store = Store.on(cluster.node(0).logs().log(GatewayStore.LOG_NAME)))
         {
             store.put("brokers/9", "127.0.0.1:1".getBytes(UTF_8)).get();
+            store.put("brokers/8/epochs", new byte[0]).get();
+            store.put("brokers/8", "127.0.0.1:2".getBytes(UTF_8)).get();
             try
             {
+                KafkaCluster.await("broker 8",
+                    () -> raw.call(Wire.metadata("mixed"), 12, MetadataResponseData.class).brokers().find(8) != null);
                 awaitBrokers(2);
                 produce("mixed", CompressionType.LZ4, 0, 50);
             }
             finally
             {
-                store.delete("brokers/9").get();
+                for (final String key : List.of("brokers/9", "brokers/8", "brokers/8/epochs"))
+                {
+                    store.delete(key).get();
+                }
                 awaitBrokers(1);
             }
         }
-        assertEquals(CompressionType.NONE, batchAt("mixed", 0).compressionType());
+        assertEquals(CompressionType.LZ4, batchAt("mixed", 0).compressionType());
     }
 
     private static void awaitBrokers(final int count) throws Exception

@@ -14,6 +14,7 @@ import io.synod.MachineKind;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.ReservedProperties;
 
 /**
  * Finds the {@link MachineKind#reader} for a subscription to a named log. A reader converts commands from the form in
@@ -23,8 +24,6 @@ final class KindReaders
 {
     /** Bounds the search, because a {@link ServiceLoader} may keep failing at the same provider. */
     private static final int MAX_FAILURES = 16;
-    /** The only one of Synod's own kinds that has a reader. */
-    private static final String APPENDER_TARGET = "atomic-target";
     private static final Map<String, MachineKind> FOUND = new ConcurrentHashMap<>();
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
@@ -41,11 +40,11 @@ final class KindReaders
     {
         Objects.requireNonNull(handler, "handler must not be null");
         final MachineKind found = kind == null ? null : FOUND.computeIfAbsent(kind, KindReaders::find);
-        if (found == null && APPENDER_TARGET.equals(kind))
+        if (found == null && ReservedProperties.TARGET_KIND.equals(kind))
         {
             throw new SynodException(Reason.UNSUPPORTED, "the " + log + " is the target of an atomic appender, and " +
                 "its subscribers need the MachineKind '" + kind + "' to remove envelopes and duplicates: add " +
-                "synod-partitions, and merge META-INF/services if you build a single jar");
+                "its artifact, and merge META-INF/services if you build a single jar");
         }
         if (found == null && kind != null && REPORTED.add(kind))
         {

@@ -28,9 +28,9 @@ public record TopicLogs(String topic)
 {
     public static final int MAX_PARTITIONS = 1024;
     public static final String GROUPS_KIND = "consumer-groups";
-    public static final String COMPACTED_KIND = "compacted-partition";
+    public static final String COMPACTED_KIND = ReservedProperties.COMPACTED_KIND;
     /** The property with the random half of the id that Kafka clients see. Each creator of a topic has another. */
-    public static final String KAFKA_ID = "topic.kafkaId";
+    public static final String KAFKA_ID = ReservedProperties.KAFKA_ID;
     /** The name of the config that decides whether a topic stores {@linkplain StoredBatch batches}. */
     public static final String BATCHES = "synod.batches";
 
@@ -208,7 +208,7 @@ public record TopicLogs(String topic)
     public static boolean storesBatches(final LogOptions options)
     {
         return hasPlainCommands(options) &&
-            options.property(CONFIG + BATCHES).map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
+            options.property(ReservedProperties.BATCHES).map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
     }
 
     /** True for the topics of gateways since release 0.3.0, which alone have a random id. */

@@ -175,7 +175,7 @@ final class TopicCompactTest
 
         member.expect(0, compact("raced") + " --cancel", "accepts records");
         sent.get();
-        assertEquals(2, contents("raced", 1).size());
+        assertTrue(contents("raced", 2).get(1).startsWith("0:2 b=2"));
     }
 
     @Test

@@ -354,11 +354,6 @@ public final class TransactionCoordinator
     {
         final List<StoredTransaction> earlier =
             table.unfinished().filter(each -> each.offsets().stream().map(Offset::key).anyMatch(keys)).toList();
-        if (earlier.stream().anyMatch(each -> each.state() == State.COMMITTING))
-        {
-            // The next term would write that transaction's offsets again.
-            throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
-        }
         return write.get().thenCompose(isWritten -> !isWritten ? CompletableFuture.completedFuture(false) :
             Futures.all(earlier.stream().map(each -> withdraw(each, keys)).toList()).thenApply(withdrawn -> true));
     }

@@ -98,7 +98,7 @@ class KafkaTransactionMutantTest
         Mutant.of("A transaction overtakes offsets that may be repeated", STEPS, COORDINATOR,
             "isCommit && isCommitting(entry.current.offsets())", "false"),
         Mutant.of("A plain commit overtakes offsets that may be repeated", STEPS, COORDINATOR,
-            "earlier.stream().anyMatch(each -> each.state() == State.COMMITTING)", "false"),
+            "before.state() == State.ABORTING", "before.state() != State.ONGOING"),
         Mutant.of("A transaction's offset overwrites a later commit", STEPS, COORDINATOR,
             "!superseded.contains(offset)", "true"),
         Mutant.of("Offsets need no AddOffsetsToTxn", LATE, COORDINATOR, "isOngoing ? entry.groups : 0", "-1"),
