@@ -207,8 +207,8 @@ public record TopicLogs(String topic)
     /** Whether producers may append batches to a partition with these options. */
     public static boolean storesBatches(final LogOptions options)
     {
-        return hasPlainCommands(options) &&
-            options.property(ReservedProperties.BATCHES).map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
+        return hasPlainCommands(options) && options.property(ReservedProperties.BATCHES)
+            .map(Boolean::parseBoolean).orElse(storesBatchesByDefault(options));
     }
 
     /** True for the topics of gateways since release 0.3.0, which alone have a random id. */
