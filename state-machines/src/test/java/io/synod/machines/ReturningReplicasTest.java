@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -27,6 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 @Timeout(value = 3, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class ReturningReplicasTest
 {
+    private static final IdleStrategy POLLING = new SleepingMillisIdleStrategy(10);
+
     @Test
     void aMajorityOfThemAcknowledgesNothingUntilItKnows() throws Exception
     {
@@ -41,7 +45,7 @@ final class ReturningReplicasTest
             final SynodNode second = cluster.restart(replicas.get(1));
             while (second.localMember().replica(orders.logId()).filter(log -> log.leaderMemberId() >= 0).isEmpty())
             {
-                Thread.yield();
+                POLLING.idle();
             }
 
             final CompletableFuture<Long> appended = orders.append(new byte[1]);

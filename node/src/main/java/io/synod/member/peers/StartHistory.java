@@ -10,6 +10,7 @@ import java.util.Arrays;
  * @param starts the first mark of each of the latest starts, oldest first.
  * @param mark   the latest mark; 0 if there is none.
  */
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
 record StartHistory(long[] starts, long mark)
 {
     static final StartHistory EMPTY = new StartHistory(new long[0], 0);
