@@ -26,6 +26,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidPidMappingException;
 import org.apache.kafka.common.errors.InvalidProducerEpochException;
+import org.apache.kafka.common.errors.InvalidTxnStateException;
 import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.UnknownProducerIdException;
 
@@ -111,10 +112,12 @@ public final class KafkaPayments implements Workload
         }
         catch (final KafkaException ex)
         {
-            // A successor, a timeout or a restore has fenced the producer, or its partition was recovered.
+            // A successor, a timeout or a restore has fenced the producer, or its partition was recovered. A
+            // transaction that has outlived the drop of its topic cannot commit, but a new producer must not fail so.
             throw Task.causesOf(ex).anyMatch(cause -> cause instanceof ProducerFencedException ||
                 cause instanceof InvalidProducerEpochException || cause instanceof InvalidPidMappingException ||
-                cause instanceof UnknownProducerIdException) ?
+                cause instanceof UnknownProducerIdException ||
+                cause instanceof InvalidTxnStateException && !isCurrent.getAsBoolean()) ?
                 new Task.Retry("the producer must be created again", ex) : ex;
         }
         finally
