@@ -69,7 +69,8 @@ public final class KafkaClicks implements Workload
         {
             return (id + " ").repeat(10);
         }
-        final byte[] bytes = new byte[Application.hasDefaults() ? 1100 << 10 : 140 << 10];
+        // The etcd gateway raises the members' default to 1600 KiB.
+        final byte[] bytes = new byte[Application.hasDefaults() ? 1700 << 10 : 140 << 10];
         new Random(id.hashCode()).nextBytes(bytes);
         return Base64.getEncoder().encodeToString(bytes);
     }
