@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.BackfillTest;
+import io.synod.scripts.BulkPacerTest;
 import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
 
@@ -64,11 +65,15 @@ final class ScriptedMutantTest
         "wasDown = isInDoubt;", "wasDown = false;")
         .and("return wasDown && !isDown && ", "return wasDown && isDown && !isDown && ");
 
+    private static final Mutant FLOODING_FILLS = Mutant.of(
+        "A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java", " && isWaiting)", ")");
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1),
-            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1));
+            MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
+            MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
     }
 }

@@ -63,10 +63,7 @@ final class WideAreaMutants
             .and("return next != peer && ", "return next < 0 && "),
         Mutant.of("A new leader campaigns at once against its distant rival", "13, V14", "replica/MemberRole.java",
             "times.speaksVersion3(rival) && ",
-            "rival < 0 && "),
-        Mutant.of("A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java",
-            " && isWaiting)",
-            ")"));
+            "rival < 0 && "));
 
     private WideAreaMutants()
     {

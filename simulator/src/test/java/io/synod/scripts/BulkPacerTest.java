@@ -1,20 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.transport;
+package io.synod.scripts;
+
+import java.io.IOException;
 
 import org.junit.jupiter.api.Test;
 
 import io.synod.codecs.peer.AcceptDecoder;
 import io.synod.codecs.peer.FillDecoder;
+import io.synod.simulator.mutant.TestScript;
+import io.synod.transport.BulkPacer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-final class BulkPacerTest
+public final class BulkPacerTest
 {
     private static final int FRAME_LENGTH = 1000;
     private static final long LONG_BACKLOG = 1 << 20;
     private static final double BYTES_PER_SECOND = 250_000;
 
     private final BulkPacer pacer = new BulkPacer();
+
+    /** Runs these tests against a mutant. */
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(BulkPacerTest.class);
+    }
 
     @Test
     void waitingFillsGetAsManyBytesAsTheAcceptsThatPassThem()
