@@ -21,7 +21,7 @@ final class ClockMutants
         "if (Math.abs(ownOffsetNs - offsetNs) >",
         "if (ownOffsetNs - offsetNs >"),
         Mutant.of("A replica expires commands by its own wall clock", "E1", CLOCK,
-        "return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs);",
+        "return isFromFuture ? replicatedNs : Math.min(replicatedNs, pastNs - doubt.delayOf(oldestNs));",
         "return wall.nanoTime();"),
         Mutant.of("A node that has never met a majority expires commands by its own clock", "E1", CLOCK,
         "        if (basis == Basis.NONE || !isSettled)\n        {\n            return 0;",
