@@ -25,6 +25,7 @@ import io.synod.services.json.StateClass;
 final class Encoding
 {
     final Schema schema;
+    final boolean isFormat2;
     final RequestReader requests;
 
     private final Map<ServiceMethod, ObjectWriter> results = new HashMap<>();
@@ -37,6 +38,7 @@ final class Encoding
     Encoding(final ServiceInterface service, final Schema schema, final JavaType timerType, final StateClass state)
     {
         this.schema = schema;
+        isFormat2 = schema.has(Schema.FORMAT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
         requests = new RequestReader(service, schema);
         responses = Mappers.forResponses(schema);

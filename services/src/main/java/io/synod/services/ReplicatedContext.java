@@ -51,6 +51,15 @@ final class ReplicatedContext implements ServiceContext
         presences = new Presences(onPresenceEnded);
     }
 
+    /**
+     * Whether the active version was activated by members that all run release 1.0 or later. Until then, responses,
+     * digests and snapshots must be those of release 0.3.0. Only an activation or a restore changes this.
+     */
+    boolean isFormat2()
+    {
+        return version > 0 && encoding.isFormat2;
+    }
+
     void enter(final Phase newPhase, final long newTimeNs)
     {
         phase = newPhase;

@@ -55,6 +55,7 @@ final class ServiceClass
         final boolean isManual = ManualState.class.isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
         state = isManual ? null : scan.scanState(instances.get(), ServiceContext.class);
+        scan.add(Schema.FORMAT, "2");
         schema = scan.schema();
     }
 
@@ -79,7 +80,7 @@ final class ServiceClass
             throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
                 " in the log: " + String.join("; ", changes) + ". Undo that, and add a new method or field instead");
         }
-        final List<String> additions = schema.additionsSince(active);
+        final List<String> additions = (active.has(Schema.FORMAT) ? schema : schema.inFormat1()).additionsSince(active);
         if (version >= ownVersion && !additions.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +

@@ -23,13 +23,14 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
     implements ReplicatedStateMachine.Snapshot
 {
     /** "SYNODSV" and the version of the format. */
-    private static final long FORMAT = 0x53594e4f44535601L;
+    private static final long FORMAT_1 = 0x53594e4f44535601L;
+    private static final long FORMAT_2 = FORMAT_1 + 1;
 
     static ServiceSnapshot take(final ReplicatedContext context, final Object state) throws IOException
     {
         final ByteArrayOutputStream head = new ByteArrayOutputStream();
         final DataOutputStream out = new DataOutputStream(head);
-        out.writeLong(FORMAT);
+        out.writeLong(context.isFormat2() ? FORMAT_2 : FORMAT_1);
         out.writeInt(context.version);
         Blocks.write(out, context.version == 0 ? new byte[0] : context.encoding.schema.toBytes());
         context.writeTo(out);
@@ -58,9 +59,9 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
         final BiFunction<Integer, Schema, Encoding> encodings) throws IOException
     {
         final long format = in.readLong();
-        if (format != FORMAT)
+        if (format != FORMAT_1 && format != FORMAT_2)
         {
-            throw new IOException(format >> Byte.SIZE == FORMAT >> Byte.SIZE ?
+            throw new IOException(format >> Byte.SIZE == FORMAT_1 >> Byte.SIZE ?
                 "the snapshot has format " + (format & 0xff) + " of synod-services: upgrade this member" :
                 "the snapshot was not written by a service, but by another state machine: start a new log");
         }
@@ -70,6 +71,10 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
             throw new IOException("the service's snapshot has the invalid version " + context.version);
         }
         context.encoding = encodings.apply(context.version, Schema.parse(Blocks.read(in)));
+        if (context.isFormat2() != (format == FORMAT_2))
+        {
+            throw new IOException("the format of the service's snapshot does not match its schema");
+        }
         context.restore(in);
         context.events.restore(in);
     }

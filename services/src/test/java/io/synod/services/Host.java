@@ -18,6 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.events.EventPage;
 import io.synod.services.events.EventQuery;
+import io.synod.services.json.Schema;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -48,7 +49,18 @@ final class Host<S> implements ReplicatedStateMachine.Timers
     /** Activates the version of some code, which may be older than this host's. */
     Host<S> activate(final Service<?> code)
     {
-        service.onActivation(code.version(), code.schema(), timeNs);
+        return activate(code, code.schema());
+    }
+
+    /** Activates a version as release 0.3.0 does. */
+    Host<S> activateInFormat1(final Service<?> code)
+    {
+        return activate(code, Schema.parse(code.schema()).inFormat1().toBytes());
+    }
+
+    private Host<S> activate(final Service<?> code, final byte[] schema)
+    {
+        service.onActivation(code.version(), schema, timeNs);
         while (version < code.version())
         {
             service.onVersion(++version);

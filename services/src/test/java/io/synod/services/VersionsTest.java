@@ -57,6 +57,15 @@ class VersionsTest
     }
 
     @Test
+    void format2StartsAtAnActivation() throws IOException
+    {
+        final Host<?> released = new Host<>(Ledgers.V1.create()).activateInFormat1(old.service);
+        final Host<?> upgraded = released.restoredAs(Ledgers.V2.create());
+        assertEquals(1, upgraded.snapshot()[Long.BYTES - 1]);
+        assertEquals(2, upgraded.activate(upgraded.service).snapshot()[Long.BYTES - 1]);
+    }
+
+    @Test
     void clientsCanBeOlderOrNewerThanTheMembers() throws Exception
     {
         final Ledgers.V2.Entry plain = new Ledgers.V2.Entry(null, "ann", 5, Ledgers.V2.Kind.CASH);

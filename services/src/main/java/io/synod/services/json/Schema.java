@@ -22,6 +22,12 @@ public record Schema(SortedMap<String, String> elements)
     /** The name of the class that implements the service. That class can therefore be renamed. */
     public static final String STATE = "@state";
 
+    /** Starts the elements that release 0.3.0 does not know. */
+    public static final String SINCE_FORMAT_2 = "#";
+
+    /** The format of the version's snapshots and digests. Without this element, it is 1. */
+    public static final String FORMAT = SINCE_FORMAT_2 + "format";
+
     static final String OBJECT = "object";
     static final String ENUM = "enum";
     static final String SEALED = "sealed interface";
@@ -51,6 +57,14 @@ public record Schema(SortedMap<String, String> elements)
     public boolean has(final String element)
     {
         return elements.containsKey(element);
+    }
+
+    /** Returns the schema that release 0.3.0 derives from the same classes. */
+    public Schema inFormat1()
+    {
+        final SortedMap<String, String> known = new TreeMap<>(elements);
+        known.keySet().removeIf(element -> element.startsWith(SINCE_FORMAT_2));
+        return new Schema(known);
     }
 
     /** Returns a sentence for each element of an older schema that this one lacks or describes differently. */
