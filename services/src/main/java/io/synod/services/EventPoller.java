@@ -197,6 +197,11 @@ final class EventPoller
 
         private void onPage(final EventPage page)
         {
+            if (byKey.size() > 1 && page.through() < page.floor())
+            {
+                split();
+                return;
+            }
             streams.forEach(stream -> stream.check(page));
             for (final EventPage.Item item : page.items())
             {
@@ -214,6 +219,13 @@ final class EventPoller
                 (isShared ? groups : joiners).add(this);
             }
             poll();
+        }
+
+        /** Some key has lost events, and the page does not tell which. So each stream asks for itself. */
+        private void split()
+        {
+            leave();
+            streams.forEach(stream -> new Group(stream).poll());
         }
 
         private boolean hasSpaceFor(final Group other)

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.synod.SynodException;
@@ -42,7 +43,7 @@ final class ReplicatedContext implements ServiceContext
     private Phase phase = Phase.IDLE;
     private long timeNs;
 
-    /** The number of generators that the service has used. */
+    /** Increases with each random generator and each id that the service takes. */
     private long generators;
     private Random random;
 
@@ -96,6 +97,15 @@ final class ReplicatedContext implements ServiceContext
     }
 
     @Override
+    public long newId()
+    {
+        require(Phase.CHANGING, "newId");
+        // The time carries ids past those that a restore has lost. Microseconds fit a JavaScript number.
+        generators = Math.max(generators + 1, TimeUnit.NANOSECONDS.toMicros(timeNs));
+        return generators;
+    }
+
+    @Override
     public int version()
     {
         return version;
@@ -143,7 +153,7 @@ final class ReplicatedContext implements ServiceContext
             throw new IllegalArgumentException("an event has " + json.length + " bytes, but may have only " +
                 EventBuffer.MAX_EVENT_LENGTH + ": emit an id instead, and let the listener query the rest");
         }
-        events.add(key, json);
+        events.add(key, json, timeNs);
         digest.add(key, key.length);
         digest.add(json, json.length);
     }

@@ -17,10 +17,19 @@ public interface ServiceContext
     Instant now();
 
     /**
-     * Returns the current command's position in the log, which can serve as a unique id. Outside a command, it returns
-     * the position of the service's last command.
+     * Returns the current command's position in the log. Outside a command, it returns the position of the service's
+     * last command, so use {@link #newId} for ids.
      */
     long sequence();
+
+    /**
+     * Returns a number that is greater than all earlier ids of this service, also in a callback and after a restore
+     * from a backup. Ids are not consecutive, and can be guessed.
+     */
+    default long newId()
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement newId");
+    }
 
     /** Returns the active version. It is lower than {@link Service#withVersion} until all members are upgraded. */
     int version();

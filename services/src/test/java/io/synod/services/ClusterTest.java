@@ -115,7 +115,7 @@ class ClusterTest
     void aStreamThatFailsStopsWithTheCauseAndLeavesTheOthersRunning() throws Exception
     {
         try (LocalCluster cluster =
-            LocalCluster.builder(1).stateMachine(() -> Shop.create().withEventBuffer(2000)).start())
+            LocalCluster.builder(1).stateMachine(() -> Shop.create().withEventBuffer(1)).start())
         {
             final SynodClient log = cluster.newClient();
             final ServiceClient<Shop> client = clientOf(log);
@@ -143,6 +143,61 @@ class ClusterTest
             log.close();
             assertNull(get(healthy.completion()));
             assertEquals(List.of(), List.copyOf(received));
+        }
+    }
+
+    /** {@code -Dsynod.timers=1000000} makes the burst larger, and gives the service about the default event buffer. */
+    @Test
+    void listenersGetABurstOfTimersAcrossAFailover() throws Exception
+    {
+        final int count = Integer.getInteger("synod.timers", 20_000);
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option)
+            .stateMachine(() -> Alarms.create().withEventBuffer(16 * count)).start())
+        {
+            final ServiceClient<Alarms> client =
+                ServiceClient.of(Alarms.class, cluster.newClient()).withTimeout(PATIENCE);
+            final BlockingQueue<Integer> numbers = new LinkedBlockingQueue<>();
+            final CompletableFuture<Void> failover = new CompletableFuture<>();
+            client.listen("bob", Alarms.Rang.class, event -> numbers.add(event.value().number()));
+            client.listen("ann", Alarms.Rang.class, event ->
+            {
+                numbers.add(event.value().number());
+                failover.join();
+            });
+            client.blocking().set("ann", count);
+            assertEquals(1, next(numbers));
+            cluster.stop(cluster.awaitLeader());
+            failover.complete(null);
+            for (int number = 2; number <= count; number++)
+            {
+                assertEquals(number, next(numbers));
+            }
+            client.blocking().set("bob", 1);
+            assertEquals(count + 1, next(numbers));
+        }
+    }
+
+    @Test
+    void aKeyThatLosesEventsEndsNoOtherStreamOfItsClient() throws Exception
+    {
+        try (LocalCluster cluster =
+            LocalCluster.builder(1).stateMachine(() -> Alarms.create().withEventBuffer(1000)).start())
+        {
+            final ServiceClient<Alarms> client =
+                ServiceClient.of(Alarms.class, cluster.newClient()).withTimeout(PATIENCE);
+            final BlockingQueue<Event<Alarms.Rang>> rung = new LinkedBlockingQueue<>();
+            final EventStream busy = client.listen("ann", Alarms.Rang.class, rung::add);
+            client.listen("bob", Alarms.Rang.class, rung::add);
+            // After these events, the two streams share a query.
+            for (final String key : List.of("ann", "bob", "ann", "bob"))
+            {
+                client.blocking().set(key, 1);
+                next(rung);
+            }
+            client.blocking().set("ann", 5000);
+            assertEquals(Reason.TRUNCATED, failureOf(busy.completion()));
+            client.blocking().set("bob", 1);
+            assertEquals(5005, next(rung).value().number());
         }
     }
 

@@ -81,9 +81,9 @@ class EventsTest
         host.command("{'sell':['ann']}");
         assertNull(failureAt(start));
         assertEquals(Reason.INVALID_POSITION, failureAt(start + 2));
-        IntStream.range(0, 20).forEach(i -> host.command("{'sell':['ann']}"));
+        IntStream.range(0, 2000).forEach(i -> host.command("{'sell':['ann']}"));
         assertEquals(Reason.TRUNCATED, failureAt(start));
-        assertNull(failureAt(start + 20));
+        assertNull(failureAt(start + 2000));
     }
 
     @Test

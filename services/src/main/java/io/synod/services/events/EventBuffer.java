@@ -5,19 +5,14 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
+import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.HashSet;
-import java.util.Set;
-
-import org.agrona.ExpandableArrayBuffer;
 
 import io.synod.ReplicatedStateMachine;
 
 /**
  * The most recent events of a service. Their positions are consecutive, and the same on all members. The capacity may
- * differ between members, because no command depends on it.
+ * differ between members, because no command depends on it. Older events move to an {@link EventOverflow}.
  */
 public final class EventBuffer
 {
@@ -26,36 +21,44 @@ public final class EventBuffer
 
     /** The heap that an event takes besides its key and JSON. */
     private static final int OVERHEAD = 64;
-    private static final int PAGE_LENGTH = 64 << 10;
-    private static final int BUCKETS = 1 << 14;
     private static final byte[] NO_PREFIX = {};
 
-    /** {@code bucket} is the hash of the key, which is empty for an event to all listeners. */
+    /** A {@link StoredEvent}, and the hash of its key. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record Kept(byte[] key, int bucket, byte[] json)
+    private record Kept(long hash, byte[] bytes)
     {
         int size()
         {
-            return OVERHEAD + key.length + json.length;
+            return OVERHEAD + bytes.length - StoredEvent.FRAMING;
         }
     }
 
-    private final ExpandableArrayBuffer page = new ExpandableArrayBuffer();
-    private final BitSet wantedBuckets = new BitSet();
-    private final Set<ByteBuffer> wantedKeys = new HashSet<>();
+    private final PageWriter page = new PageWriter();
+    private final Path directory;
     private long capacity;
     private Kept[] ring = new Kept[16];
-    private long floor;
-    private long head;
     private long bytes;
 
-    /** The position of the newest event in each bucket. It makes a waiting query cheap to repeat. */
-    private long[] newest = {};
-    private long newestToAll;
+    /** This member has seen all events after {@code origin}. The ring has those after {@code floor}. */
+    private long origin;
+    private long floor;
+    private long head;
+
+    /** All events after the origin; null until there is one. It makes a waiting query cheap to repeat. */
+    private KeyPositions newest;
+
+    /** The events between the origin and the floor; null until there is one. */
+    private EventOverflow overflow;
 
     public EventBuffer(final long capacity)
     {
+        this(capacity, Path.of(System.getProperty("java.io.tmpdir")));
+    }
+
+    EventBuffer(final long capacity, final Path directory)
+    {
         this.capacity = capacity;
+        this.directory = directory;
     }
 
     public void capacity(final long newCapacity)
@@ -66,7 +69,7 @@ public final class EventBuffer
     /** The approximate heap usage. */
     public long bytes()
     {
-        return bytes;
+        return bytes + (overflow == null ? 0 : overflow.heapBytes());
     }
 
     public long count()
@@ -74,8 +77,8 @@ public final class EventBuffer
         return head - floor;
     }
 
-    /** Adds an event, and drops the oldest ones beyond the capacity. The key is empty for an event to all. */
-    public void add(final byte[] key, final byte[] json)
+    /** Adds an event, and evicts the oldest ones beyond the capacity. The key is empty for an event to all. */
+    public void add(final byte[] key, final byte[] json, final long timeNs)
     {
         if (count() == ring.length)
         {
@@ -86,23 +89,25 @@ public final class EventBuffer
             }
             ring = larger;
         }
-        final Kept event = new Kept(key, bucketOf(key, 0, key.length), json);
+        final Kept event = new Kept(KeyPositions.hashOf(key, 0, key.length), StoredEvent.encode(key, json));
         ring[(int)++head & ring.length - 1] = event;
         bytes += event.size();
-        if (key.length == 0)
-        {
-            newestToAll = head;
-        }
-        else
-        {
-            newest = newest.length == 0 ? new long[BUCKETS] : newest;
-            newest[event.bucket] = head;
-        }
+        newest = newest == null ? new KeyPositions() : newest;
+        newest.add(event.hash, head);
         while (bytes > capacity && count() > 1)
         {
-            bytes -= at(++floor).size();
-            ring[(int)floor & ring.length - 1] = null;
+            evictOldest(timeNs);
         }
+    }
+
+    private void evictOldest(final long timeNs)
+    {
+        overflow = overflow == null ? new EventOverflow(directory, floor) : overflow;
+        final Kept oldest = at(++floor);
+        ring[(int)floor & ring.length - 1] = null;
+        bytes -= oldest.size();
+        overflow.onTime(timeNs);
+        overflow.add(oldest.hash, oldest.bytes, capacity);
     }
 
     /** Drops all events, and continues after a position that is higher than all earlier ones. */
@@ -113,9 +118,14 @@ public final class EventBuffer
 
     private void reset(final long position)
     {
+        if (overflow != null)
+        {
+            overflow.deleteAll();
+        }
+        overflow = null;
         ring = new Kept[16];
-        newest = new long[0];
-        newestToAll = 0;
+        newest = null;
+        origin = position;
         floor = position;
         head = position;
         bytes = 0;
@@ -124,16 +134,6 @@ public final class EventBuffer
     private Kept at(final long position)
     {
         return ring[(int)position & ring.length - 1];
-    }
-
-    private static int bucketOf(final byte[] key, final int from, final int limit)
-    {
-        int hash = 0;
-        for (int i = from; i < limit; i++)
-        {
-            hash = 31 * hash + key[i];
-        }
-        return hash * 0x9E3779B9 >>> Integer.numberOfLeadingZeros(BUCKETS - 1);
     }
 
     /** Answers an {@link EventQuery}, or defers it. Returns false if it is malformed. */
@@ -149,63 +149,55 @@ public final class EventBuffer
         }
         final long asked = ByteBuffer.wrap(query).getLong(1);
         final long after = asked == EventQuery.OLDEST ? floor : asked;
-        final boolean isKept = after >= floor && after <= head;
-        final boolean hasNews = isKept && (select(query, length, after) || newestToAll > after);
-        // A waiting query keeps its position, so it must return before other keys' events push that out.
-        final boolean isAtRisk = bytes > capacity / 4 && after - floor < head - after;
-        if (isKept && !hasNews && !isAtRisk && call.waitForChange())
+        page.begin(after);
+        if (after < origin || after > head)
         {
+            page.send(origin, head, reply);
             return true;
         }
-        int end = EventPage.HEADER_LENGTH;
-        long through = isKept && !hasNews ? head : after;
-        while (hasNews && through < head && end < PAGE_LENGTH)
+        if (newest != null)
         {
-            final Kept event = at(++through);
-            if (event.key.length == 0 ||
-                wantedBuckets.get(event.bucket) && wantedKeys.contains(ByteBuffer.wrap(event.key)))
-            {
-                end = put(end, through, event);
-            }
+            page.select(query, length, newest);
         }
-        page.putByte(0, EventQuery.MARK);
-        page.putLong(1, floor, ByteOrder.BIG_ENDIAN);
-        page.putLong(1 + Long.BYTES, head, ByteOrder.BIG_ENDIAN);
-        page.putLong(1 + 2 * Long.BYTES, through, ByteOrder.BIG_ENDIAN);
-        reply.reply(page, 0, end);
+        // A waiting query keeps its position. That must stay in the ring, which is all that a restarted member has.
+        final boolean isAtRisk = after < floor || bytes > capacity / 4 && after - floor < head - after;
+        if (page.hasKeys() || isAtRisk || !call.waitForChange())
+        {
+            sendPage(call.timeNs(), reply);
+        }
         return true;
     }
 
-    /** Selects the keys of a query that may have events after a position. Returns whether there are any. */
-    private boolean select(final byte[] query, final int length, final long after)
+    private void sendPage(final long timeNs, final ReplicatedStateMachine.Reply reply)
     {
-        wantedKeys.clear();
-        wantedBuckets.clear();
-        int at = EventQuery.HEADER_LENGTH;
-        while (at < length && newest.length > 0)
+        if (overflow != null)
         {
-            final int from = at + Short.BYTES;
-            at = EventQuery.endOfKey(query, at);
-            final int bucket = bucketOf(query, from, at);
-            if (newest[bucket] > after)
-            {
-                wantedBuckets.set(bucket);
-                wantedKeys.add(ByteBuffer.wrap(query, from, at - from));
-            }
+            overflow.onTime(timeNs);
         }
-        return !wantedKeys.isEmpty();
+        final long floorOfKeys = page.through() < floor ? Math.max(origin, overflow.floorOf(page)) : floor;
+        if (!page.hasKeys())
+        {
+            page.skipThrough(head);
+        }
+        else if (page.through() >= floorOfKeys)
+        {
+            fillPage();
+        }
+        page.send(floorOfKeys, head, reply);
     }
 
-    private int put(final int index, final long position, final Kept event)
+    private void fillPage()
     {
-        final int keyIndex = index + Long.BYTES + Short.BYTES;
-        final int jsonIndex = keyIndex + event.key.length + Integer.BYTES;
-        page.putLong(index, position, ByteOrder.BIG_ENDIAN);
-        page.putShort(index + Long.BYTES, (short)event.key.length, ByteOrder.BIG_ENDIAN);
-        page.putBytes(keyIndex, event.key);
-        page.putInt(jsonIndex - Integer.BYTES, event.json.length, ByteOrder.BIG_ENDIAN);
-        page.putBytes(jsonIndex, event.json);
-        return jsonIndex + event.json.length;
+        if (page.through() < floor)
+        {
+            overflow.onListenerBehind();
+            overflow.read(page);
+        }
+        while (page.through() >= floor && page.through() < head && !page.isFull())
+        {
+            final Kept event = at(page.through() + 1);
+            page.offer(event.hash, event.bytes, 0);
+        }
     }
 
     /** Returns a snapshot that later events do not change. */
@@ -221,8 +213,7 @@ public final class EventBuffer
             out.writeInt(events.length);
             for (final Kept event : events)
             {
-                Blocks.write(out, event.key);
-                Blocks.write(out, event.json);
+                StoredEvent.writeTo(out, event.bytes);
             }
         };
     }
@@ -232,7 +223,12 @@ public final class EventBuffer
         reset(in.readLong());
         for (int left = in.readInt(); left > 0; left--)
         {
-            add(Blocks.read(in), Blocks.read(in));
+            final byte[] key = Blocks.read(in);
+            if (key.length > EventQuery.MAX_KEY_LENGTH)
+            {
+                throw new IOException("the service's snapshot has an event with a key of " + key.length + " bytes");
+            }
+            add(key, Blocks.read(in), 0);
         }
     }
 }

@@ -13,7 +13,7 @@ import io.synod.failure.Reason;
  * The response to an {@link EventQuery}: the byte 1, three longs, and the events. Each event is its position as a long,
  * its key as in the query, and its JSON with an int for the length.
  *
- * @param floor   the position after which the member has all events.
+ * @param floor   a position after which the member has all events for the query's keys.
  * @param head    the position of the newest event.
  * @param through the position through which the member has searched.
  */

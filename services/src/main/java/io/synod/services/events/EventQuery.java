@@ -16,7 +16,7 @@ public final class EventQuery
     /** The maximum length of a key in UTF-8. */
     public static final int MAX_KEY_LENGTH = 1000;
 
-    /** As a position: start at the oldest event that is kept. */
+    /** As a position: start at the oldest event in the {@link EventBuffer}. */
     public static final long OLDEST = 0;
 
     /** As a position: return no event, and do not wait. */
