@@ -31,6 +31,7 @@ import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.JsonOutput;
+import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.PlainJson;
 
@@ -265,7 +266,7 @@ final class CallCodec<T>
     private <R> Result<R> decodeAny(final Encoded call, final byte[] response) throws Exception
     {
         final Exception failure;
-        try (JsonParser in = mapper.getFactory().createParser(response))
+        try (JsonParser in = parserOf(response, 0, response.length))
         {
             final long sequence = readSequence(in);
             final String field = in.nextFieldName();
@@ -283,6 +284,11 @@ final class CallCodec<T>
                 "be decoded: check that the members run this service, and that this client has its newest types", ex);
         }
         throw failure;
+    }
+
+    private JsonParser parserOf(final byte[] json, final int offset, final int length) throws IOException
+    {
+        return mapper.getFactory().createParser(JsonText.decode(json, offset, length));
     }
 
     private static long readSequence(final JsonParser in) throws IOException
@@ -327,7 +333,7 @@ final class CallCodec<T>
      */
     <E> E decodeEvent(final ByteBuffer json, final Class<E> wanted)
     {
-        try (JsonParser in = mapper.getFactory().createParser(json.array(), json.arrayOffset(), json.capacity()))
+        try (JsonParser in = parserOf(json.array(), json.arrayOffset(), json.capacity()))
         {
             in.nextToken();
             final String name = in.nextFieldName();

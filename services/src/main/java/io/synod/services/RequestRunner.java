@@ -24,6 +24,9 @@ final class RequestRunner
     static final String ERROR = "error";
     static final String MESSAGE = "message";
 
+    private static final String NOT_UNDONE =
+        ". The state may have changed, because an exception does not undo what the command did before it";
+
     private final ReplicatedContext context;
     private final Failures failures;
     private final JsonOutput output = new JsonOutput();
@@ -157,7 +160,8 @@ final class RequestRunner
                 throw new Refusal(declared, Failures.messageOf(ex));
             }
             failures.add(call.method().name, ex);
-            throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Failures.describe(ex));
+            throw new Refusal(Refusal.FAILED, call.method().name + " threw " + Failures.describe(ex) +
+                (call.method().isCommand ? NOT_UNDONE : ""));
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,8 @@ class CallsTest
     @Test
     void anotherExceptionIsAResponseButAnErrorStopsTheMember()
     {
-        assertEquals("'error':'@failed','message':'crash threw IllegalStateException: broken'",
+        assertEquals("'error':'@failed','message':'crash threw IllegalStateException: broken. The state may " +
+            "have changed, because an exception does not undo what the command did before it'",
             host.command("{'crash':[false]}"));
         assertEquals("crash: IllegalStateException: broken", host.service.tables().get(0).rows().get(0).get(4));
         assertThrows(OutOfMemoryError.class, () -> host.command("{'crash':[true]}"));
@@ -243,5 +245,69 @@ class CallsTest
         {
             assertEquals("'error':'@denied'", outcome.apply(request));
         }
+    }
+
+    @Emits(Tally.Counted.class)
+    interface Tally
+    {
+        record Counted(Map<String, Integer> counts)
+        {
+        }
+
+        @Command
+        Map<String, Integer> count(String name);
+    }
+
+    static final class TallyState implements Tally, ServiceCallbacks<String>
+    {
+        private final ServiceContext context;
+        private final List<Long> ids = new ArrayList<>();
+
+        TallyState(final ServiceContext context)
+        {
+            this.context = context;
+        }
+
+        @Override
+        public Map<String, Integer> count(final String name)
+        {
+            ids.add(context.newId());
+            context.schedule(name, context.now(), name);
+            context.broadcast(new Counted(Map.of(name, 1)));
+            return Map.of(name, 1);
+        }
+
+        @Override
+        public void onTimer(final String name)
+        {
+            ids.add(context.newId());
+        }
+    }
+
+    @Test
+    void aMapsKeyMayEndInTheMiddleOfAnEmoji() throws Exception
+    {
+        final Host<TallyState> tally = Host.active(Service.of(Tally.class, TallyState::new));
+        final String name = "\\" + "uD800\\" + Character.toString(0x1F600).repeat(2).substring(0, 3);
+        assertEquals(Map.of(name, 1), tally.call(Tally.class, service -> service.count(name)));
+        assertEquals(new Tally.Counted(Map.of(name, 1)),
+            CallCodec.of(Tally.class).decodeEvent(tally.events(0).items().get(0).json(), Object.class));
+    }
+
+    @Test
+    void idsIncreaseInTimersAndAfterSnapshotsAndRestores() throws Exception
+    {
+        final Host<TallyState> first = Host.active(Service.of(Tally.class, TallyState::new));
+        first.command("{'count':['a']}");
+        final Host<TallyState> second = first.restoredAs(Service.of(Tally.class, TallyState::new));
+        second.command("{'count':['b']}");
+        second.pass(Duration.ofNanos(1));
+        final List<Long> ids = second.service.state().ids;
+        assertEquals(4, ids.size());
+        assertEquals(ids.stream().distinct().sorted().toList(), ids);
+
+        // The first host stands for a backup, which lacks the last three ids.
+        first.pass(Duration.ofSeconds(1));
+        assertTrue(first.service.state().ids.get(1) > ids.get(3));
     }
 }
