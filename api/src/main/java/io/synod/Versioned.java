@@ -4,6 +4,7 @@ package io.synod;
 import java.util.function.LongConsumer;
 
 import io.synod.annotation.Internal;
+import io.synod.support.ServiceState;
 
 /**
  * Lets a {@link ReplicatedStateMachine} change its behavior in a rolling upgrade. Implement both interfaces.
@@ -66,6 +67,13 @@ public interface Versioned
     default void onActivation(final int version, final byte[] schema, final long timeNs)
     {
         // Only services have a schema.
+    }
+
+    /** Returns the same object on every call if this is a service, and otherwise null. */
+    @Internal
+    default ServiceState serviceState()
+    {
+        return null;
     }
 
     /**

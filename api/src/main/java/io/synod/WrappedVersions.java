@@ -3,6 +3,8 @@ package io.synod;
 
 import java.util.function.LongConsumer;
 
+import io.synod.support.ServiceState;
+
 /** The versions of a state machine that runs inside another one, which acts before and after each activation. */
 final class WrappedVersions implements Versioned
 {
@@ -52,5 +54,11 @@ final class WrappedVersions implements Versioned
         {
             after.run();
         }
+    }
+
+    @Override
+    public ServiceState serviceState()
+    {
+        return inner.serviceState();
     }
 }

@@ -18,6 +18,7 @@ import io.synod.machine.Applier;
 import io.synod.machine.DigestHistory;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.MachineQuery;
+import io.synod.machine.ServiceStates;
 import io.synod.machine.SkipList;
 import io.synod.protocol.MemberSet;
 import io.synod.snapshot.SnapshotStore;
@@ -88,6 +89,7 @@ public final class ApplierAgent implements Agent
         applier = new Applier(reader, machine, outbox, history, skips, answers, calls,
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
         mailbox.versions(applier.versions().versioned());
+        mailbox.snapshots().services(new ServiceStates(machine, applier.versions()));
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =

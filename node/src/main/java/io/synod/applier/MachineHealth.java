@@ -59,12 +59,6 @@ public final class MachineHealth
         trial = newTrial;
     }
 
-    /** Why the state machine's snapshots are being discarded; null if they are not. */
-    public String snapshotFailure()
-    {
-        return trial.failure();
-    }
-
     public MachineCalls calls()
     {
         return calls;

@@ -4,6 +4,7 @@ package io.synod.applier;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.synod.machine.MachineState;
+import io.synod.machine.ServiceStates;
 import io.synod.retention.SnapshotSource;
 import io.synod.transport.aeron.Sleeper;
 
@@ -24,13 +25,26 @@ public final class MachineSnapshotMailbox implements SnapshotSource
     /** Whether commands must wait, because they would change the state that is being written to a snapshot. */
     private volatile boolean isBlocked;
     private volatile boolean isBlockedByWriting;
+    private volatile ServiceStates services;
 
     MachineSnapshotMailbox(final Sleeper applier)
     {
         this.applier = applier;
     }
 
+    /** Called when the applier is created, before the replica runs. */
+    void services(final ServiceStates newServices)
+    {
+        services = newServices;
+    }
+
     // Called by the replica's thread.
+
+    @Override
+    public ServiceStates services()
+    {
+        return services;
+    }
 
     @Override
     public void request(final long slot)

@@ -216,7 +216,7 @@ public final class NamedLogsView
                 case DAMAGED ->
                     new Wording("damaged data", AlarmKind.DAMAGED_DATA.meaning(), AlarmKind.DAMAGED_DATA.remedy());
                 case ALARM, READER_STOPPED, UNKNOWN_LAG, LAG -> new Wording("alarm",
-                    "the log rejects or delays some commands, or is not being compacted",
+                    "the log rejects or delays some commands, or is not being truncated or compacted",
                     "remove the cause; the log resumes automatically. To free disk space, lower the retention of the " +
                         "largest topics with 'synod topic alter', or of logs with 'synod log alter'");
             };

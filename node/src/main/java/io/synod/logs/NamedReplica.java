@@ -161,7 +161,7 @@ public final class NamedReplica
     {
         mailbox.health().trial(trial);
         health = mailbox.health();
-        machineReport = new MachineReport(health, metrics.alarms(), this::report);
+        machineReport = new MachineReport(health, member, this::report);
         final RevocableReader reader = new RevocableReader(member.newReader());
         final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences());
         if (!isMachineTrusted)

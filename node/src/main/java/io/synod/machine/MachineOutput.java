@@ -51,6 +51,13 @@ final class MachineOutput extends OutputStream
         size += length;
     }
 
+    /** Counts as progress, for a state machine that works for long without writing. */
+    @Override
+    public void flush()
+    {
+        writes.incrementAndGet();
+    }
+
     private void drain() throws IOException
     {
         put(buffer, 0, size);
@@ -72,7 +79,7 @@ final class MachineOutput extends OutputStream
         }
     }
 
-    /** The number of writes to the underlying stream. Any thread may call this. */
+    /** The number of flushes, and of writes to the underlying stream. Any thread may call this. */
     long writes()
     {
         return writes.get();

@@ -6,6 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 
 import io.synod.ReplicatedStateMachine;
 
@@ -182,7 +183,10 @@ public final class MachineState implements Closeable
 
     private IOException failed(final String verb, final Throwable cause)
     {
-        return new IOException("the state machine threw " + cause + " when it " + verb + " its snapshot at slot " +
+        final boolean isExplained =
+            (cause instanceof IOException || cause instanceof UncheckedIOException) && cause.getMessage() != null;
+        return new SnapshotFailure(isExplained ? cause.getMessage() : cause.toString(),
+            "the state machine threw " + cause + " when it " + verb + " its snapshot at slot " +
             applierState.appliedThrough() + " (command " + applierState.lastSequence() + "). The member keeps " +
             "running, and retains its log until a later snapshot succeeds: fix the state machine", cause);
     }

@@ -203,7 +203,8 @@ public final class TrialRestore
 
     private IOException discarded(final StateSample expected, final Throwable cause)
     {
-        return new IOException("the snapshot at slot " + expected.slot() + " (command " + expected.sequence() +
+        return new SnapshotFailure("a trial restore has failed: " + failure,
+            "the snapshot at slot " + expected.slot() + " (command " + expected.sequence() +
             ") is discarded, because a trial restore has failed: " + failure + ". The member keeps running, and " +
             "retains its log: fix snapshot() or restore(), and flush every stream that the snapshot is written to",
             cause);

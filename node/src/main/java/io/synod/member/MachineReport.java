@@ -14,11 +14,12 @@ import io.synod.transport.client.MachineMethod;
 
 /**
  * Raises the alarms of a state machine: it is stuck, its state differs from a peer's, or its snapshots cannot be
- * restored. The observer thread calls this, because the state machine may be stuck on any other thread.
+ * written or restored. The observer thread calls this, because the state machine may be stuck on any other thread.
  */
 public final class MachineReport
 {
     private final MachineHealth health;
+    private final Member member;
     private final Alarms alarms;
     private final Consumer<Throwable> reports;
     /** Watches the call that was running at the last check; null if none was. */
@@ -28,10 +29,11 @@ public final class MachineReport
     private String inSnapshot;
     private volatile MachineMethod stuckMethod = MachineMethod.NONE;
 
-    public MachineReport(final MachineHealth health, final Alarms alarms, final Consumer<Throwable> reports)
+    public MachineReport(final MachineHealth health, final Member member, final Consumer<Throwable> reports)
     {
         this.health = health;
-        this.alarms = alarms;
+        this.member = member;
+        alarms = member.metrics.alarms();
         this.reports = reports;
     }
 
@@ -40,8 +42,8 @@ public final class MachineReport
     {
         final Divergence divergence = health.divergence();
         alarms.set(AlarmKind.STATES_DIFFER, divergence == null ? null : divergence.describe());
-        alarms.set(AlarmKind.SNAPSHOT_UNRESTORABLE, health.snapshotFailure() == null ? null :
-            "a trial restore of its snapshot has failed: " + health.snapshotFailure());
+        final String failure = member.snapshots.mailbox.failure;
+        alarms.set(AlarmKind.SNAPSHOT_UNRESTORABLE, failure == null ? null : "snapshot failed: " + failure);
     }
 
     /**

@@ -145,8 +145,7 @@ public final class NodeProcess implements AutoCloseable
         faults = new FaultRegister(
             errorLog::record, member.metrics().counter(Metric.ERRORS), "synod-fault-" + memberId);
         mailbox = machine == null ? null : newMailbox(machine, spare);
-        machineReport =
-            machine == null ? null : new MachineReport(mailbox.health(), member.metrics().alarms(), errorLog::record);
+        machineReport = machine == null ? null : new MachineReport(mailbox.health(), member, errorLog::record);
         journal.syncer().onNeeded(member.syncer()::wake);
         duty = member.newDuty(mailbox);
         final ClusterClock clock = member.wiring().clock();

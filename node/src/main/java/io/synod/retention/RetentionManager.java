@@ -36,6 +36,7 @@ public final class RetentionManager extends RetentionPart
     private final FullDisk fullDisk;
     private final TruncationSnapshot cover;
     private final SnapshotRenewal renewal;
+    private final EarlySnapshots early;
     private final Cleaner cleaner;
     private long leftBytes = -1;
     private TruncationBlocker blocker = TruncationBlocker.NOTHING;
@@ -71,6 +72,7 @@ public final class RetentionManager extends RetentionPart
         fullDisk = new FullDisk(parts, truncation, taker);
         cover = new TruncationSnapshot(parts, taker);
         renewal = new SnapshotRenewal(parts, taker, cover);
+        early = new EarlySnapshots(parts, taker, cover);
         cleaner = new Cleaner(parts, truncation, cover);
         cleaner.retain(config.ageNs(), false);
     }
@@ -128,7 +130,7 @@ public final class RetentionManager extends RetentionPart
         final boolean isTruncating = isTruncating();
         final int workCount = fetch.work(nowNs) + taker.work(isTruncating && !fetch.isInstalling());
         requests.work();
-        final int renewalWork = renewal.work(nowNs);
+        final int renewalWork = renewal.work(nowNs) + early.work(nowNs);
         return workCount + renewalWork + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
             cleaner.work(nowNs);
     }
@@ -145,7 +147,7 @@ public final class RetentionManager extends RetentionPart
         final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
             log.isOutOfSpace() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
-        return Math.min(restNs, Math.min(renewal.restNs(), cleaner.restNs()));
+        return Math.min(Math.min(restNs, early.restNs()), Math.min(renewal.restNs(), cleaner.restNs()));
     }
 
     /**

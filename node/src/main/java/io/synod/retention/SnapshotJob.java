@@ -10,6 +10,7 @@ import org.agrona.CloseHelper;
 
 import io.synod.journal.StorageFault;
 import io.synod.machine.MachineState;
+import io.synod.machine.SnapshotFailure;
 import io.synod.session.LogState;
 import io.synod.snapshot.SnapshotDiskFull;
 import io.synod.snapshot.SnapshotStore;
@@ -30,6 +31,7 @@ final class SnapshotJob implements SnapshotWork
     private boolean isMachineReleased;
     /** A storage fault, after which durability is unknown and the member must stop. Null if there is none. */
     private StorageFault fault;
+    private String failure;
     private volatile SnapshotOutcome outcome = SnapshotOutcome.UNDER_WAY;
 
     /**
@@ -83,10 +85,12 @@ final class SnapshotJob implements SnapshotWork
         {
             // The log is retained until a later snapshot succeeds.
             result = failed instanceof SnapshotDiskFull ? SnapshotOutcome.DISK_FULL : SnapshotOutcome.FAILED;
+            failure = failed instanceof SnapshotFailure ofMachine ? ofMachine.brief() : failed.toString();
             reports.accept(failed);
         }
         catch (final OutOfMemoryError failed)
         {
+            failure = failed.toString();
             reports.accept(failed);
         }
         catch (final StorageFault stopping)
@@ -148,5 +152,11 @@ final class SnapshotJob implements SnapshotWork
             throw fault;
         }
         return result;
+    }
+
+    /** Why the {@link #outcome} is {@link SnapshotOutcome#FAILED}. */
+    String failure()
+    {
+        return failure == null ? "see the member's error log" : failure;
     }
 }

@@ -3,6 +3,7 @@ package io.synod.retention;
 
 import io.synod.annotation.Internal;
 import io.synod.machine.MachineState;
+import io.synod.machine.ServiceStates;
 
 /** Takes the snapshots of a state machine, which runs on another thread. Called on the replica's thread. */
 @Internal
@@ -31,4 +32,7 @@ public interface SnapshotSource
 
     /** Whether a restore is pending or running, as at startup. If not, {@link #appliedThrough} includes its result. */
     boolean isRestoring();
+
+    /** The services among the parts of the state machine. */
+    ServiceStates services();
 }

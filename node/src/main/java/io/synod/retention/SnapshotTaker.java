@@ -89,7 +89,7 @@ final class SnapshotTaker extends RetentionPart
      */
     private boolean copy()
     {
-        final boolean isBetter = machine != null && machine.isBlockedByWriting() &&
+        final boolean isBetter = machine != null && machine.isBlockedByWriting() && mailbox.failure == null &&
             replica.role() == Role.LEADER &&
             !fetch.isCopying() && !store.hasFiles();
         if (isBetter)
@@ -113,6 +113,11 @@ final class SnapshotTaker extends RetentionPart
         if (outcome == SnapshotOutcome.WRITTEN)
         {
             coveredPosition = begunPosition;
+            mailbox.failure = null;
+        }
+        else if (outcome == SnapshotOutcome.FAILED)
+        {
+            mailbox.failure = job.failure();
         }
         job = null;
         return 1;

@@ -93,11 +93,12 @@ public enum AlarmKind
         "outvotes has stopped; without a majority, answers depend on which member gives them",
         "fix the cause, and then follow 'Diverged state machines' in docs/operating/troubleshooting.md"),
 
-    /** A snapshot has failed its trial restore. */
+    /** The last snapshot could not be written, or has failed its trial restore. */
     SNAPSHOT_UNRESTORABLE(
-        "writes snapshots that cannot be restored",
+        "has snapshots that cannot be written or restored",
         "it discards them, so its log is not truncated, and grows until the disk is full",
-        "fix the state machine's snapshot() or restore(), and restart the member"),
+        "fix the state machine, and restart the member; 'synod status --dir DIR' has the whole error. If the cause " +
+        "has passed, 'synod snapshot take' ends this finding"),
 
     /** The wall clock differs from those of the other members. */
     CLOCK_SKEW(
