@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.Collections;
+import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -22,6 +24,9 @@ final class DamageReports
 
     /** The position of a range that the disk failed to read in the last scan, or -1. */
     volatile long unreadablePosition = -1;
+
+    /** The {@link GapProof#harmlessGaps} that startup or the last scan has found. */
+    volatile NavigableMap<Long, Long> harmlessGaps = Collections.emptyNavigableMap();
 
     /** Whether no member has intact copies of the entries that are known to be damaged. */
     volatile boolean isNoCopy;

@@ -31,7 +31,7 @@ public final class DamagedRecords implements JournalRepairs
     /** The slots that were found damaged. A slot that has since been replaced or truncated is removed lazily. */
     private final NavigableSet<Long> slots = new TreeSet<>();
 
-    /** The positions of headers that could not be corrected. Each of them would make the next startup fail. */
+    /** The positions of headers that could not be corrected. Each of them may make the next startup fail. */
     private final NavigableSet<Long> lostHeaders = new TreeSet<>();
 
     /** The positions of damaged bodies that are known, and that no slot may need any more. */
@@ -103,10 +103,17 @@ public final class DamagedRecords implements JournalRepairs
         trustedFrom = isContinued ? periodPosition : records.tailPosition();
         periodPosition = records.tailPosition();
         periodNs = nowNs;
-        while (!lostHeaders.isEmpty() && (!isKept(lostHeaders.first()) || verifier.isHeaderIntact(lostHeaders.first())))
+        while (!lostHeaders.isEmpty() && isHarmless(lostHeaders.first()))
         {
             lostHeaders.pollFirst();
         }
+    }
+
+    private boolean isHarmless(final long lostHeader)
+    {
+        return !isKept(lostHeader) || verifier.isHeaderIntact(lostHeader) ||
+            lostHeader % records.files.segmentLength() != 0 &&
+            GapProof.covers(reports.harmlessGaps, lostHeader, lostHeader + 1);
     }
 
     /** Reads and verifies the entry at a position, and marks it as faulty if that fails. */

@@ -27,14 +27,14 @@ public record JournalDamage(String file, Kind kind, long position, long limit, S
         /** One entry cannot be read. The member fetches it from its peers. */
         ENTRY_LOST,
 
-        /** One entry cannot be read, but the member has already fetched it from a peer into a later record. */
+        /** An entry or some headers cannot be read, but later records replace them. */
         ENTRY_REPLACED,
 
         /** Records that the member has acknowledged are lost, so the member must be replaced. */
         MEMBER_LOST
     }
 
-    /** Returns whether only the body of one entry is damaged, which does not keep the member from starting. */
+    /** Returns whether the member starts despite this damage, and keeps the records after it. */
     public boolean isOfOneEntry()
     {
         return kind == Kind.ENTRY_LOST || kind == Kind.ENTRY_REPLACED;

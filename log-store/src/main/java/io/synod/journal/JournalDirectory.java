@@ -3,6 +3,8 @@ package io.synod.journal;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 
 import org.agrona.CloseHelper;
 import org.agrona.collections.LongHashSet;
@@ -67,14 +69,18 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         }
         final boolean isPageCacheEnough = config.durability() == Durability.WRITTEN &&
             mark.isMemoryKept(mark.bootId() == storage.bootId()) && !mark.isForceInDoubt();
-        try (SegmentView scanned = checkedView(storage, identity, segments, storage.mappedSegments()))
+        final UnusedBlocks unused =
+            new UnusedBlocks(new RecordVerifier(null, identity.incarnation(), null), mark.durablePosition());
+        try (SegmentView scanned = new SegmentView(segments,
+            name -> openChecked(storage, name, identity, segments, unused::readThrough), storage.mappedSegments()))
         {
             final Recovery recovery = recover(segments, scanned, first);
             final long durablePosition =
                 isPageCacheEnough ? recovery.durablePosition() : forceAgain(scanned, recovery.tailPosition());
             mark.begin(durablePosition, storage.bootId(), config.durability());
             share(segments, first, recovery.tailPosition());
-            return new MappedJournal(this, segments, recovery.tailPosition(), recovery.damagedBodies, config);
+            return new MappedJournal(
+                this, segments, recovery.tailPosition(), recovery.damagedBodies, recovery.harmlessGaps(), config);
         }
     }
 
@@ -85,7 +91,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         final long tailPosition = segments.firstPosition() + SegmentDescriptor.HEADER_LENGTH;
         mark.begin(tailPosition, storage.bootId(), config.durability());
         share(segments, first, tailPosition);
-        return new MappedJournal(this, segments, tailPosition, new LongHashSet(), config);
+        return new MappedJournal(this, segments, tailPosition, new LongHashSet(), new TreeMap<>(), config);
     }
 
     /** Maps the segments that the writer and the syncer share, from the tail on. */
@@ -179,16 +185,18 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
     static SegmentView checkedView(
         final ReadableStorage storage, final Identity identity, final Segments segments, final int capacity)
     {
-        return new SegmentView(segments, name -> openChecked(storage, name, identity, segments), capacity);
+        return new SegmentView(segments,
+            name -> openChecked(storage, name, identity, segments, Storage.MappedFile::readThrough), capacity);
     }
 
     private static Segment openChecked(
-        final ReadableStorage storage, final String name, final Identity identity, final Segments segments)
+        final ReadableStorage storage, final String name, final Identity identity, final Segments segments,
+        final ObjLongConsumer<Storage.MappedFile> readThrough)
     {
         final Storage.MappedFile file = storage.open(name);
         try
         {
-            file.readThrough(SegmentDescriptor.basePositionOf(name));
+            readThrough.accept(file, SegmentDescriptor.basePositionOf(name));
             final int length = segments.segmentLength();
             final long end = SegmentDescriptor.basePositionOf(name) + length;
             final boolean mayBeShort = file.buffer().capacity() < length && mayBeShort(storage, segments, end);

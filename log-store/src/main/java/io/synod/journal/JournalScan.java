@@ -15,7 +15,7 @@ import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 
 /**
  * One pass of the background scan over a journal. It verifies every record, including promises and marks, because a
- * damaged header of any kind makes the next startup fail. It uses neither mappings nor the slot index, so the journal
+ * damaged header of any kind can make startup fail. It uses neither mappings nor the slot index, so the journal
  * may be truncated or closed at any time.
  */
 final class JournalScan
@@ -28,6 +28,7 @@ final class JournalScan
     private final DamageReports reports;
     private final ScanInput input;
     private final RecordVerifier verifier;
+    private final GapProof proof = new GapProof();
     private final Entry entry = new Entry();
     private long position;
     private long unreadablePosition = -1;
@@ -51,6 +52,7 @@ final class JournalScan
         {
             scanSegment(base, Math.min(tailPosition, base + files.segmentLength()));
         }
+        reports.harmlessGaps = proof.harmlessGaps(tailPosition);
         if (reports.unreadablePosition != unreadablePosition)
         {
             reports.unreadablePosition = unreadablePosition;
@@ -124,6 +126,7 @@ final class JournalScan
         final int length = RecordDescriptor.length(header, 0);
         final byte kind = RecordDescriptor.kind(header, 0);
         final long end = position + RecordDescriptor.alignedLength(length);
+        proof.onRecord(header, 0);
         if (RecordDescriptor.hasBody(kind) || kind == RecordDescriptor.RE_ACCEPT)
         {
             lastSlot = RecordDescriptor.slot(header, 0);
@@ -156,13 +159,22 @@ final class JournalScan
         catch (final EOFException shortFile)
         {
             // The damaged record is the padding of a segment that was closed early.
-            reports.onRange(position, position + HEADER_LENGTH);
+            onGap(position + HEADER_LENGTH);
             return limit;
         }
-        reports.onRange(position, end);
+        onGap(end);
         lostRecords = Math.min(MAX_SUSPECTS, lostRecords + (end - position) / HEADER_LENGTH);
         reportNeighbors(1);
         return end;
+    }
+
+    private void onGap(final long limit)
+    {
+        proof.onGap(position, limit);
+        if (!GapProof.covers(reports.harmlessGaps, position, limit))
+        {
+            reports.onRange(position, limit);
+        }
     }
 
     /** A lost header does not name its slot, but that is usually close to the slots of the records around it. */

@@ -2,6 +2,7 @@
 package io.synod.journal;
 
 import java.io.IOException;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -51,6 +52,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final SegmentView.Opener opener;
     private final Set<JournalReader> readers = ConcurrentHashMap.newKeySet();
     private final LongHashSet damagedBodies;
+    private final NavigableMap<Long, Long> harmlessGaps;
     private final DamagedRecords damage;
     private final TruncationPoints truncationPoints;
     private final RecordEncoder encoder;
@@ -70,6 +72,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
         final Segments files,
         final long tailPosition,
         final LongHashSet damagedBodies,
+        final NavigableMap<Long, Long> harmlessGaps,
         final JournalConfig config)
     {
         super(files,
@@ -80,6 +83,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
         this.opener = files.opener(directory.storage());
         this.damagedBodies = damagedBodies;
         damage = new DamagedRecords(this, directory.incarnation(), damagedBodies);
+        this.harmlessGaps = harmlessGaps;
+        damage.reports.harmlessGaps = harmlessGaps;
         this.truncationPoints = new TruncationPoints(files.segmentLength());
         encoder = new RecordEncoder(directory.incarnation(), config.group(), directory.mark().life());
         final Watermark durable = new Watermark();
@@ -558,7 +563,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public void replay(final RecordHandler handler)
     {
         final boolean isTruncated = files.firstPosition() > directory.identity().startPosition();
-        new Replayer(this, truncationPoints, damagedBodies, isTruncated, handler).run(tail.position());
+        new Replayer(this, truncationPoints, damagedBodies, harmlessGaps, isTruncated, handler).run(tail.position());
     }
 
     /** Syncs everything and closes the journal. The syncer and reader threads must have stopped. */

@@ -34,8 +34,8 @@ final class ReadOnlyJournal extends IndexedRecords
     public void replay(final RecordHandler handler)
     {
         final boolean isTruncated = files.firstPosition() > startPosition;
-        new Replayer(this, new TruncationPoints(files.segmentLength()), recovery.damagedBodies, isTruncated, handler)
-            .run(tailPosition);
+        new Replayer(this, new TruncationPoints(files.segmentLength()), recovery.damagedBodies,
+            recovery.harmlessGaps(), isTruncated, handler).run(tailPosition);
     }
 
     @Override

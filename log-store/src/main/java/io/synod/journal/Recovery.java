@@ -3,7 +3,10 @@ package io.synod.journal;
 
 import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.stream.IntStream;
 
 import org.agrona.collections.Long2LongHashMap;
 import org.agrona.collections.LongHashSet;
@@ -20,11 +23,17 @@ import static io.synod.journal.RecordScanner.Found;
  * acknowledged any later record.
  * <p>
  * All other damage is <em>corruption</em>. If only an entry's body is damaged, the member fetches the entry from its
- * peers. If a header is damaged, the member cannot know what it promised or accepted there, and must not start.
+ * peers. If a header is damaged, the member cannot know what it promised or accepted there, and must not start,
+ * unless later records supply a {@link GapProof}.
  */
 final class Recovery
 {
     private static final int SECTOR_LENGTH = 512;
+
+    /** The offsets of header fields that are not zero once they are written. */
+    private static final int[] NONZERO_FIELDS = {
+        RecordDescriptor.POSITION_OFFSET, RecordDescriptor.BODY_POSITION_OFFSET, RecordDescriptor.HEADER_CHECKSUM_OFFSET
+    };
 
     /** Receives a scan's findings in position order. */
     interface Observer
@@ -54,6 +63,7 @@ final class Recovery
     private final Segments files;
     private final SegmentView segments;
     private final RecordScanner scanner;
+    private final GapProof proof = new GapProof();
     private final List<Damage> damages = new ArrayList<>();
     /** All damage and its consequences, ordered by position. */
     final List<JournalDamage> verdicts = new ArrayList<>();
@@ -115,6 +125,7 @@ final class Recovery
                 if (!returnIfAppended(from))
                 {
                     damages.add(new Damage(from, scanner.position(), true, isGapUnwritten(from, scanner.position())));
+                    proof.onGap(from, scanner.position());
                     isWanted = observer.onGap(from, scanner.position());
                 }
             }
@@ -130,6 +141,7 @@ final class Recovery
         if (isWanted)
         {
             classifyDamages();
+            harmlessGaps().forEach(this::excuse);
         }
         return this;
     }
@@ -195,6 +207,7 @@ final class Recovery
         final UnsafeBuffer buffer = scanner.buffer();
         final long slot = RecordDescriptor.slot(buffer, scanner.offset());
         durablePosition = Math.max(durablePosition, RecordDescriptor.durablePosition(buffer, scanner.offset()));
+        proof.onRecord(buffer, scanner.offset());
         if (found == Found.RECORD)
         {
             lastGoodEnd = scanner.end();
@@ -251,6 +264,21 @@ final class Recovery
         }
     }
 
+    /** The limits, by position, of the ranges without readable headers that replay may skip. */
+    NavigableMap<Long, Long> harmlessGaps()
+    {
+        final NavigableMap<Long, Long> gaps = proof.harmlessGaps(tailPosition);
+        // A read-only journal ends at any other gap, and may then lack the records that a proof needs.
+        return damages.stream().filter(damage -> damage.isHeader() && damage.position() < tailPosition)
+            .allMatch(damage -> gaps.containsKey(damage.position())) ? gaps : Collections.emptyNavigableMap();
+    }
+
+    private void excuse(final long position, final long limit)
+    {
+        verdicts.replaceAll(found -> found.position() != position ? found : verdict(JournalDamage.Kind.ENTRY_REPLACED,
+            position, limit, "no record can be read here, but later records replace all that was stored."));
+    }
+
     private JournalDamage lost(final Damage damage)
     {
         final Segment segment = segments.at(damage.position());
@@ -279,7 +307,17 @@ final class Recovery
     {
         final Segment segment = segments.at(from);
         return segment.limit() < segments.endOf(segment) && limit > segment.limit() ||
-            isUnwritten(segment, from, from + RecordDescriptor.HEADER_LENGTH);
+            isUnwritten(segment, from, from + RecordDescriptor.HEADER_LENGTH) || isHalfWritten(segment, from);
+    }
+
+    /**
+     * Whether a sector of a header reached the disk while the header was being written, as it can with the fsync of the
+     * previous record. The sector is then zero from within the header to its end.
+     */
+    private static boolean isHalfWritten(final Segment segment, final long position)
+    {
+        return IntStream.of(NONZERO_FIELDS).mapToLong(field -> position + field)
+            .anyMatch(from -> isUnwritten(segment, from, (from / SECTOR_LENGTH + 1) * SECTOR_LENGTH));
     }
 
     /** Whether a sector in the range has only zeros, so that it may never have been written. */
@@ -299,7 +337,7 @@ final class Recovery
         return false;
     }
 
-    private static boolean isZero(final UnsafeBuffer buffer, final int from, final int limit)
+    static boolean isZero(final UnsafeBuffer buffer, final int from, final int limit)
     {
         int offset = from;
         for (; offset <= limit - Long.BYTES; offset += Long.BYTES)

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.NavigableMap;
+
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,21 +20,30 @@ final class Replayer
     private final IndexedRecords records;
     private final TruncationPoints truncationPoints;
     private final LongHashSet damagedBodies;
+    private final NavigableMap<Long, Long> gaps;
     private final RecordHandler handler;
     private final AcceptorState state = new AcceptorState();
     private boolean isBegun;
 
-    /** Creates a single-use replayer. {@code damagedBodies} has the positions of records whose bodies are damaged. */
+    /** Whether a gap was skipped, and the mark that restates the acceptor's state has not come yet. */
+    private boolean isAfterGap;
+
+    /**
+     * Creates a single-use replayer. {@code damagedBodies} has the positions of records whose bodies are damaged, and
+     * {@code gaps} the {@link GapProof#harmlessGaps}.
+     */
     Replayer(
         final IndexedRecords records,
         final TruncationPoints truncationPoints,
         final LongHashSet damagedBodies,
+        final NavigableMap<Long, Long> gaps,
         final boolean isTruncated,
         final RecordHandler handler)
     {
         this.records = records;
         this.truncationPoints = truncationPoints;
         this.damagedBodies = damagedBodies;
+        this.gaps = gaps;
         this.isBegun = !isTruncated;
         this.handler = handler;
     }
@@ -48,6 +59,11 @@ final class Replayer
         long position = firstPosition + SegmentDescriptor.HEADER_LENGTH;
         while (position < tailPosition)
         {
+            if (!gaps.isEmpty() && gaps.containsKey(position))
+            {
+                position = gaps.get(position);
+                isAfterGap = true;
+            }
             final Segment segment = records.segments.at(position);
             final int offset = segment.offset(position);
             final int length = RecordDescriptor.length(segment.buffer, offset);
@@ -84,7 +100,14 @@ final class Replayer
         {
             final long bodyPosition = RecordDescriptor.bodyPosition(buffer, offset);
             records.onRecord(position, damagedBodies.contains(bodyPosition));
-            dispatch(kind, buffer, offset);
+            if (isAfterGap)
+            {
+                onRecordAfterGap(kind, buffer, offset);
+            }
+            else
+            {
+                dispatch(kind, buffer, offset);
+            }
         }
         else if (isState)
         {
@@ -100,6 +123,24 @@ final class Replayer
         {
             truncationPoints.add(position, position + RecordDescriptor.HEADER_LENGTH,
                 RecordDescriptor.firstSequence(buffer, offset), stateAt(buffer, offset));
+        }
+    }
+
+    /** Keeps accepts from the acceptor until the next mark, because it would take the gap for a hole. */
+    private void onRecordAfterGap(final byte kind, final DirectBuffer buffer, final int offset)
+    {
+        if (kind == RecordDescriptor.ACCEPT)
+        {
+            records.place(RecordDescriptor.slot(buffer, offset));
+        }
+        else if (RecordDescriptor.isMarkWithState(kind, buffer, offset))
+        {
+            isAfterGap = false;
+            handler.onStateRecord(stateAt(buffer, offset));
+        }
+        else
+        {
+            dispatch(kind, buffer, offset);
         }
     }
 

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.port.AcceptorState;
+import io.synod.protocol.Entry;
 import io.synod.protocol.Slot;
 
 import static io.synod.journal.RecordDescriptor.HEADER_LENGTH;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -143,5 +146,28 @@ class JournalScanTest
 
         Files.move(away, fileOf(SEGMENT_LENGTH));
         assertNull(scan().lostFile());
+    }
+
+    @Test
+    void aLostHeaderIsNoLongerReportedOnceLaterRecordsReplaceIt() throws IOException
+    {
+        final Entry lost = Journals.entry(SLOTS + 1, BALLOT, 8);
+        journal.appendState(new AcceptorState().chain(BALLOT, BALLOT, 1, SLOTS).decided(SLOTS, 0));
+        Journals.append(journal, lost);
+        journal.appendState(new AcceptorState().chain(BALLOT, BALLOT, 1, lost.slot()).decided(lost.slot(), 0));
+        overwrite(journal.positionOf(lost.slot()), new byte[HEADER_LENGTH]);
+        scan().review(1_000_000_000L);
+        assertNotNull(journal.repairs().lostFile());
+
+        journal.appendDecidedEntry(lost);
+        journal.place(lost.slot());
+        scan().review(2_000_000_000L);
+        assertNull(journal.repairs().lostFile());
+
+        journal.close();
+        journal = open();
+        Script.replay(journal);
+        assertEquals(0, scan().found());
+        assertEquals(Script.describe(lost), Journals.read(journal, lost.slot()));
     }
 }

@@ -176,8 +176,8 @@ final class DamageReport
         }
         if (lostFile != null)
         {
-            return Member.JOURNAL + '/' + lostFile + " is damaged beyond repair, so this replica cannot start " +
-                "again: " + (member.config.isNamed() ?
+            return Member.JOURNAL + '/' + lostFile + " is damaged beyond repair, so this replica may not start " +
+                "again. If the next scan does not clear this, " + (member.config.isNamed() ?
                 "restart the member, which then copies the log from the other replicas" : "replace the member");
         }
         if (isSnapshotDue)

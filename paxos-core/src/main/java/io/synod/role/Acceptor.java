@@ -273,7 +273,7 @@ public final class Acceptor implements RecordHandler
         chainBallot = state.chainBallot();
         chainFrom = state.chainFrom();
         acceptedThrough = state.acceptedThrough();
-        decidedHint = state.decidedThrough();
+        decidedHint = Math.max(decidedHint, state.decidedThrough());
     }
 
     @Override

@@ -204,6 +204,11 @@ final class Blocks implements Storage.NewFile
         {
             throw new IllegalStateException(name + " has no blocks at " + offset + ", and a record is written there");
         }
+        if (lostSector >= offset && lostSector < offset + bytes.remaining())
+        {
+            // A disk replaces an unreadable sector when it is written.
+            lostSector = Integer.MAX_VALUE;
+        }
         // Write in two parts, so that a crash between them leaves a partial write.
         final int first = firstPart(offset, bytes);
         buffer.putBytes(offset, bytes, first);
@@ -264,7 +269,7 @@ final class Blocks implements Storage.NewFile
             throw new StorageFault(
                 name,
                 position == StorageFault.NO_POSITION ? position : position + lostSector,
-                "cannot be read: input/output error");
+                "cannot be read: input/output error").asDamage();
         }
     }
 

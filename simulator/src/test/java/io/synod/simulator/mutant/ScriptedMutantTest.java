@@ -9,6 +9,7 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
+import io.synod.scripts.LostHeaderTest;
 import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
 
@@ -73,6 +74,7 @@ final class ScriptedMutantTest
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1),
+            MutantGroup.of(LostHeaderTest.class, LostHeaderMutants.ALL, 1),
             MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
             MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
     }

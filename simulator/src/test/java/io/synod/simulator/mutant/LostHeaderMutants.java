@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator.mutant;
+
+import java.util.List;
+
+/** Mistakes of a startup that finds unreadable headers or sectors. For {@link io.synod.scripts.LostHeaderTest}. */
+final class LostHeaderMutants
+{
+    private static final String RULE = "journal-recovery.md";
+    private static final String PROOF = "journal/GapProof.java";
+
+    static final List<Mutant> ALL = List.of(
+        Mutant.of("A gap may hide an election", RULE, PROOF, " && isSameBallot", ""),
+        Mutant.of("A gap may hide the filling of a hole", RULE, PROOF,
+            "mayBeSteady = RecordDescriptor.chainFrom", "mayBeSteady = offset >= 0 || RecordDescriptor.chainFrom"),
+        Mutant.of("A gap may hide an entry that has no copy", RULE, PROOF, "span.missingSlots.isEmpty() && ", ""),
+        Mutant.of("A gap may hide the last entry before a mark", RULE, PROOF,
+            "expectThrough(RecordDescriptor.recoveryEnd(mark, offset));", ""),
+        Mutant.of("A copy in a torn tail counts", RULE, PROOF, "span.provenAt = position;", ""),
+        Mutant.of("The mark after a gap is not applied", RULE, "journal/Replayer.java",
+            "isAfterGap = false;\n            handler.onStateRecord(stateAt(buffer, offset));", "isAfterGap = false;"),
+        Mutant.of("Any header without a checksum is torn", RULE, "journal/Recovery.java",
+            "(from / SECTOR_LENGTH + 1) * SECTOR_LENGTH", "from + Integer.BYTES"),
+        Mutant.of("An unreadable block with records is overwritten", RULE, "journal/UnusedBlocks.java",
+            "return offset + HEADER_LENGTH <= block && ", "return offset > 0 || "));
+
+    private LostHeaderMutants()
+    {
+    }
+}
