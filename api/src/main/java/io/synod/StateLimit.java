@@ -86,6 +86,17 @@ public interface StateLimit
     }
 
     /**
+     * Reports, at startup, the longest command that {@link #authorize} may return. The leader never appends a longer
+     * one, so its client would keep waiting.
+     *
+     * @param length in bytes.
+     */
+    default void onMaxCommandLength(final int length)
+    {
+        // Most machines do not lengthen commands.
+    }
+
+    /**
      * Returns the substitute for a command that would make the state too large. It is called only on the leader, on the
      * replica thread.
      *

@@ -127,6 +127,7 @@ public final class NamedReplica
         if (machine != null && machine.limit() != null)
         {
             machine.limit().onStart(config.memberId(), context.heap().heapBytes());
+            machine.limit().onMaxCommandLength(config.replica().limits().maxCommandLength());
             mailbox.limit().use(machine.limit());
             mailbox.limit().share(context.heap());
         }

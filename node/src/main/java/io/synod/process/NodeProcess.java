@@ -181,6 +181,7 @@ public final class NodeProcess implements AutoCloseable
         if (machine.limit() != null)
         {
             machine.limit().onStart(config.member().memberId(), HeapCheck.freeHeap(config.member().replica().limits()));
+            machine.limit().onMaxCommandLength(config.member().replica().limits().maxCommandLength());
             created.limit().use(machine.limit());
         }
         return created;

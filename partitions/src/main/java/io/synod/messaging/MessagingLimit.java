@@ -74,6 +74,15 @@ record MessagingLimit(StateLimit inner, LongSupplier outboxBytes, Supplier<Strin
     }
 
     @Override
+    public void onMaxCommandLength(final int length)
+    {
+        if (inner != null)
+        {
+            inner.onMaxCommandLength(length);
+        }
+    }
+
+    @Override
     public DirectBuffer refusalOf(final DirectBuffer buffer, final int offset, final int length)
     {
         return inner == null || Envelope.isEnvelope(buffer, offset, length) ? null :

@@ -54,19 +54,25 @@ final class HeldPresence implements Presence, Dependent
         final Duration expiresAfter,
         final Duration timeout)
     {
+        final HeldPresence presence =
+            new HeldPresence(log, thread, name, TimeUnit.MILLISECONDS.convert(expiresAfter) / 3);
+        final CallCodec.Encoded hold = encodeHold(name, presence.token, expiresAfter);
+        Waits.unchecked(CODEC.send(log, hold, null), timeout, "holdPresence", true);
+        final Runnable unregister = log.closeFirst(presence);
+        final CompletableFuture<?> unused = presence.ended.whenComplete((done, failure) -> unregister.run());
+        presence.later(presence::renew, presence.intervalMs);
+        return presence;
+    }
+
+    static CallCodec.Encoded encodeHold(final String name, final long token, final Duration expiresAfter)
+    {
         EventQuery.keyBytes(name);
         final long timeoutMs = TimeUnit.MILLISECONDS.convert(expiresAfter);
         if (timeoutMs < Presences.MIN_TIMEOUT_MS || timeoutMs > Presences.MAX_TIMEOUT_MS)
         {
             throw new IllegalArgumentException("expiresAfter=" + expiresAfter + " must be from 1 second to 1 hour");
         }
-        final HeldPresence presence = new HeldPresence(log, thread, name, timeoutMs / 3);
-        final CallCodec.Encoded hold = CODEC.recordAction(commands -> commands.hold(name, presence.token, timeoutMs));
-        Waits.unchecked(CODEC.send(log, hold, null), timeout, "holdPresence", true);
-        final Runnable unregister = log.closeFirst(presence);
-        final CompletableFuture<?> unused = presence.ended.whenComplete((done, failure) -> unregister.run());
-        presence.later(presence::renew, presence.intervalMs);
-        return presence;
+        return CODEC.recordAction(commands -> commands.hold(name, token, timeoutMs));
     }
 
     private void later(final Runnable task, final long delayMs)

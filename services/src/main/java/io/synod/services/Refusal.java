@@ -15,6 +15,8 @@ final class Refusal extends Exception
     static final String IS_COMMAND = "@is-command";
     static final String DENIED = "@denied";
     static final String FULL = "@full";
+    static final String TOO_LONG = "@too-long";
+    static final String KEY_REUSED = "@key-reused";
 
     /** The method has thrown an exception that it does not declare, or its result cannot be encoded. */
     static final String FAILED = "@failed";
@@ -38,6 +40,8 @@ final class Refusal extends Exception
             case INACTIVE -> new SynodException(Reason.UNSUPPORTED, message);
             case DENIED -> new SynodException(Reason.NOT_PERMITTED, message);
             case FULL -> new SynodException(Reason.LIMIT_REACHED, message);
+            case TOO_LONG -> new SynodException(Reason.TOO_LONG, message);
+            case KEY_REUSED -> new SynodException(Reason.MISUSE, message);
             default ->
             {
                 final String text = code.equals(FAILED) ? message : code + ": " + message;

@@ -6,10 +6,12 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.synod.Caller;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.events.EventBuffer;
@@ -32,16 +34,21 @@ final class ReplicatedContext implements ServiceContext
     final DigestChain digest = new DigestChain();
     final EventBuffer events = new EventBuffer(DEFAULT_EVENT_BYTES);
     final NamedTimers timers = new NamedTimers(0);
+    final KeyedOutcomes outcomes = new KeyedOutcomes();
     final Presences presences;
 
     /** The active version, and its encoding. While the version is 0, the encoding is that of this code. */
-    int version;
-    Encoding encoding;
+    volatile int version;
+    volatile Encoding encoding;
     long lastSequence;
 
     private final JsonOutput output = new JsonOutput();
     private Phase phase = Phase.IDLE;
     private long timeNs;
+
+    /** Whether the current method may ask for its caller, which is null if the client has no name. */
+    private boolean isCallerKnown;
+    private Caller caller;
 
     /** Increases with each random generator and each id that the service takes. */
     private long generators;
@@ -61,11 +68,30 @@ final class ReplicatedContext implements ServiceContext
         return version > 0 && encoding.isFormat2;
     }
 
+    /** Whether a version is active that members of release 0.3.0 may run. Any thread may ask. */
+    boolean isFormat1()
+    {
+        return version > 0 && !isFormat2();
+    }
+
+    /** The approximate heap usage of the events and the idempotency keys. */
+    long heapBytes()
+    {
+        return events.bytes() + outcomes.bytes();
+    }
+
     void enter(final Phase newPhase, final long newTimeNs)
     {
         phase = newPhase;
         timeNs = newTimeNs;
         random = null;
+        isCallerKnown = false;
+    }
+
+    void revealCaller(final Caller verified)
+    {
+        isCallerKnown = true;
+        caller = verified;
     }
 
     void exit()
@@ -103,6 +129,18 @@ final class ReplicatedContext implements ServiceContext
         // The time carries ids past those that a restore has lost. Microseconds fit a JavaScript number.
         generators = Math.max(generators + 1, TimeUnit.NANOSECONDS.toMicros(timeNs));
         return generators;
+    }
+
+    @Override
+    public Optional<Caller> caller()
+    {
+        require(Phase.READING, "caller");
+        if (!isCallerKnown)
+        {
+            throw new SynodException(Reason.MISUSE, "context.caller needs a command or query that has @ChecksCaller " +
+                "in the active version: annotate the interface's method, and check context.version()");
+        }
+        return Optional.ofNullable(caller);
     }
 
     @Override
@@ -203,6 +241,10 @@ final class ReplicatedContext implements ServiceContext
         digest.writeTo(out);
         timers.writeTo(out);
         presences.writeTo(out);
+        if (isFormat2())
+        {
+            outcomes.writeTo(out);
+        }
     }
 
     void restore(final DataInputStream in) throws IOException
@@ -212,5 +254,10 @@ final class ReplicatedContext implements ServiceContext
         digest.restore(in);
         timers.restore(in);
         presences.restore(in);
+        outcomes.clear();
+        if (isFormat2())
+        {
+            outcomes.restore(in);
+        }
     }
 }

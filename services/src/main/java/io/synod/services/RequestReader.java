@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.exc.ValueInstantiationException;
 
+import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.PlainJson;
 import io.synod.services.json.Schema;
@@ -43,22 +44,26 @@ final class RequestReader
         PRESENCE = new RequestReader(presence, presence.schema);
     }
 
-    /** A decoded request. */
+    /** A decoded request. {@code checksCaller} is whether its method has {@link ChecksCaller} in this version. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    record Call(ServiceMethod method, Object[] arguments)
+    record Call(ServiceMethod method, Object[] arguments, boolean checksCaller)
     {
     }
 
     /** {@code hasParts} is false if the arguments can have no fields, enum constants or subtypes. */
-    private record Active(ServiceMethod method, List<ObjectReader> readers, boolean hasParts)
+    private record Active(ServiceMethod method, List<ObjectReader> readers, boolean hasParts, boolean checksCaller)
     {
     }
 
     private final Map<String, Active> methods = new HashMap<>();
     private final UnknownParts unknown;
+    private final Schema schema;
+    private final boolean isFormat2;
 
     RequestReader(final ServiceInterface service, final Schema schema)
     {
+        this.schema = schema;
+        isFormat2 = schema.has(Schema.FORMAT);
         unknown = new UnknownParts(schema);
         service.methods.values().stream().filter(method -> schema.has(method.element)).forEach(this::add);
         ServiceInterface.of(PresenceCommands.class).methods.values().forEach(this::add);
@@ -69,7 +74,8 @@ final class RequestReader
         methods.put(method.name, new Active(method,
             method.parameters.stream().map(parameter -> MAPPER.readerFor(parameter.type())).toList(),
             method.parameters.stream().map(ServiceMethod.Value::type)
-                .anyMatch(type -> !type.isPrimitive() && !type.hasRawClass(String.class))));
+                .anyMatch(type -> !type.isPrimitive() && !type.hasRawClass(String.class)),
+            schema.has(CallerStamps.elementOf(method.name))));
     }
 
     Call read(final byte[] bytes, final int length) throws Refusal
@@ -97,18 +103,19 @@ final class RequestReader
             }
             arguments[i] = parameter.wrap(value);
         }
-        return in.endsWith("]}") ? new Call(active.method, arguments) : null;
+        return in.endsWith("]}") ? new Call(active.method, arguments, active.checksCaller) : null;
     }
 
     Call readAny(final byte[] bytes, final int length) throws Refusal
     {
         // Versions of Jackson differ in the bytes that they accept, so the JDK decodes them.
-        final String request = new String(bytes, 0, length, StandardCharsets.UTF_8);
-        if (request.indexOf(REPLACEMENT) >= 0 &&
-            !StandardCharsets.UTF_8.encode(request).equals(ByteBuffer.wrap(bytes, 0, length)))
+        final String text = new String(bytes, 0, length, StandardCharsets.UTF_8);
+        if (text.indexOf(REPLACEMENT) >= 0 &&
+            !StandardCharsets.UTF_8.encode(text).equals(ByteBuffer.wrap(bytes, 0, length)))
         {
             throw new Refusal(Refusal.MALFORMED, "a request must be JSON in UTF-8");
         }
+        final String request = isFormat2 ? JsonText.unescapeSurrogates(text) : text;
         try (JsonParser in = MAPPER.getFactory().createParser(request))
         {
             final Active active = readHead(in);
@@ -129,7 +136,7 @@ final class RequestReader
             {
                 throw wrongShape();
             }
-            return new Call(active.method, arguments);
+            return new Call(active.method, arguments, active.checksCaller);
         }
         catch (final UnknownParts.NotAnObject ex)
         {
@@ -151,6 +158,11 @@ final class RequestReader
             throw wrongShape();
         }
         final Active active = methods.get(name);
+        if (active == null && !isFormat2 && Envelope.NAMES.contains(name))
+        {
+            throw new Refusal(Refusal.INACTIVE, "idempotency keys and callers need a version of the service that " +
+                "was activated with release 1.0.0 or later: upgrade all members, and raise Service.withVersion");
+        }
         if (active == null)
         {
             throw inactive("the method " + UnknownParts.abridged(name));

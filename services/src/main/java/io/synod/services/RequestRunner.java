@@ -2,12 +2,15 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.io.SerializedString;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Caller;
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
@@ -108,41 +111,102 @@ final class RequestRunner
     {
         try
         {
-            final RequestReader.Call call = decode(length, isCommand);
-            final boolean isPresence = call.method().method.getDeclaringClass() == PresenceCommands.class;
-            final Object result = isPresence ? context.presences.execute(call, timeNs) : invoke(state, call);
-            return writeResult(call.method(), result, sequence);
+            if (!Envelope.isOne(request, length) || !context.isFormat2())
+            {
+                return execute(state, decode(request, length, isCommand, null), sequence, timeNs);
+            }
+            final Envelope envelope = Envelope.open(request, length);
+            return isCommand && envelope.key() != null ? executeOnce(state, envelope, sequence, timeNs) :
+                execute(state, decode(envelope, isCommand), sequence, timeNs);
         }
         catch (final Refusal refusal)
         {
-            error = refusal.code;
-            final JsonGenerator out = begin(sequence);
-            out.writeStringField(ERROR, refusal.code);
-            out.writeStringField(MESSAGE, refusal.getMessage());
-            out.writeEndObject();
-            return output.end();
+            return writeError(refusal.code, refusal.getMessage(), sequence);
         }
     }
 
-    private RequestReader.Call decode(final int length, final boolean isCommand) throws Refusal
+    private int execute(final Object state, final RequestReader.Call call, final long sequence, final long timeNs)
+        throws Refusal
     {
-        if (ServiceRights.isDenied(request, length))
+        final boolean isPresence = call.method().method.getDeclaringClass() == PresenceCommands.class;
+        final Object result = isPresence ? context.presences.execute(call, timeNs) : invoke(state, call);
+        return writeResult(call.method(), result, sequence);
+    }
+
+    /** A call that is rejected before its method runs does not use up its key. */
+    private int executeOnce(final Object state, final Envelope envelope, final long sequence, final long timeNs)
+        throws Refusal, IOException
+    {
+        context.outcomes.expire(timeNs);
+        final KeyedOutcomes.Attempt attempt = KeyedOutcomes.attemptOf(envelope, timeNs);
+        final KeyedOutcomes.Outcome earlier = context.outcomes.find(attempt);
+        if (earlier != null)
         {
-            throw new Refusal(Refusal.DENIED, "credentials with a prefix can only listen to keys, and hold " +
-                "presences, that start with the prefix: use credentials without one to call methods");
+            error = earlier.error();
+            output.begin().writeRaw(new SerializedString(new String(earlier.response(), StandardCharsets.UTF_8)));
+            return output.end();
         }
+        final RequestReader.Call call = decode(envelope, true);
+        int length;
+        try
+        {
+            length = execute(state, call, sequence, timeNs);
+        }
+        catch (final Refusal refusal)
+        {
+            length = writeError(refusal.code, KeyedOutcomes.abridged(refusal.getMessage()), sequence);
+        }
+        context.outcomes.add(attempt, error, Arrays.copyOf(output.array(), length));
+        return length;
+    }
+
+    private RequestReader.Call decode(final Envelope envelope, final boolean isCommand) throws Refusal
+    {
+        return decode(envelope.call(), envelope.call().length, isCommand, envelope.caller());
+    }
+
+    /** Returns a call that may run, and tells the context its caller. The caller is null if it has no name. */
+    private RequestReader.Call decode(
+        final byte[] bytes, final int length, final boolean isCommand, final Caller caller) throws Refusal
+    {
+        rejectSubstitutes(bytes, length);
         if (isCommand && context.version == 0)
         {
             throw new Refusal(Refusal.INACTIVE, "the service is not active yet: start it on all members with the " +
                 "same version, and check its version with synod status");
         }
-        final RequestReader.Call call = context.encoding.requests.read(request, length);
+        final RequestReader.Call call = context.encoding.requests.read(bytes, length);
+        if (call.checksCaller())
+        {
+            if (caller == null && CallerStamps.isWithheld(bytes, length))
+            {
+                throw new Refusal(Refusal.INACTIVE, "a new version was activated while the call was sent: retry it");
+            }
+            context.revealCaller(caller);
+        }
+        else if (caller != null && !caller.prefix().isEmpty())
+        {
+            throw ServiceRights.denial();
+        }
         if (call.method().isCommand != isCommand)
         {
             throw isCommand ? new Refusal(Refusal.MALFORMED, call.method().name + " is a query: send it as one") :
                 new Refusal(Refusal.IS_COMMAND, call.method().name + " is a command: submit it");
         }
         return call;
+    }
+
+    private void rejectSubstitutes(final byte[] bytes, final int length) throws Refusal
+    {
+        if (ServiceRights.isDenied(bytes, length))
+        {
+            throw ServiceRights.denial();
+        }
+        if (CallerStamps.isTooLong(bytes, length) && context.isFormat2())
+        {
+            throw new Refusal(Refusal.TOO_LONG,
+                "with its caller's name, the call is longer than limits.maxCommandLength: shorten it");
+        }
     }
 
     private Object invoke(final Object state, final RequestReader.Call call) throws Refusal
@@ -192,6 +256,16 @@ final class RequestRunner
         }
         error = null;
         return length;
+    }
+
+    private int writeError(final String code, final String message, final long sequence) throws IOException
+    {
+        error = code;
+        final JsonGenerator out = begin(sequence);
+        out.writeStringField(ERROR, code);
+        out.writeStringField(MESSAGE, message);
+        out.writeEndObject();
+        return output.end();
     }
 
     private JsonGenerator begin(final long sequence) throws IOException

@@ -51,7 +51,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ReplicatedContext context = new ReplicatedContext(this::onPresenceEnded);
     private final Failures failures = new Failures();
     private final RequestRunner runner = new RequestRunner(context, failures);
-    private final ServiceRights rights = new ServiceRights();
+    private final ServiceRights rights;
     private final Function<ServiceContext, ? extends S> factory;
     private final ServiceClass type;
     private S state;
@@ -66,6 +66,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         type = ServiceClass.of(Objects.requireNonNull(service, "service must not be null"), state.getClass(),
             this::newState);
         context.encoding = type.encodingOf(type.schema);
+        rights = new ServiceRights(new CallerStamps(type.schema, context::isFormat1));
         if (type.state != null)
         {
             // Fail now, and not at the first restore, if the factory returns the same instance again.
@@ -129,7 +130,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
 
     /**
      * Sets how much heap the most recent events may take; 16 MiB by default. Each counts with its JSON, its key and 64
-     * bytes. A listener that falls further behind stops with an error.
+     * bytes. Older events stay in temporary files for some minutes, up to 32 times this size. A listener that falls
+     * further behind stops with an error.
      *
      * @return this.
      */
@@ -207,7 +209,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
                 failures.add("encoding its state", ex);
             }
         }
-        rights.heapBytes(context.events.bytes() + HEAP_PER_STATE_BYTE * context.digest.stateBytes());
+        rights.heapBytes(context.heapBytes() + HEAP_PER_STATE_BYTE * context.digest.stateBytes());
     }
 
     @Override
@@ -401,8 +403,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public List<StateTable> tables()
     {
         return List.of(new StateTable("Service " + type.service.type.getSimpleName(),
-            List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure"),
+            List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys"),
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
-                failures.count(), failures.last()).map(String::valueOf).toList()), ""));
+                failures.count(), failures.last(), context.outcomes.count()).map(String::valueOf).toList()), ""));
     }
 }

@@ -60,13 +60,17 @@ public final class ServiceClient<T>
     private final Consistency consistency;
     private final Duration timeout;
 
+    /** Null if commands have no key. */
+    private final IdempotencyKey idempotencyKey;
+
     private ServiceClient(
         final CallCodec<T> codec,
         final OrderedLog log,
         final EventPoller events,
         final ScheduledExecutorService renewals,
         final Consistency consistency,
-        final Duration timeout)
+        final Duration timeout,
+        final IdempotencyKey idempotencyKey)
     {
         this.codec = codec;
         this.log = log;
@@ -74,6 +78,7 @@ public final class ServiceClient<T>
         this.renewals = renewals;
         this.consistency = consistency;
         this.timeout = timeout;
+        this.idempotencyKey = idempotencyKey;
     }
 
     /**
@@ -87,7 +92,7 @@ public final class ServiceClient<T>
         final CallCodec<T> codec = CallCodec.of(service);
         Objects.requireNonNull(log, "log must not be null");
         return new ServiceClient<>(codec, log, new EventPoller(log, codec), Waits.newExecutor("synod-presence"),
-            Consistency.LINEARIZABLE, DEFAULT_TIMEOUT);
+            Consistency.LINEARIZABLE, DEFAULT_TIMEOUT, null);
     }
 
     /** Returns a client whose queries have another consistency than {@link Consistency#LINEARIZABLE}. */
@@ -95,7 +100,7 @@ public final class ServiceClient<T>
     {
         return new ServiceClient<>(
             codec, log, events, renewals, Objects.requireNonNull(newConsistency, "consistency must not be null"),
-                timeout);
+            timeout, idempotencyKey);
     }
 
     /** Returns a client that waits for another time than 30 seconds wherever it blocks. */
@@ -105,7 +110,21 @@ public final class ServiceClient<T>
         {
             throw new IllegalArgumentException("timeout=" + newTimeout + " must be positive");
         }
-        return new ServiceClient<>(codec, log, events, renewals, consistency, newTimeout);
+        return new ServiceClient<>(codec, log, events, renewals, consistency, newTimeout, idempotencyKey);
+    }
+
+    /**
+     * Returns a client for one command, which takes effect once however many processes send it with this key. A
+     * repetition gets the first call's result or exception. Another command with the same key fails with
+     * {@code MISUSE}. Keys are separate for each name of credentials, and queries ignore them.
+     *
+     * @param key       1 to 255 printable ASCII characters.
+     * @param retention how long the service remembers the key after the first call: from 1 second to 7 days.
+     */
+    public ServiceClient<T> withIdempotencyKey(final String key, final Duration retention)
+    {
+        return new ServiceClient<>(
+            codec, log, events, renewals, consistency, timeout, IdempotencyKey.of(key, retention));
     }
 
     /**
@@ -140,7 +159,12 @@ public final class ServiceClient<T>
 
     private <R> CompletableFuture<Result<R>> send(final CallCodec.Encoded call)
     {
-        return codec.send(log, call, consistency);
+        if (idempotencyKey == null || !call.method().isCommand)
+        {
+            return codec.send(log, call, consistency);
+        }
+        final byte[] request = Envelope.wrap(Envelope.headOf(idempotencyKey), call.request());
+        return codec.send(log, new CallCodec.Encoded(call.method(), call.results(), request), consistency);
     }
 
     /**
@@ -160,7 +184,7 @@ public final class ServiceClient<T>
     /**
      * Like {@link #listen(String, Class, Consumer)}, but resumes after a position. It does not block.
      *
-     * @param position from {@link Event#position} or {@link EventStream#position}; 0 for the oldest event that is kept.
+     * @param position from {@link Event#position} or {@link EventStream#position}; 0 for the oldest buffered event.
      */
     public <E> EventStream listen(
         final String key, final long position, final Class<E> type, final Consumer<Event<E>> handler)

@@ -2,8 +2,10 @@
 package io.synod.services;
 
 import java.time.Instant;
+import java.util.Optional;
 import java.util.Random;
 
+import io.synod.Caller;
 import io.synod.SynodException;
 
 /**
@@ -29,6 +31,17 @@ public interface ServiceContext
     default long newId()
     {
         throw new UnsupportedOperationException(getClass().getName() + " must implement newId");
+    }
+
+    /**
+     * Returns the client that sent the current call, as a member has verified it. It is empty if the client has the
+     * cluster's own key file, or if the cluster admits clients without credentials and this is one.
+     *
+     * @throws SynodException outside a method that has {@link ChecksCaller} in the active version.
+     */
+    default Optional<Caller> caller()
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement caller");
     }
 
     /** Returns the active version. It is lower than {@link Service#withVersion} until all members are upgraded. */

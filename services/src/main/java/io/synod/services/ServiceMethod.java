@@ -86,6 +86,10 @@ final class ServiceMethod
         result = Value.of(types.constructType(method.getGenericReturnType()), scan, where);
         scan.add(element, (isCommand ? "command " : "query ") + result + " " +
             parameters.stream().map(Value::toString).collect(Collectors.joining(", ", "(", ")")));
+        if (method.isAnnotationPresent(ChecksCaller.class))
+        {
+            scan.add(CallerStamps.elementOf(name), "checked");
+        }
         for (final Class<?> exception : method.getExceptionTypes())
         {
             exceptions.put(exception, factoryOf(exception, where));

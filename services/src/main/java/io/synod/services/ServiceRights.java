@@ -8,13 +8,14 @@ import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.Caller;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.services.events.EventQuery;
 
 /**
- * Confines clients whose credentials have a prefix to the events and presences that start with it. They cannot call
- * methods, because a method does not know its caller.
+ * Confines clients whose credentials have a prefix to the events and presences that start with it. Calls that may
+ * need their caller get it from {@link CallerStamps}, and are checked when they run.
  */
 final class ServiceRights implements StateLimit
 {
@@ -23,12 +24,47 @@ final class ServiceRights implements StateLimit
     /** Presence commands are shorter. Longer requests are not parsed, because that would delay the replica thread. */
     private static final int MAX_PARSED_LENGTH = 8 << 10;
 
+    private final CallerStamps stamps;
     private volatile long heapBytes;
+
+    ServiceRights(final CallerStamps stamps)
+    {
+        this.stamps = stamps;
+    }
+
+    static Refusal denial()
+    {
+        return new Refusal(Refusal.DENIED, "credentials with a prefix can only call methods with @ChecksCaller, and " +
+            "use keys and presences that start with the prefix. No client may name its own caller");
+    }
 
     /** Whether a request is the substitute for one that was denied. */
     static boolean isDenied(final byte[] request, final int length)
     {
         return Arrays.equals(request, 0, length, DENIED, 0, DENIED.length);
+    }
+
+    @Override
+    public void onMaxCommandLength(final int length)
+    {
+        stamps.maxCommandLength(length);
+    }
+
+    @Override
+    public DirectBuffer authorize(
+        final Caller caller,
+        final DirectBuffer request,
+        final int offset,
+        final int length,
+        final Consumer<String> refusals)
+    {
+        if (CallerStamps.isStamped(request, offset, length))
+        {
+            refusals.accept("its request to a service names a caller, which only members may do");
+            return new UnsafeBuffer(DENIED);
+        }
+        final DirectBuffer stamped = stamps.stamp(caller, request, offset, length);
+        return stamped != null ? stamped : StateLimit.super.authorize(caller, request, offset, length, refusals);
     }
 
     @Override

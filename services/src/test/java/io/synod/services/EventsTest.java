@@ -150,6 +150,16 @@ class EventsTest
     }
 
     @Test
+    void aSimulationsRequestsHoldAndReleaseAPresence()
+    {
+        host.command(ServiceRequests.holdPresence("ann", Duration.ofSeconds(1)));
+        host.command(ServiceRequests.holdPresence("ann", Duration.ofSeconds(3)));
+        assertEquals("'result':true", host.query("{'isHere':['ann']}"));
+        host.command(ServiceRequests.releasePresence("ann"));
+        assertEquals(List.of(new Shop.Left("ann")), events(0));
+    }
+
+    @Test
     void anOutageOfTheClusterEndsNoPresenceButAnOverloadCannotKeepOneForever()
     {
         host.command("{'@hold':['ann',1,3000]}");

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.Caller;
 import io.synod.services.events.EventQuery;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
@@ -29,7 +31,8 @@ class SimulatedServicesTest
                 new Shop.Order("tea", random.nextInt(15), Shop.Size.SMALL, null, Set.of("a", "b"), null)));
             case 1 -> Service.encode(Shop.class, shop -> shop.remind(name, Duration.ofMillis(random.nextInt(900))));
             case 2 -> Service.encode(Shop.class, Shop::draw);
-            case 3 -> Host.bytesOf("{'@hold':['" + name + "'," + random.nextInt(2) + ",1000]}");
+            case 3 -> random.nextInt(4) == 0 ? ServiceRequests.releasePresence(name) :
+                ServiceRequests.holdPresence(name, Duration.ofSeconds(1));
             default -> Service.encode(Shop.class, shop -> shop.sell(name));
         };
     }
@@ -48,6 +51,23 @@ class SimulatedServicesTest
             .questions(1, random -> random.nextBoolean() ? Service.encode(Shop.class, shop -> shop.isHere("user1")) :
                 EventQuery.encode(EventQuery.OLDEST, List.of(EventQuery.keyBytes("user1"))))
             .run(Seeds.first(6));
+    }
+
+    @Test
+    void eachKeyOfEachCallerTakesEffectOnce()
+    {
+        final byte[] add = Service.encode(Wallets.class, wallets -> wallets.add(1));
+        final Set<Long> seen = ConcurrentHashMap.newKeySet();
+        Simulation.of(Wallets::create)
+            .clients(3, random -> ServiceRequests.from(new Caller("user" + random.nextInt(3), "p/", true, true, false),
+                ServiceRequests.withIdempotencyKey("key" + random.nextInt(5), Duration.ofDays(7), add)))
+            .always(service ->
+            {
+                seen.addAll(service.state().balances.values());
+                return !seen.contains(6L);
+            })
+            .run(Seeds.first(3));
+        assertTrue(seen.contains(5L));
     }
 
     @Test

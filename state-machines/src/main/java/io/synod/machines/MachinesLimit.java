@@ -94,6 +94,15 @@ final class MachinesLimit implements StateLimit
         }
     }
 
+    @Override
+    public void onMaxCommandLength(final int length)
+    {
+        for (final StateLimit limit : all)
+        {
+            limit.onMaxCommandLength(length - MachineName.PREFIX_LENGTH);
+        }
+    }
+
     /** Informs a limit of how much heap the other machines use, and returns that limit. */
     private StateLimit upToDate(final StateLimit limit)
     {

@@ -11,10 +11,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.Caller;
 import io.synod.machines.StateMachines;
+import io.synod.services.ChecksCaller;
 import io.synod.services.Command;
 import io.synod.services.Query;
 import io.synod.services.Service;
+import io.synod.services.ServiceContext;
 import io.synod.testing.LocalCluster;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -35,11 +38,37 @@ class CallCommandTest
 
         @Query
         List<Note> all();
+
+        @Command
+        @ChecksCaller
+        String sign(String text);
+
+        @Query
+        @ChecksCaller
+        String whoAmI();
     }
 
     static final class State implements Notes
     {
         final List<Note> notes = new ArrayList<>();
+        private final ServiceContext context;
+
+        State(final ServiceContext context)
+        {
+            this.context = context;
+        }
+
+        @Override
+        public String sign(final String text)
+        {
+            return whoAmI() + " " + add(whoAmI(), new Note(text, 0));
+        }
+
+        @Override
+        public String whoAmI()
+        {
+            return context.caller().map(Caller::name).orElse("unnamed");
+        }
 
         @Override
         public int add(final String author, final Note note)
@@ -80,7 +109,7 @@ class CallCommandTest
         final String reader = client.apply("reader", "--may read");
         final String confined = client.apply("ann", "--may append,read --prefix ann/");
         try (LocalCluster cluster = LocalCluster.builder(1).option("keys", keys)
-            .stateMachine(() -> Service.of(Notes.class, State::new)).start())
+            .option("limits.maxCommandLength", "20000").stateMachine(() -> Service.of(Notes.class, State::new)).start())
         {
             assertTrue(synod(cluster, 0, "call", writer, "add", "ann", "{}").contains("\"result\":1"));
             assertTrue(synod(cluster, 1, "call", writer, "all").contains("is a query"));
@@ -89,6 +118,18 @@ class CallCommandTest
             assertTrue(synod(cluster, 2, "call", confined, "all").contains("@denied"));
             assertTrue(synod(cluster, 2, "call", confined, "@hold", "bob/1", "1", "5000").contains("@denied"));
             synod(cluster, 0, "call", confined, "@hold", "ann/1", "1", "5000");
+
+            assertTrue(synod(cluster, 0, "call", confined, "whoAmI").contains("ann"));
+            assertTrue(synod(cluster, 0, "call", "--keys=" + keys, "whoAmI").contains("unnamed"));
+            final String key = "--idempotency-key=17";
+            assertTrue(synod(cluster, 0, "call", confined, key, "sign", "a").contains("ann 2"));
+            assertTrue(synod(cluster, 0, "call", confined, key, "--key-retention=1h", "sign", "a").contains("ann 2"));
+            assertTrue(synod(cluster, 1, "call", confined, key, "sign", "b").contains("@key-reused"));
+            assertTrue(synod(cluster, 0, "call", writer, key, "sign", "a").contains("writer 3"));
+
+            // Only without their caller do these fit into a query and into a command.
+            assertTrue(synod(cluster, 0, "call", confined, "sign", "x".repeat(16_350)).contains("ann 4"));
+            assertTrue(synod(cluster, 1, "call", confined, "sign", "x".repeat(19_980)).contains("@too-long"));
         }
     }
 

@@ -22,7 +22,9 @@ public final class EventQuery
     /** As a position: return no event, and do not wait. */
     public static final long NONE = -1;
 
-    static final byte MARK = 1;
+    /** The first byte, with which no JSON starts. */
+    public static final byte MARK = 1;
+
     static final int HEADER_LENGTH = 1 + Long.BYTES;
 
     private EventQuery()

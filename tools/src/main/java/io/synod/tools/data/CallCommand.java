@@ -55,6 +55,11 @@ import io.synod.tools.cli.TimeOption;
 public final class CallCommand extends ClientCommand
 {
     private static final JsonFactory JSON = new JsonFactory();
+    private static final long DEFAULT_RETENTION_MS = TimeUnit.HOURS.toMillis(1);
+
+    /** Leaves space for the name of a state machine, and for the caller that a member may add. */
+    private static final int SAFE_QUERY_LENGTH =
+        ReplicatedStateMachine.Query.MAX_LENGTH - MachineName.PREFIX_LENGTH - 200;
     private static final Pattern RESPONSE =
         Pattern.compile("\\{\"sequence\":\\d+(?:,\"error\":\"([^\"]*)\")?.*", Pattern.DOTALL);
 
@@ -74,6 +79,19 @@ public final class CallCommand extends ClientCommand
         description = "Gives up after this long, for example 500ms. A number without a unit is seconds. Default: 30s.")
     private long timeoutNs = TimeUnit.SECONDS.toNanos(30);
 
+    @Option(
+        names = "--idempotency-key",
+        paramLabel = "KEY",
+        description = "Executes a command only once, however often it is sent with this key.")
+    private String idempotencyKey;
+
+    @Option(
+        names = "--key-retention",
+        paramLabel = "TIME",
+        converter = TimeOption.Seconds.class,
+        description = "How long the service remembers the idempotency key: from 1 second to 7 days. Default: 1h.")
+    private Long retentionNs;
+
     @Parameters(index = "0", paramLabel = "METHOD", description = "The name of a command or a query.")
     private String method;
 
@@ -83,7 +101,7 @@ public final class CallCommand extends ClientCommand
     @Override
     public Integer call() throws InterruptedException, IOException
     {
-        final byte[] request = encode(method, arguments);
+        final byte[] request = withKey(encode(method, arguments));
         final ClientConfig config = config();
         try (SynodClient client = SynodClient.connect(config))
         {
@@ -138,6 +156,30 @@ public final class CallCommand extends ClientCommand
         return request.toByteArray();
     }
 
+    private byte[] withKey(final byte[] call) throws IOException
+    {
+        if (idempotencyKey == null)
+        {
+            if (retentionNs != null)
+            {
+                throw mistake("--key-retention needs --idempotency-key");
+            }
+            return call;
+        }
+        final ByteArrayOutputStream request = new ByteArrayOutputStream();
+        try (JsonGenerator out = JSON.createGenerator(request))
+        {
+            out.writeStartObject();
+            out.writeArrayFieldStart("@once");
+            out.writeString(idempotencyKey);
+            out.writeNumber(retentionNs == null ? DEFAULT_RETENTION_MS : TimeUnit.NANOSECONDS.toMillis(retentionNs));
+            out.writeRawValue(new String(call, StandardCharsets.UTF_8));
+            out.writeEndArray();
+            out.writeEndObject();
+        }
+        return request.toByteArray();
+    }
+
     private static boolean isJson(final String text)
     {
         try (JsonParser in = JSON.createParser(text))
@@ -168,7 +210,8 @@ public final class CallCommand extends ClientCommand
         }
         catch (final ExecutionException | ConfigException ex)
         {
-            if (!Causes.hasReason(ex, Reason.NOT_PERMITTED))
+            final boolean isTooLong = request.length > SAFE_QUERY_LENGTH && Causes.hasReason(ex, Reason.QUERY_FAILED);
+            if (!isTooLong && !Causes.hasReason(ex, Reason.NOT_PERMITTED))
             {
                 throw ex;
             }
