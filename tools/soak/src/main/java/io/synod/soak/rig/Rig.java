@@ -64,6 +64,7 @@ public final class Rig
     private final ClusterLauncher<ClientProcess> applications;
     private Installation clientVersion;
     private boolean areMembersUpgraded;
+    private boolean haveMembersCallers;
     /**
      * Whether clients get the {@link Grant#least} rights rather than {@link Grant#rights}. This changes only while the
      * application is down, because an open client keeps its rights.
@@ -90,6 +91,7 @@ public final class Rig
         applications = new ClusterLauncher<>(shell.directory());
         clientVersion = first;
         areMembersUpgraded = first.isAtLeast("0.3.0");
+        haveMembersCallers = first.isAtLeast("1.0.0");
         usesLeastRights = areMembersUpgraded;
     }
 
@@ -231,10 +233,22 @@ public final class Rig
     public void onMembersUpgraded()
     {
         areMembersUpgraded = tested.isAtLeast("0.3.0");
+        haveMembersCallers = tested.isAtLeast("1.0.0");
     }
 
-    /** Starts to use what 0.2.0 lacks, once the members and the application have it. */
+    /** Starts to use what older releases lack, once the members and the application have it. */
     public void useNewFeatures() throws Exception
+    {
+        useFeaturesOf030();
+        if (haveMembersCallers)
+        {
+            // The query fails until the service's version 2 is active.
+            await(() -> problemOf(cluster.synod("call caller --log " + Tickets.LOG)));
+            Files.writeString(shell.directory().resolve(Tickets.HAS_CALLERS), "");
+        }
+    }
+
+    private void useFeaturesOf030() throws Exception
     {
         if (!areMembersUpgraded || Files.exists(shell.directory().resolve(Tickets.LOG)))
         {

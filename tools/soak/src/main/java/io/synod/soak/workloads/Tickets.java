@@ -3,11 +3,14 @@ package io.synod.soak.workloads;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.synod.SynodException;
 import io.synod.node.SynodClient;
 import io.synod.services.EventStream;
 import io.synod.services.ServiceClient;
@@ -15,13 +18,18 @@ import io.synod.soak.ledger.Guarantee;
 
 /**
  * Calls a typed service in a named log, and listens to its events. It starts once all members and clients have
- * services.
+ * services. From release 1.0.0 on, every second call has an idempotency key, and checks its caller.
  */
 public final class Tickets implements Workload
 {
     /** The name of the log, and of a file that exists once the log does. */
     public static final String LOG = "tickets";
 
+    /** A file that exists once all members have release 1.0.0, and the service's version 2 is active. */
+    public static final String HAS_CALLERS = "tickets-callers";
+
+    private static final Duration KEY_RETENTION = Duration.ofDays(1);
+    private static final long REPEAT_AFTER_MS = 700;
     private static final String EVENTS = "tickets-events";
     private static final Grant GRANT = new Grant(LOG, "--may append,read --logs " + LOG);
 
@@ -34,6 +42,11 @@ public final class Tickets implements Workload
     private static boolean isCreated()
     {
         return Application.isAtLeast("0.3.0") && Files.exists(Path.of(LOG));
+    }
+
+    private static boolean hasCallers()
+    {
+        return Application.isAtLeast("1.0.0") && Files.exists(Path.of(HAS_CALLERS));
     }
 
     @Override
@@ -49,7 +62,7 @@ public final class Tickets implements Workload
         {
             if (isCreated())
             {
-                write(application, open(application.client(GRANT)));
+                write(application, application.client(GRANT));
             }
         });
         final AtomicBoolean isExpected = new AtomicBoolean();
@@ -61,18 +74,51 @@ public final class Tickets implements Workload
                 {
                     Event.EXPECT.report(EVENTS, LOG, Guarantee.AT_LEAST_ONCE);
                 }
-                listen(open(application.client(GRANT)));
+                listen(open(TicketsKind.Office.class, application.client(GRANT)));
             }
         });
     }
 
-    private static void write(final Application application, final ServiceClient<TicketsKind.Office> office)
-        throws Exception
+    private static void write(final Application application, final SynodClient client) throws Exception
     {
+        final ServiceClient<TicketsKind.Office> office = open(TicketsKind.Office.class, client);
         while (true)
         {
             final String id = application.newId();
             Application.write(LOG, id, LOG, () -> Application.await(office.run(service -> service.issue(id))));
+            if (hasCallers())
+            {
+                final String keyedId = application.newId();
+                Application.write(LOG, keyedId, LOG, () -> issueTwice(client, keyedId));
+            }
+        }
+    }
+
+    /** Sends a command, and repeats it with the same idempotency key. The pause lets faults fall between the two. */
+    private static void issueTwice(final SynodClient client, final String id) throws Exception
+    {
+        final ServiceClient<TicketsKind.CheckedOffice> office =
+            open(TicketsKind.CheckedOffice.class, client).withIdempotencyKey(id, KEY_RETENTION);
+        issue(office, id);
+        Thread.sleep(REPEAT_AFTER_MS);
+        try
+        {
+            issue(office, id);
+        }
+        catch (final ExecutionException | SynodException ex)
+        {
+            // Even if the repetition was refused, the ticket exists.
+            throw SynodException.unsafeToRetry(
+                SynodException.failureOf(ex).orElseThrow(() -> ex).reason(), "the repetition has failed", ex);
+        }
+    }
+
+    private static void issue(final ServiceClient<TicketsKind.CheckedOffice> office, final String id) throws Exception
+    {
+        final TicketsKind.Receipt receipt = Application.await(office.call(service -> service.issueChecked(id))).value();
+        if (!receipt.equals(new TicketsKind.Receipt(GRANT.name(), 1)))
+        {
+            Event.VIOLATION.report("a ticket was issued twice, or to another caller", id + ": " + receipt);
         }
     }
 
@@ -95,14 +141,14 @@ public final class Tickets implements Workload
         }
     }
 
-    private static ServiceClient<TicketsKind.Office> open(final SynodClient client) throws Exception
+    private static <T> ServiceClient<T> open(final Class<T> type, final SynodClient client) throws Exception
     {
-        return ServiceClient.of(TicketsKind.Office.class, Application.await(client.logs().logAsync(LOG)));
+        return ServiceClient.of(type, Application.await(client.logs().logAsync(LOG)));
     }
 
     @Override
     public Map<String, List<String>> audit(final Application application, final SynodClient auditor) throws Exception
     {
-        return isCreated() ? Map.of(LOG, open(auditor).blocking().ids()) : Map.of();
+        return isCreated() ? Map.of(LOG, open(TicketsKind.Office.class, auditor).blocking().ids()) : Map.of();
     }
 }

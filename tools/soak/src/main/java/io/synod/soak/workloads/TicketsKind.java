@@ -2,11 +2,15 @@
 package io.synod.soak.workloads;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Stream;
 
+import io.synod.Caller;
 import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
+import io.synod.services.ChecksCaller;
 import io.synod.services.Command;
 import io.synod.services.Emits;
 import io.synod.services.Query;
@@ -28,14 +32,31 @@ public final class TicketsKind implements MachineKind
         List<String> ids();
     }
 
+    /** Version 2, which members run from release 1.0.0 on. */
+    interface CheckedOffice extends Office
+    {
+        @Command
+        @ChecksCaller
+        Receipt issueChecked(String id);
+
+        @Query
+        @ChecksCaller
+        String caller();
+    }
+
+    /** {@code copies} is the number of tickets with the same id. */
+    record Receipt(String caller, int copies)
+    {
+    }
+
     record Issued(String id, int number)
     {
     }
 
-    static final class State implements Office
+    static class State implements Office
     {
         private final List<String> ids = new ArrayList<>();
-        private final ServiceContext context;
+        final ServiceContext context;
 
         State(final ServiceContext context)
         {
@@ -56,6 +77,27 @@ public final class TicketsKind implements MachineKind
         }
     }
 
+    static final class CheckedState extends State implements CheckedOffice
+    {
+        CheckedState(final ServiceContext context)
+        {
+            super(context);
+        }
+
+        @Override
+        public Receipt issueChecked(final String id)
+        {
+            issue(id);
+            return new Receipt(caller(), Collections.frequency(ids(), id));
+        }
+
+        @Override
+        public String caller()
+        {
+            return context.caller().map(Caller::name).orElse("");
+        }
+    }
+
     @Override
     public String name()
     {
@@ -65,6 +107,10 @@ public final class TicketsKind implements MachineKind
     @Override
     public ReplicatedStateMachine create(final MachineContext context)
     {
-        return Service.of(Office.class, State::new);
+        // The newest jar follows the member's own on the class path, so a new class would prove nothing.
+        final boolean hasCallers =
+            Stream.of(ServiceContext.class.getMethods()).anyMatch(method -> method.getName().equals("caller"));
+        return hasCallers ?
+            Service.of(CheckedOffice.class, CheckedState::new).withVersion(2) : Service.of(Office.class, State::new);
     }
 }
