@@ -51,6 +51,7 @@ class ServicePagesTest
             new ArrayList<>(List.of("-proc:none", "-cp", CLASS_PATH, "-d", project.toString()));
         final List<String> sources = new ArrayList<>(blocks("services.md", "java"));
         sources.addAll(blocks("service-events.md", "java"));
+        sources.addAll(blocks("service-callers.md", "java"));
         for (final String block : sources)
         {
             final String source = block.startsWith("package ") ? block :
@@ -131,5 +132,11 @@ class ServicePagesTest
     void theAuctionPrintsItsEvents() throws IOException
     {
         assertPrints("service-events.md", "auction.AuctionDemo");
+    }
+
+    @Test
+    void theWalletCountsEachPaymentOnce() throws IOException
+    {
+        assertPrints("service-callers.md", "wallet.WalletDemo");
     }
 }

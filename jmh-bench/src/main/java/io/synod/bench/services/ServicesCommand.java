@@ -58,6 +58,9 @@ public final class ServicesCommand implements Callable<Integer>
     @Option(names = "--clients", description = "Clients that share the 1,000 listeners. Default: 1.")
     private int clients = 1;
 
+    @Option(names = "--calls-only", description = "Skips the measurements of events.")
+    private boolean isCallsOnly;
+
     @Override
     public Integer call() throws Exception
     {
@@ -73,6 +76,10 @@ public final class ServicesCommand implements Callable<Integer>
                 final OrderedLog log = raw.newClient();
                 compare("raw", () -> rate((from, to) -> log.submit(RawBank.transfer(from, to, 30))),
                     "typed", () -> rate((from, to) -> client.call(bank -> bank.transfer(name(from), name(to), 30))));
+            }
+            if (isCallsOnly)
+            {
+                return 0;
             }
             final Transfers payments = (from, to) -> client.call(bank -> bank.pay(name(from), name(to), 30));
             final OrderedLog remote = typed.newClient();
