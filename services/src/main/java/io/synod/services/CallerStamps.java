@@ -4,6 +4,7 @@ package io.synod.services;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -32,7 +33,7 @@ final class CallerStamps
     private static final byte[] WITHHELD = bytesOf("\t\r\t");
 
     /** How the plain calls of the methods with {@link ChecksCaller} start. */
-    private final byte[][] heads;
+    private byte[][] heads = {};
     private final BooleanSupplier isFormat1;
     private int maxCommandLength = Integer.MAX_VALUE;
 
@@ -40,8 +41,15 @@ final class CallerStamps
     CallerStamps(final Schema schema, final BooleanSupplier isFormat1)
     {
         this.isFormat1 = isFormat1;
-        heads = schema.elements().keySet().stream().filter(element -> element.startsWith(ELEMENT))
-            .map(element -> bytesOf("{\"" + element.substring(ELEMENT.length()) + "\"")).toArray(byte[][]::new);
+        add(schema);
+    }
+
+    /** Adds the methods of other code that this member may run. Call it before the member starts. */
+    void add(final Schema schema)
+    {
+        final Stream<byte[]> added = schema.elements().keySet().stream().filter(element -> element.startsWith(ELEMENT))
+            .map(element -> bytesOf("{\"" + element.substring(ELEMENT.length()) + "\""));
+        heads = Stream.concat(Stream.of(heads), added).toArray(byte[][]::new);
     }
 
     /** The element of a {@link Schema} that stands for a method's {@link ChecksCaller}. */

@@ -2,8 +2,6 @@
 package io.synod.services;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -11,15 +9,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 
+import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
-import io.synod.services.json.StateClass;
+import io.synod.services.state.StateCodec;
 
 /** How a member reads and writes while one version is active. It leaves out all that later versions have added. */
 final class Encoding
@@ -28,21 +26,23 @@ final class Encoding
     final boolean isFormat2;
     final RequestReader requests;
 
+    /** Null if the class implements {@link ManualState}. */
+    final StateCodec state;
+
     private final Map<ServiceMethod, ObjectWriter> results = new HashMap<>();
     private final Map<Class<?>, ObjectWriter> events = new HashMap<>();
     private final JavaType timerType;
     private final ObjectMapper responses;
-    private final ObjectMapper states;
 
-    /** {@code timerType} and {@code state} are as in {@link ServiceClass}. */
-    Encoding(final ServiceInterface service, final Schema schema, final JavaType timerType, final StateClass state)
+    /** {@code timerType} is null if the service has no timers. */
+    Encoding(final ServiceInterface service, final Schema schema, final JavaType timerType, final StateCodec state)
     {
         this.schema = schema;
         isFormat2 = schema.has(Schema.FORMAT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
         requests = new RequestReader(service, schema);
         responses = Mappers.forResponses(schema);
-        states = state == null ? null : Mappers.forState(schema, state);
+        this.state = state;
         service.events.forEach((name, type) ->
         {
             if (schema.has(ServiceInterface.eventElement(name)))
@@ -96,17 +96,7 @@ final class Encoding
 
     Object readTimer(final byte[] payload) throws IOException
     {
-        return responses.readValue(new String(payload, StandardCharsets.UTF_8), timerType);
-    }
-
-    void writeState(final Object state, final OutputStream out) throws IOException
-    {
-        Mappers.withoutAliases(states.writerFor(state.getClass())).writeValue(out, state);
-    }
-
-    /** Fills a new instance from the rest of a stream. */
-    void readState(final Object state, final InputStream in) throws IOException
-    {
-        states.readerForUpdating(state).with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readValue(in);
+        return responses.readValue(isFormat2 ?
+            JsonText.decode(payload, 0, payload.length) : new String(payload, StandardCharsets.UTF_8), timerType);
     }
 }

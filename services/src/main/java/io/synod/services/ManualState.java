@@ -22,6 +22,17 @@ public interface ManualState
      */
     void restore(InputStream in) throws IOException;
 
+    /**
+     * Replaces the state with the fields of a previous version that had no {@code ManualState}; see {@link
+     * Service#replacing}. It is called at the activation, and again whenever a member replays that.
+     *
+     * @param previous the instance of the previous version's class.
+     */
+    default void adopt(final Migration.Old previous) throws IOException
+    {
+        throw new UnsupportedOperationException(getClass().getName() + " must implement adopt");
+    }
+
     /** Returns an incremental checksum of the state. Without one, members compare only results, events and timers. */
     default long digest()
     {

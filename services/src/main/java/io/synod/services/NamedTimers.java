@@ -59,6 +59,11 @@ final class NamedTimers
         put(timer);
     }
 
+    void replacePayload(final Timer timer, final byte[] payload)
+    {
+        put(new Timer(timer.id, timer.name, timer.deadlineNs, payload));
+    }
+
     private void put(final Timer timer)
     {
         byName.put(timer.name, timer);

@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -51,27 +50,19 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ReplicatedContext context = new ReplicatedContext(this::onPresenceEnded);
     private final Failures failures = new Failures();
     private final RequestRunner runner = new RequestRunner(context, failures);
+    private final CallerStamps stamps;
     private final ServiceRights rights;
-    private final Function<ServiceContext, ? extends S> factory;
-    private final ServiceClass type;
-    private S state;
-    private int ownVersion = 1;
+    private final ServiceCode code;
+    private final LiveState state;
     private boolean isStarted;
     private long activatedNs;
 
     private Service(final Class<?> service, final Function<ServiceContext, ? extends S> factory)
     {
-        this.factory = factory;
-        state = Objects.requireNonNull(factory.apply(context), "the factory must not return null");
-        type = ServiceClass.of(Objects.requireNonNull(service, "service must not be null"), state.getClass(),
-            this::newState);
-        context.encoding = type.encodingOf(type.schema);
-        rights = new ServiceRights(new CallerStamps(type.schema, context::isFormat1));
-        if (type.state != null)
-        {
-            // Fail now, and not at the first restore, if the factory returns the same instance again.
-            state = newState();
-        }
+        code = new ServiceCode(Objects.requireNonNull(service, "service must not be null"), factory, context);
+        state = new LiveState(code, context, failures);
+        stamps = new CallerStamps(code.type.schema, context::isFormat1);
+        rights = new ServiceRights(stamps);
     }
 
     /**
@@ -92,6 +83,21 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public static <T, S extends T> Service<S> of(final Class<T> service, final Function<ServiceContext, S> factory)
     {
         return new Service<>(service, Objects.requireNonNull(factory, "factory must not be null"));
+    }
+
+    /**
+     * Loads a service from the jar of an earlier build, for {@link #replacing} or to simulate an upgrade. Its classes
+     * may have the same names as the current ones. Call {@link #withVersion} with the version of that build.
+     *
+     * @param jar            a jar or a directory of classes. Classes that it lacks come from the class path.
+     * @param service        the full name of the interface.
+     * @param implementation the full name of the class. Its constructor takes nothing, or the {@link ServiceContext}.
+     * @throws IllegalArgumentException if the jar or one of the two classes cannot be loaded.
+     */
+    public static Service<?> fromJar(final Path jar, final String service, final String implementation)
+    {
+        final Class<?> type = JarLoader.load(jar, service);
+        return new Service<>(type, Constructors.factoryOf(type, JarLoader.load(jar, implementation)));
     }
 
     /**
@@ -123,8 +129,44 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
      */
     public Service<S> withVersion(final int version)
     {
-        checkSetting("version", version, 1, MAX_VERSION);
-        ownVersion = version;
+        checkSetting("version", version, code.oldestVersion, MAX_VERSION);
+        ServiceCode.checkOrder(code.previous, version);
+        code.version = version;
+        return this;
+    }
+
+    /**
+     * Lets this version remove or change anything. The previous code runs until this version is activated, and its
+     * state and timers are then migrated. Call {@link #withVersion} first.
+     *
+     * @param previous a service with a lower version, usually {@linkplain #fromJar from its jar}. Only its classes, its
+     *                 factory, its versions and what it replaces are used.
+     * @return this.
+     * @throws IllegalArgumentException if the migration does not account for a difference. The message names it.
+     */
+    public Service<S> replacing(final Service<?> previous, final Migration migration)
+    {
+        checkNotStarted();
+        code.replace(Objects.requireNonNull(previous, "previous must not be null").code,
+            Objects.requireNonNull(migration, "migration must not be null"));
+        for (ServiceCode older = code.previous; older != null; older = older.previous)
+        {
+            stamps.add(older.type.schema);
+        }
+        return this;
+    }
+
+    /**
+     * Declares that the code for earlier versions has been deleted: a call of {@link #replacing}, or branches on {@link
+     * ServiceContext#version}. A member that still needs that code then stops, instead of computing another state.
+     * {@code synod status} reports when it may be deleted. Call {@link #withVersion} first.
+     *
+     * @return this.
+     */
+    public Service<S> withOldestVersion(final int version)
+    {
+        checkSetting("oldestVersion", version, 1, code.version);
+        code.oldestVersion = version;
         return this;
     }
 
@@ -142,12 +184,17 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         return this;
     }
 
-    private void checkSetting(final String name, final int value, final int least, final int greatest)
+    private void checkNotStarted()
     {
         if (isStarted)
         {
             throw new SynodException(Reason.MISUSE, "the service has started: configure it before the node starts");
         }
+    }
+
+    private void checkSetting(final String name, final int value, final int least, final int greatest)
+    {
+        checkNotStarted();
         if (value < least || value > greatest)
         {
             throw new IllegalArgumentException(name + "=" + value + " must be from " + least + " to " + greatest);
@@ -156,23 +203,20 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
 
     /**
      * Returns the current instance of the class, for a simulation's invariants. A restore or an upgrade replaces it.
-     * Do not use it on a running member: send a query instead.
+     * While the code that this one replaces is running, it is a migrated copy. Do not use it on a running member: send
+     * a query instead.
      */
+    @SuppressWarnings("unchecked")
     public S state()
     {
-        return state;
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private S newState()
-    {
-        final S created = factory.apply(context);
-        if (created == null || created == state || created.getClass() != state.getClass())
+        try
         {
-            throw new IllegalArgumentException("the factory must return a new " + state.getClass().getName() +
-                " on every call, as " + state.getClass().getSimpleName() + "::new does");
+            return (S)state.asNewest();
         }
-        return created;
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException(ex.getMessage(), ex);
+        }
     }
 
     @Override
@@ -185,6 +229,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         isStarted = true;
         context.timers.start(timers);
         context.presences.start(timers);
+        state.start();
     }
 
     @Override
@@ -192,17 +237,17 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         try
         {
-            runner.onCommand(state, command, reply);
+            runner.onCommand(state.instance(), command, reply);
         }
         catch (final IOException ex)
         {
             throw new UncheckedIOException(ex);
         }
-        if (type.state != null && context.version > 0 && context.digest.onCommand(command.length()))
+        if (!state.isManual() && context.version > 0 && context.digest.onCommand(command.length()))
         {
             try
             {
-                context.digest.addState(out -> context.encoding.writeState(state, out));
+                context.digest.addState(out -> context.encoding.state.write(state.instance(), out));
             }
             catch (final IOException ex)
             {
@@ -217,7 +262,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         try
         {
-            runner.onQuery(state, query, reply);
+            runner.onQuery(state.instance(), query, reply);
         }
         catch (final IOException ex)
         {
@@ -269,7 +314,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @SuppressWarnings("unchecked")
     private ServiceCallbacks<Object> callbacks()
     {
-        return state instanceof ServiceCallbacks<?> callbacks ? (ServiceCallbacks<Object>)callbacks : new NoCallbacks();
+        return state.instance() instanceof ServiceCallbacks<?> callbacks ?
+            (ServiceCallbacks<Object>)callbacks : new NoCallbacks();
     }
 
     private static final class NoCallbacks implements ServiceCallbacks<Object>
@@ -292,57 +338,27 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public int version()
     {
-        return ownVersion;
+        return code.version;
     }
 
     @Internal
     @Override
     public byte[] schema()
     {
-        return type.schema.toBytes();
+        return code.schema().toBytes();
     }
 
     @Internal
     @Override
     public void onActivation(final int version, final byte[] schema, final long timeNs)
     {
-        final Encoding next = type.encodingOf(version, Schema.parse(schema), ownVersion);
+        state.activate(version, Schema.parse(schema));
         if (context.version == 0)
         {
             // So a position from another log is reported, instead of being mistaken for one of this log.
             context.events.skipTo(timeNs);
         }
-        else if (type.state != null)
-        {
-            resetInactiveFields();
-        }
-        context.encoding = next;
         activatedNs = timeNs;
-    }
-
-    /** New code may have changed its new fields before they were active, and for longer on some members than others. */
-    private void resetInactiveFields()
-    {
-        try
-        {
-            final ByteArrayOutputStream json = new ByteArrayOutputStream();
-            context.encoding.writeState(state, json);
-            restoreFields(new ByteArrayInputStream(json.toByteArray()));
-        }
-        catch (final IOException ex)
-        {
-            failures.add("encoding its state", ex);
-        }
-    }
-
-    private void restoreFields(final InputStream in) throws IOException
-    {
-        final S restored = newState();
-        if (context.version > 0)
-        {
-            context.encoding.readState(restored, in);
-        }
-        state = restored;
     }
 
     @Override
@@ -354,6 +370,14 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public void onUpgrade(final int version)
     {
+        try
+        {
+            state.upgrade(version);
+        }
+        catch (final IOException ex)
+        {
+            throw new UncheckedIOException("the migration to version " + version + " fails: " + ex.getMessage(), ex);
+        }
         context.enter(ReplicatedContext.Phase.CHANGING, activatedNs);
         callbacks().onUpgrade(version);
         context.exit();
@@ -362,7 +386,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public long digest()
     {
-        return context.digest.value() + (state instanceof ManualState manual ? manual.digest() : 0);
+        return context.digest.value() + (state.instance() instanceof ManualState manual ? manual.digest() : 0);
     }
 
     @Override
@@ -381,16 +405,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public void restore(final InputStream in) throws IOException
     {
-        ServiceSnapshot.restoreContext(new DataInputStream(in), context, (version, schema) ->
-            version == 0 ? type.encodingOf(type.schema) : type.encodingOf(version, schema, ownVersion));
-        if (state instanceof ManualState manual)
-        {
-            manual.restore(in);
-        }
-        else
-        {
-            restoreFields(in);
-        }
+        ServiceSnapshot.restoreContext(new DataInputStream(in), context, code::encodingOf);
+        state.restore(in);
     }
 
     @Override
@@ -402,7 +418,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     @Override
     public List<StateTable> tables()
     {
-        return List.of(new StateTable("Service " + type.service.type.getSimpleName(),
+        return List.of(new StateTable("Service " + code.type.service.type.getSimpleName(),
             List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys"),
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
                 failures.count(), failures.last(), context.outcomes.count()).map(String::valueOf).toList()), ""));

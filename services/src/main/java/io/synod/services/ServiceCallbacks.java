@@ -33,6 +33,16 @@ public interface ServiceCallbacks<T>
         // Most versions need no migration.
     }
 
+    /**
+     * Called when an instance has got its fields: from its constructor at startup, from a snapshot, or at an activation
+     * before {@link #onUpgrade}. Rebuild transient fields here, such as an index. Unlike the other callbacks, it runs
+     * at different times on each member, and also on the copy that verifies a snapshot. So it must change nothing else.
+     */
+    default void onLoaded()
+    {
+        // Most services have no transient fields.
+    }
+
     /** Called after a restore from a backup, like {@link ReplicatedStateMachine#onRestored}. It must not throw. */
     default void onRestored()
     {

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.type.TypeFactory;
@@ -14,6 +16,9 @@ import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.services.json.StateClass;
 import io.synod.services.json.TypeScan;
+import io.synod.services.state.NewComponents;
+import io.synod.services.state.StateCodec;
+import io.synod.services.state.StateTypes;
 
 /** What all instances of one implementation share. It is built once, because reflection is slow. */
 final class ServiceClass
@@ -38,6 +43,9 @@ final class ServiceClass
     /** Null if the class implements {@link ManualState}. */
     final StateClass state;
 
+    final StateTypes stored;
+
+    private final List<Class<?>> classes;
     private final Map<Schema, Encoding> encodings = new ConcurrentHashMap<>();
 
     private ServiceClass(final Class<?> type, final Class<?> implementation, final Supplier<?> instances)
@@ -54,9 +62,27 @@ final class ServiceClass
         }
         final boolean isManual = ManualState.class.isAssignableFrom(implementation);
         scan.add(Schema.STATE, isManual ? "ManualState" : "fields");
-        state = isManual ? null : scan.scanState(instances.get(), ServiceContext.class);
+        final Object instance = isManual ? null : instances.get();
+        state = isManual ? null : scan.scanState(instance, ServiceContext.class);
+        stored = new StateTypes(instance, ServiceContext.class, timerType, scan.schema());
+        stored.describe(scan::add);
+        service.methods.values().forEach(method -> addDetails(method, scan));
+        classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
         schema = scan.schema();
+    }
+
+    private static void addDetails(final ServiceMethod method, final TypeScan scan)
+    {
+        if (method.parameters.stream().anyMatch(parameter -> parameter.type().isContainerType()))
+        {
+            scan.addDetail(method.element, method.parameters.stream()
+                .map(parameter -> TypeScan.nameOf(parameter.type())).collect(Collectors.joining(", ", "(", ")")));
+        }
+        for (final Class<?> exception : method.method.getExceptionTypes())
+        {
+            scan.addDetail(method.element + " throws " + exception.getSimpleName(), "");
+        }
     }
 
     /** {@code instances} creates an instance to inspect, if one is needed. */
@@ -74,13 +100,21 @@ final class ServiceClass
     Encoding encodingOf(final int version, final Schema active, final int ownVersion)
     {
         final String name = "the service " + service.type.getSimpleName();
-        final List<String> changes = schema.changesSince(active);
+        final List<String> changes = new ArrayList<>(schema.changesSince(active));
+        classes.stream().filter(type -> active.has(type.getSimpleName())).forEach(type ->
+        {
+            final String prefix = type.getSimpleName() + ".";
+            NewComponents.required(type, part -> active.has(prefix + part) || !schema.has(prefix + part))
+                .forEach(part -> changes.add(prefix + part + " is new, but the constructor requires a value"));
+        });
         if (!changes.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " is incompatible with version " + version +
-                " in the log: " + String.join("; ", changes) + ". Undo that, and add a new method or field instead");
+                " in the log: " + String.join("; ", changes) + ". Let the code of that version run until a new " +
+                "one is active, with withVersion(...).replacing(...), and keep it as long as 'synod status' says");
         }
-        final List<String> additions = (active.has(Schema.FORMAT) ? schema : schema.inFormat1()).additionsSince(active);
+        final List<String> additions = (active.has(Schema.FORMAT) ? schema : schema.inFormat1()).additionsSince(active)
+            .stream().map(Schema::subjectOf).distinct().toList();
         if (version >= ownVersion && !additions.isEmpty())
         {
             throw new SynodException(Reason.INVALID_CONFIG, name + " adds " + String.join(", ", additions) +
@@ -92,6 +126,7 @@ final class ServiceClass
 
     Encoding encodingOf(final Schema active)
     {
-        return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType, state));
+        return encodings.computeIfAbsent(active, key ->
+            new Encoding(service, active, timerType, state == null ? null : StateCodec.of(stored, state, active)));
     }
 }

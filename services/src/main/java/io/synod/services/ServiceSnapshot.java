@@ -6,7 +6,6 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Objects;
 import java.util.function.BiFunction;
 
 import io.synod.ReplicatedStateMachine;
@@ -26,7 +25,7 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
     private static final long FORMAT_1 = 0x53594e4f44535601L;
     private static final long FORMAT_2 = FORMAT_1 + 1;
 
-    static ServiceSnapshot take(final ReplicatedContext context, final Object state) throws IOException
+    static ServiceSnapshot take(final ReplicatedContext context, final LiveState state) throws IOException
     {
         final ByteArrayOutputStream head = new ByteArrayOutputStream();
         final DataOutputStream out = new DataOutputStream(head);
@@ -34,22 +33,7 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
         out.writeInt(context.version);
         Blocks.write(out, context.version == 0 ? new byte[0] : context.encoding.schema.toBytes());
         context.writeTo(out);
-        return new ServiceSnapshot(head.toByteArray(), context.events.snapshot(), stateOf(context, state));
-    }
-
-    private static ReplicatedStateMachine.Snapshot stateOf(final ReplicatedContext context, final Object state)
-        throws IOException
-    {
-        if (state instanceof ManualState manual)
-        {
-            return Objects.requireNonNull(manual.snapshot(), "ManualState.snapshot must not return null");
-        }
-        final ByteArrayOutputStream json = new ByteArrayOutputStream();
-        if (context.version > 0)
-        {
-            context.encoding.writeState(state, json);
-        }
-        return json::writeTo;
+        return new ServiceSnapshot(head.toByteArray(), context.events.snapshot(), state.snapshot());
     }
 
     /** Reads all that comes before the state. {@code encodings} returns the encoding of a version and its schema. */

@@ -7,9 +7,10 @@
  * <dd>{@link Command}, {@link Emits}, {@link Event}, {@link EventStream}, {@link Query}, {@link Service},
  * {@link ServiceClient}, {@link ServiceContext}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link ChecksCaller}, {@link ManualState}, {@link Presence}, {@link Result}, {@link ServiceCallbacks},
- * {@link ServiceRequests}</dd>
+ * <dd>{@link ChecksCaller}, {@link ManualState}, {@link Migration}, {@link Presence}, {@link Result},
+ * {@link ServiceCallbacks}, {@link ServiceRequests}</dd>
  * </dl>
- * May import: {@code io.synod.services.json}, {@code io.synod.services.events}, Jackson, and {@code io.synod}.
+ * May import: {@code io.synod.services.json}, {@code io.synod.services.events}, {@code io.synod.services.state},
+ * Jackson, and {@code io.synod}.
  */
 package io.synod.services;

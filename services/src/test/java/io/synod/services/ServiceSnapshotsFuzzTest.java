@@ -17,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /**
- * Fuzzes the snapshot of a service: its context, timers, presences, events and the JSON of its fields. A service that
+ * Fuzzes the snapshot of a service: its context, timers, presences, events and the graph of its fields. A service that
  * has restored one must be able to run commands and timers, and its next snapshot must survive a round trip.
  */
 class ServiceSnapshotsFuzzTest extends FuzzTarget
@@ -39,6 +39,7 @@ class ServiceSnapshotsFuzzTest extends FuzzTarget
         final Host<Depot.State> host = Host.active(Depot.create());
         seeds.add(Messages.tagged(AS_IT_IS, new Host<>(Depot.create()).snapshot()));
         seeds.add(Messages.tagged(AS_IT_IS, host.snapshot()));
+        seeds.add(Messages.tagged(AS_IT_IS, new Host<>(Depot.create()).activateInFormat1(host.service).snapshot()));
         for (final String command : Depot.COMMANDS)
         {
             host.command(command);

@@ -96,10 +96,20 @@ class StateTest
         return Host.active(Service.of(Anything.class, Rich::new));
     }
 
+    private static Host<Rich> richInFormat1()
+    {
+        return new Host<>(Service.of(Anything.class, Rich::new)).activateInFormat1(rich().service);
+    }
+
     @Test
     void collectionsKeepTheirOrderAndTheirBehavior() throws IOException
     {
-        final Host<Rich> host = rich();
+        assertKeepsCollections(rich());
+        assertKeepsCollections(richInFormat1());
+    }
+
+    private static void assertKeepsCollections(final Host<Rich> host) throws IOException
+    {
         final Rich state = host.service.state();
         state.nested.put("\ud800", new TreeMap<>(Map.of(1, "a", 3, "c")));
         state.nested.put("down", new TreeMap<>(Comparator.reverseOrder()));
@@ -139,7 +149,7 @@ class StateTest
     }
 
     @Test
-    void aStateThatWouldComeBackChangedHasNoSnapshot()
+    void aStateThatFormat1WouldChangeHasNoSnapshot()
     {
         final Account account = new Account();
         assertNoSnapshot("refers to one Account twice",
@@ -157,7 +167,7 @@ class StateTest
 
     private static void assertNoSnapshot(final String message, final Consumer<Rich> change)
     {
-        final Host<Rich> host = rich();
+        final Host<Rich> host = richInFormat1();
         change.accept(host.service.state());
         final String thrown = assertThrows(UncheckedIOException.class, host::snapshot).getMessage();
         assertTrue(thrown.contains(message), thrown);

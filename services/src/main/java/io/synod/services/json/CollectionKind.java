@@ -32,7 +32,7 @@ import com.fasterxml.jackson.databind.JavaType;
  * How a collection or map in the state behaves. A snapshot records it, because a field of type {@code Map} may hold a
  * {@code TreeMap}, and a restored member must iterate, and fail, as the others do. Snapshots store the names.
  */
-enum CollectionKind
+public enum CollectionKind
 {
     ARRAY, LINKED, DEQUE, HEAP, ORDERED, HASHED, SORTED, REVERSED, ENUM,
     /** From {@code Arrays.asList}. */
@@ -87,13 +87,13 @@ enum CollectionKind
         return type.isMapLikeType() ? type.getKeyType() : type.getContentType();
     }
 
-    static boolean isImmutable(final Object value)
+    public static boolean isImmutable(final Object value)
     {
         return IMMUTABLES.stream().anyMatch(value.getClass().getName()::startsWith);
     }
 
     /** {@code List.of} and {@code Stream.toList} use the same class, but only the first rejects null. */
-    private static boolean rejectsNull(final List<?> list)
+    public static boolean rejectsNull(final List<?> list)
     {
         try
         {
@@ -137,7 +137,7 @@ enum CollectionKind
     }
 
     @SuppressWarnings("unchecked")
-    private static Comparator<Object> comparatorOf(final Object value)
+    public static Comparator<Object> comparatorOf(final Object value)
     {
         if (value instanceof PriorityQueue<?> queue)
         {
@@ -156,7 +156,7 @@ enum CollectionKind
     }
 
     /** Whether a collection or map iterates in an order that depends only on the operations that have built it. */
-    static boolean hasDefinedOrder(final Object value)
+    public static boolean hasDefinedOrder(final Object value)
     {
         return value instanceof List || value instanceof Queue || value instanceof SortedSet ||
             value instanceof SortedMap || value instanceof EnumMap || value instanceof EnumSet ||

@@ -3,6 +3,7 @@ package io.synod.services.json;
 
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
@@ -59,6 +60,7 @@ final class EncodedFields extends JacksonAnnotationIntrospector
             member.getDeclaringClass().isRecord())
         {
             return JsonInclude.Value.empty().withValueInclusion(
+                member.getRawType() == Optional.class ? JsonInclude.Include.NON_EMPTY :
                 member.getRawType().isPrimitive() ? JsonInclude.Include.NON_DEFAULT : JsonInclude.Include.NON_NULL);
         }
         return JsonInclude.Value.empty();

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -54,8 +55,10 @@ public final class Mappers
         REQUEST,
         /** Writes results and events, and writes and reads the payloads of timers. */
         RESPONSE,
-        /** Writes and reads the state. */
-        STATE
+        /** Writes and reads the state in format 1. */
+        STATE,
+        /** Writes and reads a value of the state that has a custom encoding. No schema describes its parts. */
+        CUSTOM
     }
 
     private Mappers()
@@ -97,6 +100,11 @@ public final class Mappers
         return create(Use.STATE, schema, state);
     }
 
+    static ObjectMapper forCustomValues(final Schema schema)
+    {
+        return create(Use.CUSTOM, schema, null);
+    }
+
     /** Returns a writer for one state, which fails if the state has a mutable object twice. */
     public static ObjectWriter withoutAliases(final ObjectWriter writer)
     {
@@ -117,7 +125,11 @@ public final class Mappers
             new MessageCollections(type, mapper) :
             new StateCollections.Writer(type, mapper, state.initialValues(), null)));
         module.setDeserializers(new Readers(state != null));
-        module.setSerializerModifier(new SchemaFilter(schema, state == null ? null : state.type(), use != Use.CLIENT));
+        if (use != Use.CUSTOM)
+        {
+            module.setSerializerModifier(
+                new SchemaFilter(schema, state == null ? null : state.type(), use != Use.CLIENT));
+        }
         module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
         Scalars.addTimes(module);
         return mapper.registerModule(module);
@@ -168,8 +180,12 @@ public final class Mappers
             {
                 return collections.apply(type);
             }
+            if (type.hasRawClass(Optional.class))
+            {
+                return Optionals.writer(type);
+            }
             return SealedTypes.isSealed(type.getRawClass()) ?
-                new SealedTypes.Writer(type.getRawClass(), schema) : super.findSerializer(config, type, bean);
+                new SealedTypes.Writer(type, schema) : super.findSerializer(config, type, bean);
         }
     }
 
@@ -189,8 +205,12 @@ public final class Mappers
             final JavaType type, final DeserializationConfig config, final BeanDescription bean)
             throws JsonMappingException
         {
+            if (type.hasRawClass(Optional.class))
+            {
+                return Optionals.reader(type);
+            }
             return SealedTypes.isSealed(type.getRawClass()) ?
-                new SealedTypes.Reader(type.getRawClass()) : super.findBeanDeserializer(type, config, bean);
+                new SealedTypes.Reader(type) : super.findBeanDeserializer(type, config, bean);
         }
 
         @Override

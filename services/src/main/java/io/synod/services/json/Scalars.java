@@ -10,9 +10,22 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Currency;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 import com.fasterxml.jackson.core.JsonParser;
@@ -23,7 +36,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 
 /** The JDK types that are encoded as a single JSON value. */
-final class Scalars
+public final class Scalars
 {
     /** Arithmetic on a number such as 1e999999999 would block all members. */
     private static final int MAX_SCALE = 1000;
@@ -32,9 +45,17 @@ final class Scalars
         Set.of(String.class, Long.class, Integer.class, Short.class, UUID.class);
     private static final Set<Class<?>> OTHERS = Set.of(Boolean.class, Byte.class, Character.class, Float.class,
         Double.class, BigInteger.class, BigDecimal.class, byte[].class, char[].class);
-    private static final Map<Class<?>, Function<String, Object>> TIMES = Map.of(Instant.class, Instant::parse,
-        Duration.class, Duration::parse, LocalDate.class, LocalDate::parse, LocalTime.class, LocalTime::parse,
-        LocalDateTime.class, LocalDateTime::parse);
+    private static final Map<Class<?>, Function<String, Object>> TEXTS = Map.ofEntries(
+        Map.entry(Instant.class, Instant::parse), Map.entry(Duration.class, Duration::parse),
+        Map.entry(LocalDate.class, LocalDate::parse), Map.entry(LocalTime.class, LocalTime::parse),
+        Map.entry(LocalDateTime.class, LocalDateTime::parse), Map.entry(OffsetDateTime.class, OffsetDateTime::parse),
+        Map.entry(OffsetTime.class, OffsetTime::parse), Map.entry(ZonedDateTime.class, ZonedDateTime::parse),
+        Map.entry(ZoneId.class, ZoneId::of), Map.entry(ZoneOffset.class, ZoneOffset::of),
+        Map.entry(Period.class, Period::parse), Map.entry(MonthDay.class, MonthDay::parse),
+        Map.entry(Currency.class, Currency::getInstance),
+        // The methods parse of these two reject what toString returns for some years.
+        Map.entry(Year.class, text -> Year.of(Integer.parseInt(text))),
+        Map.entry(YearMonth.class, text -> YearMonth.parse(text.replaceFirst("^\\d{5}", "+$0"))));
 
     private Scalars()
     {
@@ -42,7 +63,24 @@ final class Scalars
 
     static boolean isScalar(final Class<?> type)
     {
-        return type.isPrimitive() || KEYS.contains(type) || OTHERS.contains(type) || TIMES.containsKey(type);
+        return type.isPrimitive() || KEYS.contains(type) || OTHERS.contains(type) || TEXTS.containsKey(type);
+    }
+
+    /** The types that are written with {@code toString}. */
+    public static Set<Class<?>> textTypes()
+    {
+        return TEXTS.keySet();
+    }
+
+    public static Object parse(final Class<?> textType, final String text)
+    {
+        return TEXTS.get(textType).apply(text);
+    }
+
+    /** Whether a type is a mutable counter or flag, which only the state may have. */
+    public static boolean isAtomic(final Class<?> type)
+    {
+        return type == AtomicLong.class || type == AtomicInteger.class || type == AtomicBoolean.class;
     }
 
     /** Whether values of this type can be the names of a JSON object. */
@@ -51,10 +89,10 @@ final class Scalars
         return KEYS.contains(type) || type.isEnum();
     }
 
-    /** Encodes times as in ISO 8601. */
+    /** Encodes times as in ISO 8601, and currencies as in ISO 4217. */
     static void addTimes(final SimpleModule module)
     {
-        TIMES.forEach((type, parser) -> addTime(module, type, parser));
+        TEXTS.forEach((type, parser) -> addTime(module, type, parser));
     }
 
     private static <T> void addTime(
@@ -70,7 +108,7 @@ final class Scalars
                 {
                     return type.cast(parser.apply(in.hasToken(JsonToken.VALUE_STRING) ? in.getText() : ""));
                 }
-                catch (final DateTimeException ex)
+                catch (final DateTimeException | IllegalArgumentException ex)
                 {
                     return context.reportInputMismatch(type, "not in the format of ISO 8601");
                 }

@@ -2,11 +2,12 @@
 package io.synod.services.json;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -15,7 +16,8 @@ import java.util.stream.Collectors;
  * <p>
  * It maps elements to descriptions. An element is a method ({@code transfer()}), a type ({@code Order}), or a part of a
  * type ({@code Order.price}). A value's type is written as a name, as {@code [Order]} for a list, as {@code (Order)}
- * for an array, as {@code <Order>} for a set, or as <code>{String:Order}</code> for a map.
+ * for an array, as {@code <Order>} for a set, or as <code>{String:Order}</code> for a map. An optional value
+ * is {@code Order?}, and a generic type has its arguments: {@code Pair(String,Order)}.
  */
 public record Schema(SortedMap<String, String> elements)
 {
@@ -62,24 +64,52 @@ public record Schema(SortedMap<String, String> elements)
     /** Returns the schema that release 0.3.0 derives from the same classes. */
     public Schema inFormat1()
     {
-        final SortedMap<String, String> known = new TreeMap<>(elements);
-        known.keySet().removeIf(element -> element.startsWith(SINCE_FORMAT_2));
-        return new Schema(known);
+        return without(element -> element.startsWith(SINCE_FORMAT_2));
+    }
+
+    public Schema without(final Predicate<String> isOmitted)
+    {
+        final SortedMap<String, String> rest = new TreeMap<>(elements);
+        rest.keySet().removeIf(isOmitted);
+        return new Schema(rest);
+    }
+
+    public Schema with(final String element, final String description)
+    {
+        final SortedMap<String, String> all = new TreeMap<>(elements);
+        all.put(element, description);
+        return new Schema(all);
+    }
+
+    public boolean isObject(final String element)
+    {
+        return OBJECT.equals(elements.get(element));
+    }
+
+    public boolean isCustom(final String element)
+    {
+        return CUSTOM.equals(elements.get(element));
+    }
+
+    /** Returns the name that a user knows. Several elements may describe one field. */
+    public static String subjectOf(final String element)
+    {
+        return element.replaceFirst("^" + SINCE_FORMAT_2 + "(\\w+ )?", "");
     }
 
     /** Returns a sentence for each element of an older schema that this one lacks or describes differently. */
     public List<String> changesSince(final Schema older)
     {
-        final List<String> changes = new ArrayList<>();
+        final Map<String, String> changes = new TreeMap<>();
         older.elements.forEach((element, was) ->
         {
             final String is = elements.get(element);
             if (!was.equals(is))
             {
-                changes.add(element + (is == null ? " was removed" : " was changed from " + was + " to " + is));
+                changes.put(subjectOf(element), is == null ? "removed" : "changed from " + was + " to " + is);
             }
         });
-        return changes;
+        return changes.entrySet().stream().map(change -> change.getKey() + " was " + change.getValue()).toList();
     }
 
     /** Returns the elements that an older schema lacks. */

@@ -2,6 +2,7 @@
 package io.synod.services.json;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,11 +11,13 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.DeserializationContext;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.JsonDeserializer;
 import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.SerializerProvider;
+import com.fasterxml.jackson.databind.type.TypeFactory;
 
-/** Encodes a value of a sealed interface under the simple name of its class: <code>{"Limit":{"price":5}}</code>. */
+/** Encodes a value of a sealed type under the simple name of its class: <code>{"Limit":{"price":5}}</code>. */
 public final class SealedTypes
 {
     private SealedTypes()
@@ -23,7 +26,16 @@ public final class SealedTypes
 
     static boolean isSealed(final Class<?> type)
     {
-        return type.isInterface() && type.isSealed() && !type.getName().startsWith("java.");
+        return type.isSealed() && !type.getName().startsWith("java.") && (type.isInterface() ||
+            (Modifier.isAbstract(type.getModifiers()) && !type.isEnum() && !TypeScan.isCustom(type)));
+    }
+
+    /** Returns a class with the type arguments that follow from a declared type. */
+    public static JavaType subtype(final JavaType declared, final Class<?> actual)
+    {
+        final TypeFactory types = TypeFactory.defaultInstance();
+        return actual.getTypeParameters().length == 0 ?
+            types.constructType(actual) : types.constructSpecializedType(declared, actual);
     }
 
     /** Returns the classes that a value of this type can have, by their simple names. */
@@ -57,14 +69,17 @@ public final class SealedTypes
     static final class Writer extends JsonSerializer<Object>
     {
         private final Map<Class<?>, String> names = new HashMap<>();
+        private final Map<Class<?>, JavaType> subtypes = new HashMap<>();
 
-        Writer(final Class<?> type, final Schema schema)
+        Writer(final JavaType declared, final Schema schema)
         {
+            final Class<?> type = declared.getRawClass();
             classesOf(type).forEach((name, permitted) ->
             {
                 if (schema.has(type.getSimpleName() + "." + name))
                 {
                     names.put(permitted, name);
+                    subtypes.put(permitted, subtype(declared, permitted));
                 }
             });
         }
@@ -80,20 +95,20 @@ public final class SealedTypes
             }
             out.writeStartObject();
             out.writeFieldName(name);
-            provider.findContentValueSerializer(classOf(value), null).serialize(value, out, provider);
+            provider.findContentValueSerializer(subtypes.get(classOf(value)), null).serialize(value, out, provider);
             out.writeEndObject();
         }
     }
 
     static final class Reader extends JsonDeserializer<Object>
     {
-        private final Class<?> type;
+        private final JavaType type;
         private final Map<String, Class<?>> classes;
 
-        Reader(final Class<?> type)
+        Reader(final JavaType type)
         {
             this.type = type;
-            classes = classesOf(type);
+            classes = classesOf(type.getRawClass());
         }
 
         @Override
@@ -105,7 +120,7 @@ public final class SealedTypes
             {
                 return context.reportInputMismatch(type, "expected one of %s", classes.keySet());
             }
-            final Object value = context.readValue(in, found);
+            final Object value = context.readValue(in, subtype(type, found));
             return in.nextToken() == JsonToken.END_OBJECT ? value :
                 context.reportInputMismatch(type, "expected only one of %s", classes.keySet());
         }

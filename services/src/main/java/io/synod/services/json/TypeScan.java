@@ -28,6 +28,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -49,12 +50,13 @@ public final class TypeScan
         LinkedList.class, Queue.class, Deque.class, ArrayDeque.class, PriorityQueue.class, Set.class,
         LinkedHashSet.class, SortedSet.class, NavigableSet.class, TreeSet.class, EnumSet.class, Map.class,
         LinkedHashMap.class, SortedMap.class, NavigableMap.class, TreeMap.class, EnumMap.class);
+    private static final int MAX_NAME_LENGTH = 500;
     private static final String UNORDERED = ", whose iteration order can differ between members: " +
         "use a LinkedHashMap, TreeMap, LinkedHashSet or TreeSet";
 
     private final SortedMap<String, String> elements = new TreeMap<>();
     private final Map<String, Class<?>> named = new HashMap<>();
-    private final Set<Class<?>> scanned = new HashSet<>();
+    private final Set<String> scanned = new HashSet<>();
 
     /** Null until the state is scanned, which must come last because it allows more. */
     private StateClass state;
@@ -79,7 +81,7 @@ public final class TypeScan
         }
         state = new StateClass(type, contextType, new HashMap<>());
         scanned.clear();
-        scanFields(Schema.STATE, type, instance);
+        scanFields(Schema.STATE, INTROSPECTION.constructType(type), instance);
         return state;
     }
 
@@ -87,9 +89,17 @@ public final class TypeScan
     public String scan(final JavaType type, final String where)
     {
         final Class<?> raw = type.getRawClass();
-        if (Scalars.isScalar(raw))
+        if (Scalars.isScalar(raw) || (state != null && Scalars.isAtomic(raw)))
         {
             return raw.getSimpleName().replace("[]", "s");
+        }
+        if (raw == Optional.class)
+        {
+            if (type.containedTypeOrUnknown(0).hasRawClass(Optional.class))
+            {
+                throw rejected(where, raw, " inside another: use a sealed interface");
+            }
+            return scan(type.containedTypeOrUnknown(0), where) + "?";
         }
         if (type.isArrayType())
         {
@@ -104,11 +114,56 @@ public final class TypeScan
         {
             throw rejected(where, raw, ", and " + other.getName() + " has the same simple name: rename one of them");
         }
-        if (scanned.add(raw))
+        if (nameOf(type).length() > MAX_NAME_LENGTH)
         {
-            scanNamed(type, where);
+            throw rejected(where, raw, ", whose type arguments grow without end");
         }
-        return raw.getSimpleName();
+        check(raw, where);
+        final String name = raw.getSimpleName() + (raw.getTypeParameters().length == 0 ? "" :
+            type.getBindings().getTypeParameters().stream().map(argument -> scan(argument, where))
+                .collect(Collectors.joining(",", "(", ")")));
+        if (scanned.add(name))
+        {
+            scanNamed(name, SealedTypes.subtype(type, raw), where);
+        }
+        return name;
+    }
+
+    /** Returns a type as the source declares it, with simple names. */
+    public static String nameOf(final JavaType type)
+    {
+        if (type.isArrayType())
+        {
+            return nameOf(type.getContentType()) + "[]";
+        }
+        return type.getRawClass().getSimpleName() + (type.getRawClass().getTypeParameters().length == 0 ? "" :
+            type.getBindings().getTypeParameters().stream().map(TypeScan::nameOf)
+                .collect(Collectors.joining(", ", "<", ">")));
+    }
+
+    /** Records what format 1 leaves out of an element's description, although it affects the behavior. */
+    public void addDetail(final String element, final String detail)
+    {
+        add(Schema.SINCE_FORMAT_2 + element, detail);
+    }
+
+    /** The application's types so far. */
+    public List<Class<?>> classes()
+    {
+        return List.copyOf(named.values());
+    }
+
+    static boolean isCustom(final Class<?> raw)
+    {
+        return raw.isAnnotationPresent(JsonSerialize.class) || INTROSPECTION.getSerializationConfig()
+            .introspect(INTROSPECTION.constructType(raw)).findJsonValueAccessor() != null;
+    }
+
+    /** Writers know only the class of a value, so a generic type's parts are also listed under its simple name. */
+    private void addPart(final String name, final String part, final String description)
+    {
+        add(name.split("\\(", 2)[0] + "." + part, "generic");
+        add(name + "." + part, description);
     }
 
     private String scanContainer(final JavaType type, final String where)
@@ -132,20 +187,23 @@ public final class TypeScan
         return "{" + scan(type.getKeyType(), where) + ":" + content + "}";
     }
 
-    private void scanNamed(final JavaType type, final String where)
+    private void scanNamed(final String name, final JavaType type, final String where)
     {
         final Class<?> raw = type.getRawClass();
-        final String name = raw.getSimpleName();
-        check(raw, where);
-        if (raw.isAnnotationPresent(JsonSerialize.class) ||
-            INTROSPECTION.getSerializationConfig().introspect(type).findJsonValueAccessor() != null)
+        final Object[] constants = raw.isEnum() ? raw.getEnumConstants() : new Object[0];
+        for (int i = 0; i < constants.length; i++)
+        {
+            addDetail(name + "." + (isCustom(raw) ? ((Enum<?>)constants[i]).name() :
+                INTROSPECTION.convertValue(constants[i], String.class)), "position " + i);
+        }
+        if (isCustom(raw))
         {
             add(name, Schema.CUSTOM);
         }
         else if (raw.isEnum())
         {
             add(name, Schema.ENUM);
-            for (final Object constant : raw.getEnumConstants())
+            for (final Object constant : constants)
             {
                 add(name + "." + INTROSPECTION.convertValue(constant, String.class), "constant");
             }
@@ -154,30 +212,23 @@ public final class TypeScan
         {
             add(name, Schema.SEALED);
             SealedTypes.classesOf(raw).forEach((key, permitted) ->
-                add(name + "." + key, scan(INTROSPECTION.constructType(permitted), where)));
+                addPart(name, key, scan(SealedTypes.subtype(type, permitted), where)));
         }
         else
         {
             add(name, Schema.OBJECT);
-            scanFields(name, raw, raw.isRecord() ? null : instantiate(raw, where));
+            add(raw.getSimpleName(), Schema.OBJECT);
+            scanFields(name, type, raw.isRecord() ? null : instantiate(raw, where));
         }
     }
 
     private static void check(final Class<?> raw, final String where)
     {
-        if (raw == Optional.class)
-        {
-            throw rejected(where, raw, ", which only a method's arguments and result can be: use null instead");
-        }
         final ClassLoader loader = raw.getClassLoader();
         if (!raw.isEnum() && (loader == null || loader.equals(ClassLoader.getPlatformClassLoader())))
         {
             throw rejected(where, raw, ", which cannot be replicated: use numbers, strings, times, enums, records " +
                 "and collections. A field that does not affect any result can be transient");
-        }
-        if (raw.getTypeParameters().length > 0)
-        {
-            throw rejected(where, raw, ", which has type parameters: declare a record without them");
         }
         if (INTROSPECTION.getSerializationConfig().introspectClassAnnotations(raw).getClassAnnotations()
             .has(JsonTypeInfo.class))
@@ -206,8 +257,9 @@ public final class TypeScan
     }
 
     /** {@code instance} is newly constructed, or null for a record. */
-    private void scanFields(final String name, final Class<?> raw, final Object instance)
+    private void scanFields(final String name, final JavaType type, final Object instance)
     {
+        final Class<?> raw = type.getRawClass();
         final Set<String> declared = new HashSet<>();
         Stream.<Class<?>>iterate(raw, Objects::nonNull, Class::getSuperclass)
             .flatMap(each -> Stream.of(each.getDeclaredFields()))
@@ -217,8 +269,7 @@ public final class TypeScan
                 throw new IllegalArgumentException(raw.getSimpleName() + "." + field.getName() +
                     " hides a field of a superclass: rename one of them");
             });
-        final BeanDescription bean =
-            INTROSPECTION.getSerializationConfig().introspect(INTROSPECTION.constructType(raw));
+        final BeanDescription bean = INTROSPECTION.getSerializationConfig().introspect(type);
         for (final BeanPropertyDefinition property : bean.findProperties())
         {
             final AnnotatedMember member = property.getAccessor();
@@ -233,8 +284,12 @@ public final class TypeScan
             {
                 throw new IllegalArgumentException(where + " has @JsonTypeInfo: use a sealed interface instead");
             }
-            add(name + "." + property.getName(),
+            addPart(name, property.getName(),
                 member.hasAnnotation(JsonSerialize.class) ? Schema.CUSTOM : scan(member.getType(), where));
+            if (state == null && member.getType().isContainerType())
+            {
+                addDetail(name + "." + property.getName(), nameOf(member.getType()));
+            }
             if (state != null && instance != null)
             {
                 member.fixAccess(true);

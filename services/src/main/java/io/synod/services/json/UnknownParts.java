@@ -56,6 +56,10 @@ public final class UnknownParts
     /** Reads the value that starts at the current token. Returns its first unknown part; null if it has none. */
     public String find(final JsonParser in, final String type) throws IOException
     {
+        if (type.endsWith("?"))
+        {
+            return find(in, type.substring(0, type.length() - 1));
+        }
         final char first = type.charAt(0);
         if ((first == '[' || first == '(' || first == '<') && in.hasToken(JsonToken.START_ARRAY))
         {

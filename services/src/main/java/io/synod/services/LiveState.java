@@ -1,0 +1,222 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.services.json.Schema;
+import io.synod.services.state.StateTypes;
+
+/** The instance that runs the active version of a service. It is replaced at a restore, and at some activations. */
+@SuppressWarnings("ReferenceEquality")
+final class LiveState
+{
+    private final ReplicatedContext context;
+    private final Failures failures;
+    private final ServiceCode newest;
+    private ServiceCode running;
+    private Object instance;
+
+    /** The code and the encoding of the version that is being activated. */
+    private ServiceCode target;
+    private Encoding targetEncoding;
+
+    LiveState(final ServiceCode code, final ReplicatedContext context, final Failures failures)
+    {
+        this.context = context;
+        this.failures = failures;
+        newest = code;
+        running = code;
+        instance = code.instance();
+        context.encoding = code.encodingOf(0, null);
+    }
+
+    Object instance()
+    {
+        return instance;
+    }
+
+    boolean isManual()
+    {
+        return instance instanceof ManualState;
+    }
+
+    /** Returns an instance of the newest class. While older code runs, that is a migrated copy. */
+    Object asNewest() throws IOException
+    {
+        Object state = instance;
+        ServiceCode code = running;
+        while (code != newest)
+        {
+            code = newest.codeOf(code.version + 1);
+            state = loaded(migrated(state, code));
+        }
+        return state;
+    }
+
+    /** Until the first activation, the service must look like the oldest code that other members may have. */
+    void start()
+    {
+        context.encoding = newest.encodingOf(0, null);
+        beginWith(newest.codeOf(0));
+    }
+
+    private void beginWith(final ServiceCode code)
+    {
+        instance = loaded(code == running ? instance : code.instance());
+        running = code;
+    }
+
+    private static Object loaded(final Object state)
+    {
+        if (state instanceof ServiceCallbacks<?> callbacks)
+        {
+            callbacks.onLoaded();
+        }
+        return state;
+    }
+
+    /** Starts an activation. {@link #upgrade} follows for each version up to this one. */
+    void activate(final int version, final Schema schema)
+    {
+        target = newest.codeOf(version);
+        targetEncoding = newest.encodingOf(version, schema);
+        if (context.version > 0)
+        {
+            newest.checkActivation(context.version, version, schema);
+            resetInactiveFields();
+        }
+        else if (target != running)
+        {
+            beginWith(target);
+        }
+        context.encoding = nextEncoding();
+    }
+
+    private Encoding nextEncoding()
+    {
+        return running == target ? targetEncoding : running.type.encodingOf(running.type.schema);
+    }
+
+    /** New code may have changed its new fields before they were active, and for longer on some members than others. */
+    private void resetInactiveFields()
+    {
+        if (!isManual() &&
+            (!context.isFormat2() || StateTypes.hasGrown(context.encoding.schema, nextEncoding().schema)))
+        {
+            try
+            {
+                instance = loaded(context.encoding.state.copy(instance, running::instance, nextEncoding().isFormat2));
+            }
+            catch (final IOException ex)
+            {
+                failures.add("encoding its state", ex);
+            }
+        }
+    }
+
+    /** Moves the state and the timers to the classes of a version, if it has new ones. */
+    void upgrade(final int version) throws IOException
+    {
+        if (version <= running.version)
+        {
+            return;
+        }
+        final Encoding old = context.encoding;
+        running = newest.codeOf(version);
+        context.encoding = nextEncoding();
+        instance = loaded(migrated(instance, running));
+        for (final NamedTimers.Timer timer : List.copyOf(context.timers.all()))
+        {
+            final Object payload = running.migration.convertTimer(old.readTimer(timer.payload()));
+            if (payload == null)
+            {
+                context.timers.cancel(timer.name());
+            }
+            else
+            {
+                final byte[] json = context.encoding.writeTimer(payload);
+                context.timers.replacePayload(timer, json);
+                context.digest.add(json, json.length);
+            }
+        }
+    }
+
+    private Object migrated(final Object old, final ServiceCode code) throws IOException
+    {
+        if (code.type.state != null)
+        {
+            return code.migration.convertState(old, code::instance);
+        }
+        final ManualState next = (ManualState)code.instance();
+        if (old instanceof ManualState manual)
+        {
+            handOver(manual, next, code.previous.version);
+        }
+        else
+        {
+            next.adopt(new Migration.View(old, code.previous.type.stored));
+        }
+        return next;
+    }
+
+    /** Uses a file, because such a state may be larger than the heap. */
+    private void handOver(final ManualState old, final ManualState next, final int oldVersion) throws IOException
+    {
+        final int active = context.version;
+        final Path file = Files.createTempFile("synod-migration", null);
+        context.version = Math.min(active, oldVersion);
+        try
+        {
+            try (ReplicatedStateMachine.Snapshot snapshot = old.snapshot();
+                OutputStream out = new BufferedOutputStream(Files.newOutputStream(file)))
+            {
+                snapshot.writeTo(out);
+            }
+            try (InputStream in = new BufferedInputStream(Files.newInputStream(file)))
+            {
+                next.restore(in);
+            }
+        }
+        finally
+        {
+            context.version = active;
+            Files.delete(file);
+        }
+    }
+
+    ReplicatedStateMachine.Snapshot snapshot() throws IOException
+    {
+        if (instance instanceof ManualState manual)
+        {
+            return Objects.requireNonNull(manual.snapshot(), "ManualState.snapshot must not return null");
+        }
+        return context.version == 0 ?
+            OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, LiveState::loaded);
+    }
+
+    /** Reads the state of the context's version. */
+    void restore(final InputStream in) throws IOException
+    {
+        running = newest.codeOf(context.version);
+        // This also frees the old state before the new one is read.
+        instance = running.instance();
+        if (instance instanceof ManualState manual)
+        {
+            manual.restore(in);
+        }
+        else if (context.version > 0)
+        {
+            instance = context.encoding.state.read(in, running::instance);
+        }
+        loaded(instance);
+    }
+}

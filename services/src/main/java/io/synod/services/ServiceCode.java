@@ -1,0 +1,149 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.synod.SynodException;
+import io.synod.failure.Reason;
+import io.synod.services.json.Schema;
+import io.synod.services.state.MigrationPlan;
+
+/** One set of a service's classes, the versions that it can run, and the code that it replaces. */
+final class ServiceCode
+{
+    /** In an activation, the newest version that ran other classes. */
+    private static final String REPLACES = Schema.SINCE_FORMAT_2 + "replaces";
+
+    final ServiceClass type;
+    int version = 1;
+    int oldestVersion = 1;
+
+    /** Both are null if this code replaces none. */
+    ServiceCode previous;
+    MigrationPlan migration;
+
+    private final Function<ServiceContext, ?> factory;
+    private final ServiceContext context;
+
+    /** Stays in its initial state, unless it is a {@link ManualState}, of which there is only one instance. */
+    private final Object first;
+
+    ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
+    {
+        this.factory = factory;
+        this.context = context;
+        first = Objects.requireNonNull(factory.apply(context), "the factory must not return null");
+        type = ServiceClass.of(service, first.getClass(), this::instance);
+    }
+
+    /** Returns an instance to run or to fill. */
+    Object instance()
+    {
+        if (first instanceof ManualState)
+        {
+            return first;
+        }
+        final Object created = factory.apply(context);
+        if (created == null || created == first || created.getClass() != first.getClass())
+        {
+            throw new IllegalArgumentException("the factory must return a new " + first.getClass().getName() +
+                " on every call, as " + first.getClass().getSimpleName() + "::new does");
+        }
+        return created;
+    }
+
+    void replace(final ServiceCode replaced, final Migration rules)
+    {
+        if (previous != null)
+        {
+            throw new IllegalArgumentException("a service replaces only one other: call replacing on that one too");
+        }
+        checkOrder(replaced, version);
+        if (replaced.type.state == null && type.state != null)
+        {
+            throw new IllegalArgumentException("the previous version implements ManualState, so this one must too");
+        }
+        if (replaced.type.state != null && type.state == null && Stream.of(first.getClass().getMethods())
+            .anyMatch(method -> method.getName().equals("adopt") && method.getDeclaringClass() == ManualState.class))
+        {
+            throw new IllegalArgumentException(first.getClass().getSimpleName() +
+                " must implement ManualState.adopt, to take over the fields of the previous version");
+        }
+        migration = rules.plan(replaced.type.stored, type.stored);
+        previous = replaced.in(context);
+    }
+
+    /** {@code replaced} may be null. */
+    static void checkOrder(final ServiceCode replaced, final int version)
+    {
+        if (replaced != null && replaced.version >= version)
+        {
+            throw new IllegalArgumentException("version " + version + " cannot replace version " + replaced.version +
+                ": call withVersion(" + (replaced.version + 1) + ") before replacing");
+        }
+    }
+
+    private ServiceCode in(final ServiceContext other)
+    {
+        final ServiceCode copy = new ServiceCode(type.service.type, factory, other);
+        copy.version = version;
+        copy.oldestVersion = oldestVersion;
+        copy.migration = migration;
+        copy.previous = previous == null ? null : previous.in(other);
+        return copy;
+    }
+
+    /** What the log stores with the activation of this code. */
+    Schema schema()
+    {
+        return previous == null ? type.schema : type.schema.with(REPLACES, Integer.toString(previous.version));
+    }
+
+    /** Returns this code or one that it replaces. */
+    ServiceCode codeOf(final int active)
+    {
+        return previous != null && active <= previous.version ? previous.codeOf(active) : this;
+    }
+
+    /** The oldest version that this code, or one that it replaces, can run. */
+    int oldestRunnable()
+    {
+        return Math.max(oldestVersion, previous == null ? 1 : previous.oldestRunnable());
+    }
+
+    /** Returns the encoding of an active version, or throws if no code here can behave like that version. */
+    Encoding encodingOf(final int active, final Schema schema)
+    {
+        final ServiceCode code = codeOf(active);
+        if (active == 0)
+        {
+            return code.type.encodingOf(code.type.schema);
+        }
+        if (active < oldestRunnable())
+        {
+            throw deletedTooEarly(active);
+        }
+        return code.type.encodingOf(active, schema.without(REPLACES::equals), code.version);
+    }
+
+    /** Throws unless this member migrates its state at an activation exactly if the others have. */
+    @SuppressWarnings("ReferenceEquality")
+    void checkActivation(final int from, final int to, final Schema schema)
+    {
+        final boolean hasMigrated = Integer.parseInt(schema.elements().getOrDefault(REPLACES, "0")) >= from;
+        if (hasMigrated != (codeOf(from) != codeOf(to)))
+        {
+            throw hasMigrated ? deletedTooEarly(from) : new SynodException(Reason.INVALID_CONFIG, "version " + to +
+                " was activated without a migration, but this code has one: give the migration a new version");
+        }
+    }
+
+    private SynodException deletedTooEarly(final int needed)
+    {
+        return new SynodException(Reason.INVALID_CONFIG, "this member's log or snapshot needs version " + needed +
+            " of the service " + type.service.type.getSimpleName() + ", whose code has been deleted: run a build " +
+            "that has it until 'synod status' reports that it is no longer needed. So does a backup of that time");
+    }
+}

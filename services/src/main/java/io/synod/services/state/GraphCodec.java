@@ -1,0 +1,125 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.synod.ReplicatedStateMachine;
+
+/** Format 2 of the state: an object graph. */
+final class GraphCodec implements StateCodec
+{
+    private static final int HEAP_PER_KEY = 40;
+    private static final Object NULL = new Object();
+
+    private final StateTypes types;
+    private final Layout layout;
+    private final List<StoredField> constants;
+
+    GraphCodec(final StateTypes types, final Layout layout)
+    {
+        this.types = types;
+        this.layout = layout;
+        constants = types.classes.values().stream().flatMap(stored -> Internals.fieldsOf(stored.type))
+            .filter(field -> Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()) &&
+                !Values.isLeafType(field.getType()) && field.trySetAccessible())
+            .map(field -> new StoredField(field.getName(), field, null, true)).toList();
+    }
+
+    @Override
+    public long write(final Object state, final OutputStream out) throws IOException
+    {
+        final long[] heapBytes = {0};
+        final GraphWriter writer = new GraphWriter(state, layout, value -> heapBytes[0] += overheadOf(value));
+        for (ByteBuffer chunk = writer.next(); chunk.hasRemaining(); chunk = writer.next())
+        {
+            out.write(chunk.array(), 0, chunk.limit());
+            heapBytes[0] += chunk.limit();
+        }
+        return heapBytes[0] + HEAP_PER_KEY * writer.keysMet;
+    }
+
+    /** Roughly, the heap that a value takes beyond its encoding. */
+    private static int overheadOf(final Object value)
+    {
+        return value instanceof String ? 44 : Values.isLeaf(value) ? 12 : 20;
+    }
+
+    @Override
+    public Object read(final InputStream in, final Supplier<?> instances) throws IOException
+    {
+        final Object state = new GraphReader(types, Input.of(in)).read(types.newRoot(instances));
+        if (state == null)
+        {
+            throw new IOException("the service's snapshot has no state");
+        }
+        return state;
+    }
+
+    @Override
+    public ReplicatedStateMachine.Snapshot snapshot(
+        final Object state, final Supplier<?> instances, final Consumer<Object> onLoaded)
+    {
+        return new ReplicatedStateMachine.Snapshot()
+        {
+            @Override
+            public void writeTo(final OutputStream out) throws IOException
+            {
+                HeapReserve.during(reserve ->
+                {
+                    final Object copy = writeAndRead(state, out, instances, reserve);
+                    onLoaded.accept(copy);
+                    new Comparison(layout, false, () -> reserve.onProgress(out)).check(state, copy);
+                });
+            }
+
+            @Override
+            public boolean isFrozen()
+            {
+                return false;
+            }
+        };
+    }
+
+    /** It has no reserve: all members must have the same outcome, so one that lacks heap has to stop. */
+    @Override
+    public Object copy(final Object state, final Supplier<?> instances, final boolean isNextFormat2) throws IOException
+    {
+        final Object copy = writeAndRead(state, OutputStream.nullOutputStream(), instances, new HeapReserve(0));
+        new Comparison(layout, false, () -> {}).withoutOpaqueFields().check(state, copy);
+        return copy;
+    }
+
+    /** The reader pulls each chunk from the writer, so the encoded state is never in memory as a whole. */
+    private Object writeAndRead(
+        final Object state, final OutputStream out, final Supplier<?> instances, final HeapReserve reserve)
+        throws IOException
+    {
+        final Queue<Object> encoded = new ArrayDeque<>();
+        final GraphWriter writer = new GraphWriter(state, layout, value -> encoded.add(value == null ? NULL : value));
+        final Object copy = new GraphReader(types, new Input(() ->
+        {
+            final ByteBuffer chunk = writer.next();
+            out.write(chunk.array(), 0, chunk.limit());
+            reserve.grow(chunk.limit());
+            return chunk;
+        })).proving(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));
+        for (final StoredField constant : constants)
+        {
+            if (writer.numbers.numberOf(constant.get(state)) != ObjectNumbers.NONE)
+            {
+                throw new IOException("the state refers to the mutable object in the static field " + constant +
+                    ", and a restore would make a second one: store a copy, or use an enum or an immutable record");
+            }
+        }
+        return copy;
+    }
+}

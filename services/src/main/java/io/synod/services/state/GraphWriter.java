@@ -1,0 +1,338 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.io.IOException;
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+
+/**
+ * Encodes an object graph, depth first, one chunk at a time. A mutable object gets a number when it is first met, and
+ * is written as that number afterward. The stack is on the heap, so depth is no limit.
+ */
+final class GraphWriter implements Input.Chunks
+{
+    /** A value whose contents are being written. */
+    private abstract static class Frame
+    {
+        final int count;
+        int index = -1;
+
+        Frame(final int count)
+        {
+            this.count = count;
+        }
+
+        abstract void writeItem();
+
+        void end()
+        {
+            // Only records have a trailer.
+        }
+    }
+
+    final ObjectNumbers numbers = new ObjectNumbers();
+
+    /** The number of keys in sets and maps so far. */
+    long keysMet;
+
+    private final Output out = new Output();
+    private final Map<StoredClass, Integer> headings = new HashMap<>();
+    private final Deque<Frame> stack = new ArrayDeque<>();
+
+    /** The values of the root's fields, with their indexes; see {@link Tag#HOME}. */
+    private final Map<Object, List<Integer>> homes = new IdentityHashMap<>();
+    private final Layout layout;
+    private final Consumer<Object> observer;
+    private Fields root;
+    private long mutablesMet;
+    private boolean isShallow;
+
+    /** {@code observer} gets each value when its encoding starts. */
+    GraphWriter(final Object graph, final Layout layout, final Consumer<Object> observer)
+    {
+        this.layout = layout;
+        this.observer = observer;
+        push(1, index -> graph);
+    }
+
+    GraphWriter(final Object graph, final Layout layout)
+    {
+        this(graph, layout, value -> {});
+    }
+
+    /** Encodes a key of a hash table, without following the references of mutable objects. */
+    static ByteBuffer sortKeyOf(final Object key, final Layout layout)
+    {
+        final GraphWriter writer = new GraphWriter(key, layout);
+        writer.isShallow = true;
+        return writer.encode(Integer.MAX_VALUE);
+    }
+
+    @Override
+    public ByteBuffer next() throws IOException
+    {
+        try
+        {
+            return encode(Input.CHUNK_LENGTH);
+        }
+        catch (final RuntimeException ex)
+        {
+            throw StateException.at(stack.stream().filter(Fields.class::isInstance).findFirst().map(Object::toString)
+                .orElse("the state"), ex);
+        }
+    }
+
+    private ByteBuffer encode(final int enough)
+    {
+        while (out.length() < enough && !stack.isEmpty())
+        {
+            final Frame top = stack.peek();
+            if (++top.index < top.count)
+            {
+                top.writeItem();
+            }
+            else
+            {
+                stack.pop().end();
+            }
+        }
+        return out.take();
+    }
+
+    private void push(final int items, final IntFunction<Object> item)
+    {
+        stack.push(new Frame(items)
+        {
+            @Override
+            void writeItem()
+            {
+                write(item.apply(index), false);
+            }
+        });
+    }
+
+    private void write(final Object given, final boolean isRecreated)
+    {
+        final Object value = given instanceof OldObject old ? old.instance : given;
+        observer.accept(value);
+        final Tag tag = value == null ? Tag.NULL : Values.tagOf(value);
+        if (value == null)
+        {
+            out.code(tag);
+        }
+        else if (tag != null)
+        {
+            Values.write(tag, value, out);
+        }
+        else if (value.getClass().isArray())
+        {
+            writeArray(value);
+        }
+        else
+        {
+            final Container kind = layout.forms().containsKey(value.getClass()) ? null : Container.of(value);
+            if (kind == null)
+            {
+                writeObject(value, layout.formOf(value));
+            }
+            else
+            {
+                writeContainer(value, kind, isRecreated || isRecreatedAtHome(value));
+            }
+        }
+    }
+
+    private boolean isRecreatedAtHome(final Object value)
+    {
+        final List<Integer> fields = homes.get(value);
+        return fields != null && Container.of(value).isMutable() &&
+            fields.stream().anyMatch(field -> root.form.parts().get(field).isRecreated());
+    }
+
+    /** Numbers a mutable object. If it has been met before, writes a reference instead, and returns false. */
+    private boolean begin(final Object value)
+    {
+        mutablesMet++;
+        final int number = numbers.meet(value);
+        if (number != ObjectNumbers.NONE)
+        {
+            out.code(Tag.REFERENCE);
+            out.unsigned(number);
+            return false;
+        }
+        for (final int home : homes.getOrDefault(value, List.of()))
+        {
+            out.code(Tag.HOME);
+            out.unsigned(home);
+        }
+        return true;
+    }
+
+    private void writeArray(final Object array)
+    {
+        final int length = Array.getLength(array);
+        if (length > 0 && !begin(array))
+        {
+            return;
+        }
+        out.code(array instanceof byte[] ? Tag.BYTES : Tag.ARRAY);
+        out.arrayLength(length);
+        if (array instanceof byte[] bytes)
+        {
+            stack.push(new Frame(length / Input.CHUNK_LENGTH + 1)
+            {
+                @Override
+                void writeItem()
+                {
+                    final int offset = index * Input.CHUNK_LENGTH;
+                    out.raw(bytes, offset, Math.min(Input.CHUNK_LENGTH, length - offset));
+                }
+            });
+        }
+        else
+        {
+            push(length, index -> Array.get(array, index));
+        }
+    }
+
+    private void writeContainer(final Object value, final Container kind, final boolean isRecreated)
+    {
+        final Container written = isRecreated && (value instanceof Collection || value instanceof Map) ?
+            Container.ANY : kind;
+        // An immutable collection that becomes mutable must not be shared.
+        if (!written.isMutable() || begin(kind.isMutable() ? value : new Object()))
+        {
+            final Items items = new Items(written != kind && kind.isView() ? Container.CUSTOM : kind, value, layout);
+            out.code(Tag.CONTAINER);
+            out.code(written);
+            out.unsigned(items.count);
+            keysMet += kind.inspectsItems() ? kind.contentsOf(value).size() : 0;
+            push(items.count, index -> items.next());
+        }
+    }
+
+    private void writeObject(final Object value, final Layout.Form form)
+    {
+        if (value instanceof Enum)
+        {
+            writeConstant(value, form);
+        }
+        else if (form.source().json != null)
+        {
+            out.code(Tag.CUSTOM);
+            out.name(form.name());
+            out.block(form.source().json.write(value));
+        }
+        else if ((form.source().isRecord && numbers.numberOf(value) == ObjectNumbers.NONE) || begin(value))
+        {
+            out.code(Tag.OBJECT);
+            writeHeading(form);
+            final Fields fields = new Fields(value, form);
+            if (stack.size() == 1)
+            {
+                fields.becomeRoot();
+            }
+            stack.push(fields);
+        }
+    }
+
+    private void writeHeading(final Layout.Form form)
+    {
+        final Integer known = headings.get(form.source());
+        out.unsigned(known == null ? headings.size() : known);
+        if (known == null)
+        {
+            headings.put(form.source(), headings.size());
+            out.text(form.name());
+            out.unsigned(form.parts().size());
+            form.parts().forEach(part -> out.text(part.field().name()));
+        }
+    }
+
+    private void writeConstant(final Object value, final Layout.Form form)
+    {
+        final String name = form.constants().get(value);
+        if (name == null)
+        {
+            throw new StateException("it holds " + form.name() + "." + value + ", which is not in the active " +
+                "version: store it only if context.version() is new enough");
+        }
+        out.code(Tag.CONSTANT);
+        out.name(form.name());
+        out.name(name);
+    }
+
+    private final class Fields extends Frame
+    {
+        private final long mutablesBefore = mutablesMet;
+        private final Object owner;
+        private final Layout.Form form;
+        private final Object[] values;
+
+        Fields(final Object owner, final Layout.Form form)
+        {
+            super(form.parts().size());
+            this.owner = owner;
+            this.form = form;
+            values = new Object[count];
+            Arrays.setAll(values, i -> form.parts().get(i).value().apply(owner));
+        }
+
+        void becomeRoot()
+        {
+            root = this;
+            for (int i = 0; i < count; i++)
+            {
+                homes.computeIfAbsent(values[i], value -> new ArrayList<>()).add(i);
+            }
+        }
+
+        @Override
+        void writeItem()
+        {
+            final Layout.Part part = form.parts().get(index);
+            final Object value = values[index];
+            if (part.field().json() != null && value != null)
+            {
+                observer.accept(value);
+                out.code(Tag.CUSTOM);
+                out.block(part.field().json().write(value));
+            }
+            else if (!isShallow || form.source().isRecord || Values.isLeaf(value) || value instanceof Record)
+            {
+                write(value, part.isRecreated());
+            }
+        }
+
+        @Override
+        void end()
+        {
+            if (form.source().isRecord && mutablesMet == mutablesBefore)
+            {
+                out.unsigned(Tag.UNNUMBERED);
+            }
+            else if (form.source().isRecord)
+            {
+                final long number = numbers.meet(owner);
+                out.unsigned(number == ObjectNumbers.NONE ? Tag.NUMBERED : Tag.REPEATED + number);
+            }
+        }
+
+        @Override
+        public String toString()
+        {
+            return form.parts().get(index).field().toString();
+        }
+    }
+}

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.services.json.Mappers;
+import io.synod.services.json.Schema;
+import io.synod.services.json.StateClass;
+
+/**
+ * Writes, reads and proves the fields of a service while one version is active. {@code instances} always returns a new
+ * instance of the service's class.
+ */
+public interface StateCodec
+{
+    static StateCodec of(final StateTypes types, final StateClass state, final Schema active)
+    {
+        return active.has(Schema.FORMAT) ?
+            new GraphCodec(types, Layout.of(types, name -> active.has(StateTypes.element(name)))) :
+            new JsonCodec(types, Mappers.forState(active, state), active);
+    }
+
+    /** Streams bytes that are equal on all members. Returns an estimate of the state's heap; 0 in format 1. */
+    long write(Object state, OutputStream out) throws IOException;
+
+    /** Reads the rest of a stream. */
+    Object read(InputStream in, Supplier<?> instances) throws IOException;
+
+    /**
+     * Returns a snapshot that proves itself: its bytes are restored, and the copy is compared with the state. If they
+     * differ, this method or {@code writeTo} throws.
+     *
+     * @param onLoaded completes the copy.
+     */
+    ReplicatedStateMachine.Snapshot snapshot(Object state, Supplier<?> instances, Consumer<Object> onLoaded)
+        throws IOException;
+
+    /** Returns a copy for the next version, in which that version's new fields have their initial values. */
+    Object copy(Object state, Supplier<?> instances, boolean isNextFormat2) throws IOException;
+}
