@@ -46,6 +46,10 @@ public final class TransportDriver implements AutoCloseable
      */
     private static final int MANY_BYTES = 1024;
     private static final int MAX_INVOCATIONS = 8;
+    /** If the driver has work in this many duty cycles in a row, it has a backlog, and is run as for a busy thread. */
+    private static final int BACKLOG_CYCLES = 8;
+    /** The most events that the client takes per duty cycle. One command of the driver can cause several. */
+    private static final int MAX_EVENTS = 4 * MAX_INVOCATIONS;
 
     /** A media driver writes a heartbeat each second, but its thread may be late. */
     private static final long HEARTBEAT_TIMEOUT_MS = 3_000;
@@ -71,7 +75,8 @@ public final class TransportDriver implements AutoCloseable
     private final InvokedAgent driverAgent;
     private final Aeron aeron;
     private final InvokedAgent clientAgent;
-    private int leastBytes = MANY_BYTES;
+    private boolean isThreadBusy;
+    private int busyCycles;
     private boolean isClosed;
     /** Whether the Aeron client had an error. Only running it once more shows whether the error has closed it. */
     private boolean hasFailed;
@@ -234,7 +239,7 @@ public final class TransportDriver implements AutoCloseable
      */
     public int workForClient()
     {
-        final int work = clientAgent.step();
+        final int work = takeEvents();
         boolean isInterrupted = false;
         if (hasFailed)
         {
@@ -251,6 +256,17 @@ public final class TransportDriver implements AutoCloseable
         return work;
     }
 
+    /** Aeron's client takes one event per step. If it falls behind, new streams time out before it has mapped them. */
+    private int takeEvents()
+    {
+        int events = 0;
+        while (events < MAX_EVENTS && clientAgent.step() > 0)
+        {
+            events++;
+        }
+        return events;
+    }
+
     /**
      * Sets whether this thread is busy, for later calls of {@link #doWork()}. A busy thread keeps running the driver
      * while the driver moves any bytes, so that everything that has arrived is handled in one batch. Otherwise the
@@ -258,7 +274,7 @@ public final class TransportDriver implements AutoCloseable
      */
     public void busy(final boolean isBusy)
     {
-        leastBytes = isBusy ? 1 : MANY_BYTES;
+        isThreadBusy = isBusy;
     }
 
     /**
@@ -268,6 +284,7 @@ public final class TransportDriver implements AutoCloseable
      */
     private int driveRepeatedly()
     {
+        final int leastBytes = isThreadBusy || busyCycles == BACKLOG_CYCLES ? 1 : MANY_BYTES;
         int work = 0;
         int moved = leastBytes;
         for (int i = 0; i < MAX_INVOCATIONS && moved >= leastBytes; i++)
@@ -284,6 +301,7 @@ public final class TransportDriver implements AutoCloseable
                 sleeper.cancel();
             }
         }
+        busyCycles = moved == 0 ? 0 : Math.min(BACKLOG_CYCLES, busyCycles + 1);
         return work;
     }
 

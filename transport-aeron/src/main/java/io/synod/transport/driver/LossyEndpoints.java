@@ -107,13 +107,6 @@ public final class LossyEndpoints
         {
             return isCut.getAsBoolean();
         }
-
-        @Override
-        public InetSocketAddress receive(final ByteBuffer buffer)
-        {
-            final InetSocketAddress source = super.receive(buffer);
-            return isCut.getAsBoolean() ? null : source;
-        }
     }
 
     /** Receives from all peers and clients. While clients are cut off, drops their data and the responses to it. */

@@ -48,6 +48,8 @@ public class SendEndpoint extends SendChannelEndpoint
      * long. Bursts are then tried again, because the route or the device may have changed.
      */
     private static final long BURST_PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
+    /** The most datagrams read per cycle, so that the member's other work is not starved. */
+    private static final int MAX_READS = 256;
 
     private final CachedNanoClock clock;
     private final AtomicCounter invalidPackets;
@@ -56,6 +58,10 @@ public class SendEndpoint extends SendChannelEndpoint
     private final Long2ObjectHashMap<StreamFlow> streams = new Long2ObjectHashMap<>();
     private final File directory;
     private final ByteBuffer probeBuffer = ByteBuffer.allocateDirect(RttMeasurementFlyweight.HEADER_LENGTH);
+    private final UnsafeBuffer received = new UnsafeBuffer();
+    private final StatusMessageFlyweight receivedStatus = new StatusMessageFlyweight();
+    private final NakFlyweight receivedNak = new NakFlyweight();
+    private final RttMeasurementFlyweight receivedEcho = new RttMeasurementFlyweight();
     /** The congestion state that all streams share; null if each stream has its own destination. */
     private final PathFlow path;
     /** Null if the driver has dedicated threads, which datagrams do not wake. */
@@ -67,6 +73,10 @@ public class SendEndpoint extends SendChannelEndpoint
     /** The encryption session of the latest datagram's sender; null if there are no keys. */
     private Session sender;
     private long nextReceiveNs;
+    /** Whether Aeron's poller must handle the latest datagram. */
+    private boolean isLeftToAeron;
+    /** Null until Aeron passes it with the first status message. It has no public accessor. */
+    private DriverConductorProxy conductor;
     /** Limits setup frames to unverified client addresses; null if this socket's receivers need no verification. */
     private SetupBudget budget;
     /** Null if UDP offload is not available. */
@@ -130,7 +140,7 @@ public class SendEndpoint extends SendChannelEndpoint
         }
     }
 
-    /** Whether to drop the outgoing datagram. Subclasses override this to simulate a faulty network. */
+    /** Whether to drop a datagram, sent or received. Subclasses override this to simulate a faulty network. */
     protected boolean losesDatagram()
     {
         return false;
@@ -230,24 +240,77 @@ public class SendEndpoint extends SendChannelEndpoint
         return (address == null ? super.send(datagram) : super.send(datagram, address)) > 0;
     }
 
+    /**
+     * Handles the waiting datagrams, and reports their total length to Aeron as the buffer's position. Aeron's poller
+     * would read one per cycle. With long cycles, feedback would then queue up for seconds, and close the windows.
+     */
     @Override
     public InetSocketAddress receive(final ByteBuffer buffer)
     {
-        final InetSocketAddress source =
+        final InetSocketAddress first =
             readyFlag == null ? receiveAtIntervals(buffer) : readyFlag.takeReady() ? super.receive(buffer) : null;
-        if (source == null || sealed == null)
+        int reads = 0;
+        int bytes = 0;
+        InetSocketAddress source = first;
+        while (source != null)
         {
-            return source;
+            bytes += buffer.position();
+            isLeftToAeron = open(buffer, source) && !tryHandle(buffer.position(), source);
+            if (isLeftToAeron)
+            {
+                return source;
+            }
+            source = ++reads < MAX_READS ? super.receive(buffer) : null;
         }
-        sender = sealed.open(buffer, source, sendDatagramChannel);
-        return sender == null ? null : source;
+        buffer.clear().position(Math.min(bytes, buffer.capacity()));
+        return first;
     }
 
+    /** Makes Aeron's poller skip the datagrams that {@link #receive} has handled or dropped. */
     @Override
     public boolean isValidFrame(final UnsafeBuffer buffer, final int length)
     {
-        return counted(AeronFrames.isWellFormed(buffer, length) && isFromReceiver(buffer)) &&
-            super.isValidFrame(buffer, length);
+        return isLeftToAeron;
+    }
+
+    /** Decrypts and checks a datagram that ends at the buffer's position. Returns false if it must be dropped. */
+    @SuppressWarnings("ReferenceEquality") // The poller always passes the same buffer.
+    private boolean open(final ByteBuffer buffer, final InetSocketAddress source)
+    {
+        if (received.byteBuffer() != buffer)
+        {
+            received.wrap(buffer);
+            receivedStatus.wrap(received);
+            receivedNak.wrap(received);
+            receivedEcho.wrap(received);
+        }
+        sender = sealed == null ? null : sealed.open(buffer, source, sendDatagramChannel);
+        return (sealed == null || sender != null) && !losesDatagram() &&
+            counted(AeronFrames.isWellFormed(received, buffer.position()) && isFromReceiver(received)) &&
+            super.isValidFrame(received, buffer.position());
+    }
+
+    /** Handles the frequent kinds of feedback, and returns false for the others. */
+    private boolean tryHandle(final int length, final InetSocketAddress source)
+    {
+        final int type = AeronFrames.typeAt(received, 0);
+        if (type == HeaderFlyweight.HDR_TYPE_RTTM)
+        {
+            onRttMeasurement(receivedEcho, received, length, source);
+        }
+        else if (type == HeaderFlyweight.HDR_TYPE_NAK)
+        {
+            onNakMessage(receivedNak, received, length, source);
+        }
+        else if (type == HeaderFlyweight.HDR_TYPE_SM && conductor != null)
+        {
+            onStatusMessage(receivedStatus, received, length, source, conductor);
+        }
+        else
+        {
+            return false;
+        }
+        return true;
     }
 
     /** Only a member, or the client that a stream is for, may acknowledge the stream, end it or have it resent. */
@@ -278,8 +341,9 @@ public class SendEndpoint extends SendChannelEndpoint
         final UnsafeBuffer buffer,
         final int length,
         final InetSocketAddress source,
-        final DriverConductorProxy conductor)
+        final DriverConductorProxy conductorProxy)
     {
+        conductor = conductorProxy;
         final StreamFlow flow = streams.get(SealedSockets.key(status.streamId(), status.sessionId()));
         if (flow == null || (status.flags() & StatusMessageFlyweight.SEND_SETUP_FLAG) != 0)
         {

@@ -60,6 +60,26 @@ class TransportDriverTest
     }
 
     @Test
+    void aBacklogOfCommandsTakesFarFewerStepsThanItHasCommands()
+    {
+        try (TransportDriver driver = launch(CONFIG))
+        {
+            final int commands = 400;
+            long last = 0;
+            for (int i = 0; i < commands; i++)
+            {
+                last = driver.aeron().asyncAddSubscription("aeron:ipc", i);
+            }
+            int steps = 0;
+            while (driver.aeron().isCommandActive(last))
+            {
+                steps += driver.doWork() > 0 ? 1 : 0;
+            }
+            assertTrue(steps < commands / 4, steps + " steps");
+        }
+    }
+
+    @Test
     void twoDriversOfOneProcessAreApart()
     {
         try (TransportDriver one = launch(CONFIG); TransportDriver other = launch(CONFIG))

@@ -248,6 +248,36 @@ class WideAreaTest
         assertTrue(overhead <= maxOverhead, overhead + " bytes on the link for each byte delivered");
     }
 
+    /** An overloaded member runs its driver only once in each long step, whatever has accumulated. */
+    @ParameterizedTest(name = "steps of {0} ms, with {1} frames each")
+    @CsvSource({ "20, 100", "50, 100", "100, 1" })
+    void aSenderWithLongStepsKeepsUpWithItsFeedback(final int stepMs, final int frames)
+    {
+        shape(6, 0, 1000);
+        final long stepNs = TimeUnit.MILLISECONDS.toNanos(stepMs);
+        for (int step = 0; step < 20_000 / stepMs; step++)
+        {
+            sender.offer(1, heartbeat, HEARTBEAT_LENGTH, heartbeat, 0, 0);
+            for (int i = 0; i < frames; i++)
+            {
+                offer(200);
+            }
+            sender.poll(this::onFrame, Member.LIMIT);
+            senderDriver.doWork();
+            for (long ns = 0; ns < stepNs; ns += 2 * TICK_NS)
+            {
+                clock.advance(2 * TICK_NS);
+                link.poll(clock.nanoTime());
+                receiverDriver.doWork();
+                receive();
+            }
+            longestSilenceNs = Math.max(longestSilenceNs, clock.nanoTime() - heardNs);
+        }
+        final long roundTripNs = sender.links().get(0).roundTripNs();
+        assertTrue(roundTripNs <= 3 * stepNs, "a round trip of " + roundTripNs + " ns");
+        assertAliveAndInOrder();
+    }
+
     @ParameterizedTest(name = "{0} ms, {1} Mbit/s")
     @CsvSource({ "20, 2, 0.19, 400", "80, 100, 9, 300" })
     void fillsUseTheLinkButDoNotHoldUpOtherFrames(

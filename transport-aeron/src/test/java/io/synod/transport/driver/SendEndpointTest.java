@@ -16,6 +16,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
@@ -54,7 +55,7 @@ final class SendEndpointTest
 
             clock.update(START_NS + 200_000);
             assertNotNull(endpoint.receive(buffer));
-            assertNotNull(endpoint.receive(buffer), "where something was there may be more");
+            assertEquals(16, buffer.position(), "both datagrams are read in one cycle");
             endpoint.close();
         }
         finally
