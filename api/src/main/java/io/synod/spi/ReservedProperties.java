@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.spi;
 
+import io.synod.LogOptions;
+
 /**
  * The properties of a named log that the log itself reads, and that the modules above it set. Stored catalogs contain
  * these keys. They cannot come from a machine kind: a log may have none, and members and clients must treat a log alike
@@ -17,6 +19,8 @@ public final class ReservedProperties
     public static final String PARTITIONS = OF_SET + "partitions";
     /** Marks a log whose state machine sends numbered messages to other logs. Its value is {@code true}. */
     public static final String OUTBOX = "outbox";
+    /** Marks a log that has the outcomes of transactions in other logs, and so is not dropped or recovered alone. */
+    public static final String DECISIONS = OF_SET + "decisions";
 
     /** Whether a partition stores batches. Without it, a partition does so if it has a {@link #KAFKA_ID}. */
     public static final String BATCHES = OF_SET + "config.synod.batches";
@@ -35,5 +39,10 @@ public final class ReservedProperties
 
     private ReservedProperties()
     {
+    }
+
+    public static boolean hasDecisions(final LogOptions options)
+    {
+        return options.property(DECISIONS).isPresent();
     }
 }

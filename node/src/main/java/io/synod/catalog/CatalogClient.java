@@ -17,6 +17,7 @@ import io.synod.LogOptions;
 import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.ReservedProperties;
 import io.synod.support.Causes;
 import io.synod.support.Names;
 
@@ -196,6 +197,10 @@ public final class CatalogClient
         return find(name).thenCompose(found ->
         {
             final CatalogEntry entry = found.orElseThrow(() -> missing(name));
+            if (ReservedProperties.hasDecisions(entry.options()))
+            {
+                throw new SynodException(Reason.UNSUPPORTED, RecoveryClient.keepsDecisions(name, "dropped"));
+            }
             return submit(new Request.Drop(name, entry.token())).thenApply(answer ->
             {
                 requireOk(answer, name);

@@ -70,6 +70,10 @@ public final class RecoveryClient
      */
     public static String obstacleOf(final LogInfo log)
     {
+        if (ReservedProperties.hasDecisions(log.options()))
+        {
+            return keepsDecisions(log.name(), "recovered");
+        }
         final boolean hasOutbox = log.options().machine().isPresent() &&
             log.options().property(ReservedProperties.OUTBOX).orElse("").equals("true");
         if (!hasOutbox)
@@ -79,6 +83,14 @@ public final class RecoveryClient
         return "the log '" + log.name() + "' cannot be recovered alone, because it sends messages to other logs, as " +
             "a partitioned store or an atomic appender does: stop the cluster and use 'synod recover', which " +
             "repairs all logs together, or drop the log";
+    }
+
+    static String keepsDecisions(final String name, final String verb)
+    {
+        return "the log '" + name + "' cannot be " + verb + " alone, because it has the outcomes of transactions in " +
+            "other logs: stop the cluster and use 'synod recover', which repairs all logs together. To accept that " +
+            "a transaction may be committed only in part, run 'synod log alter " + name +
+            " --allow-torn-transactions' first";
     }
 
     private static void check(final LogSurvivors survivors, final int survivor)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.tools.logs;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import picocli.CommandLine.Command;
@@ -14,6 +15,7 @@ import io.synod.NamedLogs;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.TargetRetention;
+import io.synod.spi.ReservedProperties;
 import io.synod.tools.cli.Exit;
 import io.synod.tools.cli.LogNameOption;
 import io.synod.tools.cli.LogsTool;
@@ -46,6 +48,10 @@ final class LogAlterCommand extends LogsTool
         "is available. With auto, the cluster chooses again.")
     private String leader;
 
+    @Option(names = "--allow-torn-transactions", description = "Lets you drop kafka-gateway, or recover it alone, " +
+        "although a Kafka transaction may then be committed only in part. The next coordinator protects it again.")
+    private boolean allowsTornTransactions;
+
     @Override
     public int run(final NamedLogs logs) throws InterruptedException
     {
@@ -53,7 +59,7 @@ final class LogAlterCommand extends LogsTool
         {
             throw mistake("give either the NAME of a log or --prefix");
         }
-        if (settings.isEmpty() && leader == null)
+        if (settings.isEmpty() && leader == null && !allowsTornTransactions)
         {
             throw mistake("give an option to change, such as --retention-age, --replicas or --leader");
         }
@@ -65,7 +71,11 @@ final class LogAlterCommand extends LogsTool
         {
             final LogInfo after =
                 await(logs.alter(before.name(), options -> TargetRetention.apply(this::change, options)));
-            final List<String> changes = LogSettings.changes(before.options(), after.options());
+            final List<String> changes = new ArrayList<>(LogSettings.changes(before.options(), after.options()));
+            if (allowsTornTransactions && ReservedProperties.hasDecisions(before.options()))
+            {
+                changes.add("can now be dropped or recovered alone");
+            }
             out().println(
                 "log " + before.name() + ": " + (changes.isEmpty() ? "no change" : String.join(", ", changes)));
         }
@@ -102,7 +112,8 @@ final class LogAlterCommand extends LogsTool
 
     private LogOptions change(final LogOptions current)
     {
-        final LogOptions options = settings.applyTo(current);
+        final LogOptions options =
+            settings.applyTo(allowsTornTransactions ? current.withoutProperty(ReservedProperties.DECISIONS) : current);
         if (leader == null)
         {
             return options;
