@@ -77,10 +77,13 @@ final class CompactedLog
         spool.runs.end(run);
     }
 
-    synchronized CompactedPage read(final long fromSequence, final int fromByte, final int maxBytes) throws IOException
+    synchronized CompactedPage read(
+        final long fromSequence, final int fromByte, final int maxBytes, final boolean includesUncommitted)
+        throws IOException
     {
         final long start = Math.max(fromSequence, firstSequence());
-        try (RecordCursor cursor = new RecordCursor(files, segments(), spool.outcomes, start, Long.MAX_VALUE))
+        final Outcomes outcomes = includesUncommitted ? new Outcomes() : spool.outcomes;
+        try (RecordCursor cursor = new RecordCursor(files, segments(), outcomes, start, Long.MAX_VALUE))
         {
             final Pages.Read read = pages.read(cursor, start, start == fromSequence ? fromByte : 0, maxBytes);
             return new CompactedPage(read.parts(), read.nextSequence().orElse(Math.max(start, spool.endSequence())),

@@ -126,7 +126,8 @@ public final class CompactedMachine implements ReplicatedStateMachine, AutoClose
         final int kind = in.readByte();
         if (kind == CompactedPage.QUERY)
         {
-            final FieldWriter page = page(in.readLong(), in.readInt(), in.readInt()).write();
+            final FieldWriter page =
+                page(in.readLong(), in.readInt(), in.readInt(), in.hasMore() && in.readByte() != 0).write();
             reply.reply(page.buffer(), 0, page.length());
         }
         else
@@ -140,9 +141,15 @@ public final class CompactedMachine implements ReplicatedStateMachine, AutoClose
     /** Serves {@link CompactedPage#query}. Throws {@link UncheckedIOException} if a file cannot be read. */
     public CompactedPage page(final long fromSequence, final int fromByte, final int maxBytes)
     {
+        return page(fromSequence, fromByte, maxBytes, false);
+    }
+
+    private CompactedPage page(
+        final long fromSequence, final int fromByte, final int maxBytes, final boolean includesUncommitted)
+    {
         try
         {
-            return log.read(fromSequence, Math.max(0, fromByte), maxBytes);
+            return log.read(fromSequence, Math.max(0, fromByte), maxBytes, includesUncommitted);
         }
         catch (final IOException ex)
         {

@@ -70,6 +70,13 @@ public record CompactedPage(
             .toBytes();
     }
 
+    /** Like {@link #query}, with the records of open and aborted transactions. Release 0.3.0 ignores that flag. */
+    static byte[] uncommittedQuery(final long fromSequence, final int fromByte, final int maxBytes)
+    {
+        return new FieldWriter().writeByte(QUERY).writeLong(fromSequence).writeInt(fromByte).writeInt(maxBytes)
+            .writeBoolean(true).toBytes();
+    }
+
     /** Throws {@code MalformedException} unless the response is a page. It ignores fields of later releases. */
     public static CompactedPage decode(final byte[] response)
     {

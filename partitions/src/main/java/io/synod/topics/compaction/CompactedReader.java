@@ -70,6 +70,7 @@ public final class CompactedReader implements Subscription
     private final boolean isFromBeginning;
     /** The position to verify before the first page. */
     private LogPosition anchor;
+    private boolean includesUncommitted;
     private boolean hasPage;
     private long nextSequence;
     private long cleanThrough;
@@ -115,6 +116,13 @@ public final class CompactedReader implements Subscription
     public void verify(final LogPosition start)
     {
         anchor = start;
+    }
+
+    /** Makes the reader deliver the records of open and aborted transactions too, so that it waits for none. */
+    public CompactedReader includeUncommitted()
+    {
+        includesUncommitted = true;
+        return this;
     }
 
     @Override
@@ -173,7 +181,9 @@ public final class CompactedReader implements Subscription
         if (request == null && wantsPage() && remainingDelayNs() == 0 &&
             (divided != null || settings.hasMemory.getAsBoolean()))
         {
-            final byte[] query = CompactedPage.query(askedSequence, askedByte, settings.pageBytes);
+            final byte[] query = includesUncommitted ?
+                CompactedPage.uncommittedQuery(askedSequence, askedByte, settings.pageBytes) :
+                CompactedPage.query(askedSequence, askedByte, settings.pageBytes);
             final Consistency consistency = asksLeader ? Consistency.LINEARIZABLE : Consistency.atLeast(askedSequence);
             request = (hasPage ? log.queryAsync(query, consistency) :
                 CompactedSearch.check(log, anchor).thenCompose(valid -> log.queryAsync(query, consistency)))
