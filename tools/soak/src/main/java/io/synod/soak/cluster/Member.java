@@ -141,8 +141,8 @@ public final class Member
         final ProcessBuilder builder = installation.synod(arguments);
         if (cluster.isProduction)
         {
-            // Use the heap of the packages.
-            builder.environment().merge("SYNOD_JAVA_OPTS", " -Xmx512m", String::concat);
+            // Use the options of the packages. Without the C2 compiler, encryption is about 50 times slower.
+            builder.environment().put("SYNOD_JAVA_OPTS", "-Xmx512m");
             Shell.useFineTimers(builder);
         }
         return builder;

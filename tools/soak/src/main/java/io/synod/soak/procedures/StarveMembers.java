@@ -12,15 +12,18 @@ import io.synod.soak.rig.IdleTopics;
 import io.synod.soak.rig.Rig;
 
 /**
- * Starves the members of CPU while they have 600 mostly idle logs with Kafka clients. Afterwards the elections must
- * end, every partition must accept records, and the consumer must get them all.
+ * Starves the members of CPU while they have 600 mostly idle logs with Kafka clients. Soon afterwards, all logs must
+ * have leaders and keep them. Every partition must accept records, and the consumer must get them all.
  */
 final class StarveMembers implements Procedure
 {
     private static final Duration STARVATION = Duration.ofSeconds(30);
-    /** By then, the members must have gone for {@link #CALM} without an election. */
-    private static final Duration RECOVERY = Duration.ofSeconds(45);
-    private static final Duration CALM = Duration.ofSeconds(5);
+    /** By then, all logs must have leaders, which they must keep for {@link #CALM}. */
+    private static final Duration RECOVERY = Duration.ofSeconds(10);
+    private static final Duration CALM = Duration.ofSeconds(15);
+    /** Handovers do not count: they spread the leaders evenly again, and leave no log without one. */
+    private static final String ELECTIONS = "synod_(named_)?elections_total\\{cause=\"(?!handed_over).*";
+    private static final String LEADERLESS = "synod_named_problems\\{kind=\"no_(leader|majority)\".*";
 
     @Override
     public Optional<String> unmetNeed(final Rig rig)
@@ -36,44 +39,47 @@ final class StarveMembers implements Procedure
             topics.create();
             topics.checkEveryPartition();
             rig.awaitHealthy();
-            final long before = elections(rig);
+            final long before = sum(rig, ELECTIONS);
             Throttle.starve(rig.cluster().members(), STARVATION, rig.random());
-            awaitCalm(rig, before);
+            checkRecovery(rig, before);
             topics.checkEveryPartition();
             topics.drop();
         }
     }
 
-    private static void awaitCalm(final Rig rig, final long before) throws Exception
+    private static void checkRecovery(final Rig rig, final long before) throws Exception
     {
         final long startNs = System.nanoTime();
-        long calmSinceNs = startNs;
-        long count = elections(rig);
+        long count = sum(rig, ELECTIONS);
         final long duringStarvation = count - before;
-        while (System.nanoTime() - calmSinceNs < CALM.toNanos() && System.nanoTime() - startNs < RECOVERY.toNanos())
+        long unsettledNs = 0;
+        while (System.nanoTime() - startNs < RECOVERY.plus(CALM).toNanos())
         {
-            Thread.sleep(1000);
-            final long latest = elections(rig);
-            calmSinceNs = latest == count ? calmSinceNs : System.nanoTime();
+            Thread.sleep(500);
+            final long latest = sum(rig, ELECTIONS);
+            if (latest != count || sum(rig, LEADERLESS) > 0)
+            {
+                unsettledNs = System.nanoTime() - startNs;
+            }
             count = latest;
         }
         final String summary = duringStarvation + " elections during the starvation, and " +
-            (count - before - duringStarvation) + " in the " + TimeUnit.NANOSECONDS.toSeconds(calmSinceNs - startNs) +
-            " s after it";
+            (count - before - duringStarvation) + " after it; all logs had their leaders after " +
+            TimeUnit.NANOSECONDS.toMillis(unsettledNs) + " ms";
         rig.shell().print("  " + summary);
-        if (System.nanoTime() - calmSinceNs < CALM.toNanos())
+        if (unsettledNs > RECOVERY.toNanos())
         {
             rig.ledger().violate("the elections do not end", summary);
         }
     }
 
-    private static long elections(final Rig rig) throws Exception
+    /** Adds up the lines of all members' metrics that match a pattern. */
+    private static long sum(final Rig rig, final String pattern) throws Exception
     {
         long sum = 0;
         for (final Member member : rig.cluster().members())
         {
-            final List<String> counters =
-                member.metrics().stream().filter(line -> line.matches("synod_(named_)?elections_total\\{.*")).toList();
+            final List<String> counters = member.metrics().stream().filter(line -> line.matches(pattern)).toList();
             rig.shell().note("member " + member.id() + ": " + counters);
             sum += counters.stream().mapToLong(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1))).sum();
         }
