@@ -22,6 +22,7 @@ import io.synod.transport.client.SubscriptionCredit;
 public final class SubscriberCore extends MemberCore implements CommandsInbox
 {
     private static final int TIMEOUTS_BEHIND = 2;
+    private static final int MAX_BACKOFF = 5;
 
     /** How long members get to repair the next command before {@link #isDamaged} reports it. */
     private static final long REPAIR_WAIT_NS = 5_000_000_000L;
@@ -38,6 +39,11 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private boolean isSubscribed;
     private long heardNs;
     private long progressNs;
+    /** How often the member timeout has been doubled; see {@link #backOffIfLate}. */
+    private int backoff;
+    /** The attempts after {@code lateId} and through {@code timedOutId} may yet prove to have timed out too early. */
+    private long lateId;
+    private long timedOutId;
     private int deliveriesLeft;
     /** The {@link SubscriptionCredit} bytes used by the current attempt. The member stops at {@code byteLimit}. */
     private long spent;
@@ -93,8 +99,13 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
             unwantedAt = Members.NOBODY;
             workCount++;
         }
+        if (nextSequence > members.decidedSequence())
+        {
+            backoff = 0;
+        }
         if (isSubscribed && isStale())
         {
+            timedOutId = subscriptionId;
             switchMember();
         }
         workCount += isSubscribed || isTruncated() || isReplaced() ? 0 : subscribe();
@@ -166,9 +177,26 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
 
     private boolean isStale()
     {
+        final long timeoutNs = times.memberTimeoutNs() << backoff;
         final boolean isBehind = members.decidedSequence() >= nextSequence &&
-            nowNs - progressNs >= TIMEOUTS_BEHIND * times.memberTimeoutNs();
-        return !members.isServing(serving) || nowNs - heardNs >= times.memberTimeoutNs() || isBehind;
+            nowNs - progressNs >= TIMEOUTS_BEHIND * timeoutNs;
+        // If commands are late, so are the responses to keep-alives.
+        final boolean isGone = !members.isServing(serving) && (backoff == 0 || members.isRefusing(serving));
+        return isGone || nowNs - heardNs >= timeoutNs || isBehind;
+    }
+
+    /**
+     * Doubles the timeout, until the subscription has caught up, if an attempt gets commands after it has timed out. On
+     * the stream that subscriptions with credit share, each abandoned attempt delays the others. With a fixed timeout,
+     * they would make each other time out forever.
+     */
+    private void backOffIfLate(final long subscription)
+    {
+        if (subscription > lateId && subscription <= timedOutId && links.creditWindow() > 0)
+        {
+            lateId = subscription;
+            backoff = Math.min(MAX_BACKOFF, backoff + 1);
+        }
     }
 
     private void switchMember()
@@ -218,6 +246,7 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         if (!checkWanted(memberId, subscription))
         {
+            backOffIfLate(subscription);
             onUnwantedCommands(memberId);
             return true;
         }

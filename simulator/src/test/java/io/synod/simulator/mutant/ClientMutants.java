@@ -118,7 +118,7 @@ final class ClientMutants
             "            clients.remove(client);\n",
             ""),
         Mutant.of("A subscriber waits for a member that lags", "V3", SUBSCRIBER,
-            "nowNs - heardNs >= times.memberTimeoutNs() || isBehind;",
+            "nowNs - heardNs >= timeoutNs || isBehind;",
             "nowNs < heardNs;"));
 
     private ClientMutants()
