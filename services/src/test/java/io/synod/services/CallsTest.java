@@ -256,6 +256,12 @@ class CallsTest
 
         @Command
         Map<String, Integer> count(String name);
+
+        @Query
+        default Map<String, Integer> echo(final Map<String, Integer> counts)
+        {
+            return counts;
+        }
     }
 
     static final class TallyState implements Tally, ServiceCallbacks<String>
@@ -309,5 +315,13 @@ class CallsTest
         // The first host stands for a backup, which lacks the last three ids.
         first.pass(Duration.ofSeconds(1));
         assertTrue(first.service.state().ids.get(1) > ids.get(3));
+    }
+
+    @Test
+    void aMapInAnArgumentMayHaveAnUnpairedSurrogateAsAKey() throws Exception
+    {
+        final Map<String, Integer> counts = Map.of(Character.toString(0x1F600).substring(0, 1), 1);
+        final Host<TallyState> tally = Host.active(Service.of(Tally.class, TallyState::new));
+        assertEquals(counts, tally.call(Tally.class, service -> service.echo(counts)));
     }
 }
