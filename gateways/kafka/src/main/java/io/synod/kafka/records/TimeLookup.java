@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
@@ -79,23 +78,14 @@ final class TimeLookup implements CommandHandler
         this.isOver = isOver;
     }
 
-    /**
-     * Finds the first record whose timestamp is at least the given one, which must not be negative.
-     *
-     * @param earliest returns the sequence before which no gap is read. It is called only if there is a gap.
-     */
-    Found findFirst(final long timestampMs, final LongSupplier earliest)
+    /** Finds the first record whose timestamp is at least the given one, which must not be negative. */
+    Found findFirst(final long timestampMs)
     {
         return run(() ->
         {
-            final List<Range> ranges = index.cover(startSequence, endSequence);
-            final long gapsFrom = ranges.stream().anyMatch(Range::isGap) ? earliest.getAsLong() : startSequence;
-            for (final Range whole : ranges)
+            for (final Range each : index.cover(startSequence, endSequence))
             {
-                final Range each = whole.isGap() ?
-                    new Range(Math.max(whole.from(), gapsFrom), whole.limit(), TimeIndex.UNKNOWN, 0) : whole;
-                if (each.from() < each.limit() && each.highestMs() >= timestampMs &&
-                    !read(each, timestampMs - 1).equals(NOTHING))
+                if (each.highestMs() >= timestampMs && !read(each, timestampMs - 1).equals(NOTHING))
                 {
                     return found;
                 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
-import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -11,8 +10,6 @@ import java.util.function.BooleanSupplier;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
-import io.synod.Start;
-import io.synod.Subscription;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.topics.compaction.CompactedReader;
@@ -60,23 +57,7 @@ final class TimeSearch implements AutoCloseable
             startSequence, endSequence,
             () -> System.nanoTime() - startNs > TIMEOUT_NS || query.isAbandoned.getAsBoolean());
         return CompletableFuture.supplyAsync(() -> query.timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
-            lookup.findHighest() : lookup.findFirst(query.timestampMs, () -> earliestSequence(query)), threads);
-    }
-
-    /** Finds the first command that was stored at most an hour before the wanted time. It blocks. */
-    private long earliestSequence(final Query query)
-    {
-        // Treat a time in the future as the present, because a subscription from a future time waits for new commands.
-        final long fromMs = Math.min(query.timestampMs, leaders.currentTimeMs()) - BatchParser.MAX_TIMESTAMP_LEAD_MS;
-        if (fromMs <= 0)
-        {
-            return 1;
-        }
-        try (Subscription byTime = query.partition.log().subscribe(
-            Start.time(Instant.ofEpochMilli(fromMs)), (sequence, timeNs, sessionId, buffer, offset, length) -> {}))
-        {
-            return byTime.nextSequence();
-        }
+            lookup.findHighest() : lookup.findFirst(query.timestampMs), threads);
     }
 
     @Override

@@ -213,7 +213,7 @@ class TimeLookupTest
             else
             {
                 final long wantedMs = random.nextInt((int)log.end() / 3 + disorder + 1);
-                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1), seed);
+                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs), seed);
             }
             assertEquals(0, log.openCount, seed);
             assertTrue(log.index.cover(1, log.end()).stream().filter(range -> !range.isGap()).count() <= MAX_RANGES);
@@ -238,7 +238,7 @@ class TimeLookupTest
     {
         for (long wantedMs = log.end() - retained; wantedMs <= log.end(); wantedMs += 50)
         {
-            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1));
+            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs));
             assertTrue(log.readCount <= 3 * retained / MAX_RANGES, log.readCount + " commands");
         }
         assertEquals(log.expectedHighest(), log.lookup().findHighest());
@@ -259,19 +259,19 @@ class TimeLookupTest
         {
             log.index.add(log.append(1, false, log::end));
         }
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000));
         assertEquals(1000, log.readCount);
         assertReadsLittle(log, 2000);
     }
 
     @Test
-    void skipsGapsBeforeTheEarliestSequenceAndLeavesThemToLaterSearches()
+    void findsARecordThatWasStoredLongBeforeItsTimestamp()
     {
-        final Log log = logInOrder(2000, false);
-        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901));
-        assertEquals(50, log.readCount);
-        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1));
-        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end));
+        final long nextDayMs = STORED_MS + TimeUnit.DAYS.toMillis(1);
+        final Log log = logInOrder(100, false);
+        log.append(1, false, () -> nextDayMs + 1);
+        log.index.add(log.append(1, false, () -> nextDayMs));
+        assertEquals(new Found(100, nextDayMs + 1), log.lookup().findFirst(nextDayMs));
     }
 
     @Test
@@ -311,8 +311,8 @@ class TimeLookupTest
     {
         final Log log = logInOrder(2000, false);
         assertThrows(TimeoutException.class,
-            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1));
-        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1));
+            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999));
+        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999));
         assertTrue(log.readCount < 700, log.readCount + " commands");
     }
 
@@ -323,8 +323,8 @@ class TimeLookupTest
         log.commands.set(5, new byte[] {9});
         for (int attempt = 0; attempt < 2; attempt++)
         {
-            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1));
+            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9));
         }
-        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1));
+        assertEquals(new Found(4, 5), log.lookup().findFirst(5));
     }
 }
