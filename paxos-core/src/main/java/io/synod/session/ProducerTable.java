@@ -16,7 +16,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 /**
  * The producers of a log, as part of its {@link SessionTable}. A producer is a name for a series of sessions, of which
- * at most one is open. The table changes only when such a session opens or closes, so it adds no cost to commands.
+ * at most one is open. A row changes only when such a session opens or closes.
  * Names expire by replicated time, so all members expire them at the same slot.
  */
 public final class ProducerTable
@@ -52,6 +52,8 @@ public final class ProducerTable
     }
 
     private final Long2ObjectHashMap<Row> bySession = new Long2ObjectHashMap<>();
+    /** The runs of sequences of each open session, which reach further back than its ring. Snapshots lack them. */
+    private final Long2ObjectHashMap<RecentSequences> runsBySession = new Long2ObjectHashMap<>();
     /** The producers, sorted by name, so that snapshots and digests are the same on all members. */
     private Row[] rows = {};
     private int size;
@@ -173,20 +175,31 @@ public final class ProducerTable
      */
     void onClosing(final SessionTable sessions, final int bucket, final long timeNs)
     {
+        saveSequences(sessions, bucket);
         final Row row = bySession.remove(sessions.sessionIdAt(bucket));
+        if (row != null)
+        {
+            put(new Row(row.state.with(runsBySession.remove(row.sessionId)), NO_SESSION, timeNs));
+        }
+    }
+
+    /** Adds the new sequences in a session's ring to its producer's runs, before the ring overwrites them. */
+    void saveSequences(final SessionTable sessions, final int bucket)
+    {
+        final Row row = bySession.get(sessions.sessionIdAt(bucket));
         if (row == null)
         {
             return;
         }
+        final RecentSequences recent = runsBySession.get(row.sessionId);
+        final long saved = recent.lastNumber() - row.state.lastNumber();
         final long lastRequestId = sessions.lastRequestIdAt(bucket);
-        final long forgotten = lastRequestId - sessions.rememberedAt(bucket);
-        final RecentSequences recent = row.state.recent().copy();
+        final long forgotten = Math.max(0, lastRequestId - sessions.rememberedAt(bucket) - saved);
         recent.skip(forgotten);
-        for (long requestId = forgotten + 1; requestId <= lastRequestId; requestId++)
+        for (long requestId = saved + forgotten + 1; requestId <= lastRequestId; requestId++)
         {
             recent.add(sessions.sequenceAt(bucket, requestId));
         }
-        put(new Row(row.state.with(recent), NO_SESSION, timeNs));
     }
 
     private void put(final Row row)
@@ -204,6 +217,7 @@ public final class ProducerTable
         if (row.hasSession())
         {
             bySession.put(row.sessionId, row);
+            runsBySession.put(row.sessionId, row.state.recent().copy());
         }
     }
 
@@ -228,6 +242,7 @@ public final class ProducerTable
         Arrays.fill(rows, null);
         size = 0;
         bySession.clear();
+        runsBySession.clear();
         firstExpiryNs = Long.MAX_VALUE;
     }
 
@@ -238,6 +253,7 @@ public final class ProducerTable
         {
             put(other.rows[i]);
         }
+        other.runsBySession.forEach((sessionId, runs) -> runsBySession.put(sessionId, runs.copy()));
     }
 
     /** Serializes the producers for a snapshot: a {@link #HEAD_LENGTH header} and a {@link ProducerDescriptor} each. */

@@ -174,6 +174,10 @@ public final class SessionTable
         lastTimesNs[i] = timeNs;
         fitRing(i, requestId);
         sequenceAt(i, requestId, sequence);
+        if ((requestId & rememberedRequests - 1) == 0)
+        {
+            producers.saveSequences(this, i);
+        }
     }
 
     /**

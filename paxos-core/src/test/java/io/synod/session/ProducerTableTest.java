@@ -95,6 +95,46 @@ final class ProducerTableTest
     }
 
     @Test
+    void theSequencesOfLongAppendsOutlastTheSessionsRing()
+    {
+        final long sessionId = open("a", 0);
+        for (int request = 1; request <= 100; request++)
+        {
+            sessions.onCommand(sessionId, request, request + request / 20, 0);
+        }
+        final SessionTable leaders = new SessionTable(4, 8);
+        leaders.copyFrom(sessions);
+        sessions.copyFrom(leaders);
+
+        close(sessionId, 0);
+
+        for (int request = 1; request <= 100; request++)
+        {
+            assertEquals(request + request / 20, producers.find("a", 0).state().recent().sequenceOf(40 + request));
+        }
+    }
+
+    @Test
+    void aSessionFromASnapshotCountsTheRequestsWhoseSequencesAreForgotten()
+    {
+        final long sessionId = open("a", 0);
+        for (int request = 1; request <= 100; request++)
+        {
+            sessions.onCommand(sessionId, request, request, 0);
+        }
+        final SessionsCopy copy = sessions.startCopy();
+        assertTrue(copy.step());
+        sessions.load(copy.buffer());
+
+        close(sessionId, 0);
+
+        final RecentSequences recent = producers.find("a", 0).state().recent();
+        assertEquals(140, recent.lastNumber());
+        assertEquals(RecentSequences.UNKNOWN, recent.sequenceOf(132));
+        assertEquals(93, recent.sequenceOf(133));
+    }
+
+    @Test
     void aSnapshotHasTheSameProducers()
     {
         close(open("b", 1), 2);
