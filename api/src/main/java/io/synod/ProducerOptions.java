@@ -4,6 +4,8 @@ package io.synod;
 import java.time.Duration;
 import java.util.OptionalLong;
 
+import io.synod.annotation.Internal;
+
 /**
  * The options of {@link OrderedLog#openProducer}. Instances are immutable: each {@code with} method returns a copy, or
  * throws {@link IllegalArgumentException} for an invalid value.
@@ -16,17 +18,20 @@ public final class ProducerOptions
     private static final long MAX_START = 1L << 61;
     private static final Duration MAX_EXPIRY = Duration.ofDays(366);
 
-    private static final ProducerOptions DEFAULTS = new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7));
+    private static final ProducerOptions DEFAULTS = new ProducerOptions(NEXT_EPOCH, 0, Duration.ofDays(7), false);
 
     private final long epoch;
     private final long startAfter;
     private final Duration expiry;
+    private final boolean hasLongAppends;
 
-    private ProducerOptions(final long epoch, final long startAfter, final Duration expiry)
+    private ProducerOptions(
+        final long epoch, final long startAfter, final Duration expiry, final boolean hasLongAppends)
     {
         this.epoch = epoch;
         this.startAfter = startAfter;
         this.expiry = expiry;
+        this.hasLongAppends = hasLongAppends;
     }
 
     /**
@@ -47,7 +52,7 @@ public final class ProducerOptions
      */
     public ProducerOptions withEpoch(final long newEpoch)
     {
-        return new ProducerOptions(checked("epoch", newEpoch, 1), startAfter, expiry);
+        return new ProducerOptions(checked("epoch", newEpoch, 1), startAfter, expiry, hasLongAppends);
     }
 
     /**
@@ -58,7 +63,7 @@ public final class ProducerOptions
      */
     public ProducerOptions withStartAfter(final long number)
     {
-        return new ProducerOptions(epoch, checked("number to start after", number, 0), expiry);
+        return new ProducerOptions(epoch, checked("number to start after", number, 0), expiry, hasLongAppends);
     }
 
     /**
@@ -73,7 +78,23 @@ public final class ProducerOptions
             throw new IllegalArgumentException(
                 "a producer's expiry must be from 1 millisecond to 366 days, but is " + newExpiry);
         }
-        return new ProducerOptions(epoch, startAfter, newExpiry);
+        return new ProducerOptions(epoch, startAfter, newExpiry, hasLongAppends);
+    }
+
+    /**
+     * Lifts the client's limits on an atomic append, so that it may have whatever the leader accepts in one entry. A
+     * longer one still fails with {@code TOO_LONG}, but only after it was sent, and the appends behind it fail too.
+     */
+    @Internal
+    public ProducerOptions withLongAppends()
+    {
+        return new ProducerOptions(epoch, startAfter, expiry, true);
+    }
+
+    @Internal
+    public boolean hasLongAppends()
+    {
+        return hasLongAppends;
     }
 
     private static long checked(final String what, final long value, final long least)

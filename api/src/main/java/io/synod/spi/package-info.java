@@ -13,6 +13,7 @@
  * <li>error policies: {@code io.synod.Attempts}, {@code io.synod.ErrorReports}, {@code ErrorPolicy.target}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
+ * <li>producers: {@code ProducerOptions.withLongAppends}
  * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},

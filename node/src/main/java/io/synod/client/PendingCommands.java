@@ -22,7 +22,6 @@ final class PendingCommands
 {
     private final Members members;
     private final MemberLinks links;
-    private final int maxRequests;
     private final int maxBytes;
     private final int maxCommandLength;
     private final RequestWindow window;
@@ -48,7 +47,6 @@ final class PendingCommands
     {
         this.members = members;
         this.links = links;
-        this.maxRequests = maxRequests;
         this.maxBytes = maxBytes;
         this.maxCommandLength = maxCommandLength;
         window = new RequestWindow(maxRequests, maxBytes);
@@ -59,6 +57,10 @@ final class PendingCommands
     void produceAs(final ProducerCore newProducer)
     {
         producer = newProducer;
+        if (producer.hasLongAppends())
+        {
+            window.allowLongAppends();
+        }
     }
 
     RequestSender sender()
@@ -127,7 +129,8 @@ final class PendingCommands
         {
             return ClientCore.UNSUPPORTED;
         }
-        if (count >= maxRequests || RequestWindow.weight(length, count) > maxCommandLength())
+        if (!window.canHold(length, count) || length > links.maxCommandLength() ||
+            window.weight(length, count) > maxCommandLength())
         {
             return Appender.TOO_LONG;
         }

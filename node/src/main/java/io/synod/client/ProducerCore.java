@@ -60,6 +60,12 @@ public final class ProducerCore
         return name;
     }
 
+    /** See {@link ProducerOptions#withLongAppends}. */
+    public boolean hasLongAppends()
+    {
+        return options.hasLongAppends();
+    }
+
     /** Any thread may call this and the next three methods. */
     public long epoch()
     {

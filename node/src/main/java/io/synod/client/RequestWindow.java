@@ -27,13 +27,16 @@ final class RequestWindow
     /** Bytes before each request: its length. */
     static final int HEAD_LENGTH = CommandList.HEAD_LENGTH;
 
+    /** More commands than an entry of 2 MiB holds. */
+    private static final int MAX_LONG_REQUESTS = 1 << 17;
     private static final int MIN_REQUESTS = 16;
     private static final int MIN_BYTES = 1 << 10;
 
-    private final int maxRequests;
     private final int maxBytes;
     /** The size of each atomic append, by the id of its first request. */
     private final TreeMap<Long, Integer> atomicSizes = new TreeMap<>();
+    private int maxRequests;
+    private boolean hasLongAppends;
     private int requestMask;
     private int byteMask;
     private long[] positions;
@@ -54,6 +57,19 @@ final class RequestWindow
         requestMask = positions.length - 1;
         bytes = new UnsafeBuffer(ByteBuffer.allocateDirect(Math.min(maxBytes, MIN_BYTES)));
         byteMask = bytes.capacity() - 1;
+    }
+
+    /** Leaves it to the leader to limit atomic appends. */
+    void allowLongAppends()
+    {
+        hasLongAppends = true;
+        maxRequests = Math.max(maxRequests, MAX_LONG_REQUESTS);
+    }
+
+    /** Whether an empty window could take this {@link CommandList}. */
+    boolean canHold(final int listLength, final int count)
+    {
+        return count < maxRequests && listLength <= maxBytes;
     }
 
     /** Adds a request. Returns its id, or 0 if the window is full. */
@@ -136,9 +152,9 @@ final class RequestWindow
         return size == 1 ? length(requestId) : weight(batchLength(requestId, size), size);
     }
 
-    static long weight(final int listLength, final int count)
+    long weight(final int listLength, final int count)
     {
-        return listLength + (long)count * (OrderedLog.ATOMIC_COMMAND_OVERHEAD - HEAD_LENGTH);
+        return hasLongAppends ? 0 : listLength + (long)count * (OrderedLog.ATOMIC_COMMAND_OVERHEAD - HEAD_LENGTH);
     }
 
     private boolean fits(final int length)

@@ -163,10 +163,11 @@ final class Leader extends ReplicaPart
             return last == 0 ? Proposal.REQUEST_GAP : last;
         }
         final long bytes = CommandList.batchLength(list, offset, length);
-        if (bytes > limits.maxBatchLength())
+        if (bytes > limits.maxAtomicLength())
         {
             return Proposal.TOO_LONG;
         }
+        space.expect((int)bytes);
         if (!proposer.hasCapacity((int)bytes))
         {
             closeBatch();

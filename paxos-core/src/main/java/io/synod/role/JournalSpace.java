@@ -21,7 +21,7 @@ public final class JournalSpace
     private static final long HAS_SPACE = Long.MAX_VALUE;
 
     private final Journal journal;
-    private final int maxBatchLength;
+    private int maxBatchLength;
     private long lackingSinceNs = HAS_SPACE;
     private boolean hasDiscountedPause;
     private boolean isFull;
@@ -34,6 +34,12 @@ public final class JournalSpace
     {
         this.journal = journal;
         this.maxBatchLength = maxBatchLength;
+    }
+
+    /** From now on, the journal must also have space for a batch of this length. */
+    public void expect(final int batchLength)
+    {
+        maxBatchLength = Math.max(maxBatchLength, batchLength);
     }
 
     public void watch(final long nowNs)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.role;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.BatchDescriptor;
 import io.synod.protocol.ConfigException;
 
@@ -27,6 +28,8 @@ public record Limits(
     int decidedMarkSlots)
 {
     private static final int GREATEST_BATCH = 1 << 28;
+    /** Frames and journal files are powers of two, so those that hold over 1 MiB also hold this, with its headers. */
+    private static final int LONG_ATOMIC_LENGTH = 2000 << 10;
 
     public Limits
     {
@@ -54,6 +57,14 @@ public record Limits(
     public static Limits defaults()
     {
         return new Limits(1024, 16L << 20, 2 << 20, 1 << 20, 1024, 64, 256, 1024);
+    }
+
+    /** The maximum length of a batch that has only one atomic append. It is at least {@link #maxBatchLength}. */
+    @Internal
+    public int maxAtomicLength()
+    {
+        return maxBatchLength <= 1 << 20 ?
+            maxBatchLength : Math.max(maxBatchLength, (int)Math.min(windowBytes, LONG_ATOMIC_LENGTH));
     }
 
     private static void inRange(final String name, final long value, final long least, final long greatest)

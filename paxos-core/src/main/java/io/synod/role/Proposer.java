@@ -348,7 +348,7 @@ public final class Proposer
 
     private boolean open(final int firstBytes, final long timeNs)
     {
-        bodyLimit = journal.batchLength(firstBytes, limits.maxBatchLength());
+        bodyLimit = journal.batchLength(firstBytes, Math.max(firstBytes, limits.maxBatchLength()));
         final int offset = journal.openBody(bodyLimit);
         if (offset == Journal.NO_SPACE)
         {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -41,16 +42,21 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.synod.LogProducer;
 import io.synod.ProducerOptions;
+import io.synod.Subscription;
 import io.synod.kafka.protocol.Apis;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.Topics;
+import io.synod.topics.format.TopicLogs;
 
 import static io.synod.kafka.Wire.batch;
 import static io.synod.kafka.Wire.idempotent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -258,6 +264,83 @@ class RecordRequestsTest
         assertEquals("0", send(idempotent(7, 0, 0, values)));
         assertEquals(IntStream.range(0, values.length).mapToObj(index -> index + "=" + values[index]).toList(),
             Wire.readAll(raw, topic));
+    }
+
+    private static String[] values(final int count, final int length)
+    {
+        return IntStream.range(0, count).mapToObj(index -> (index + "v".repeat(length)).substring(0, length))
+            .toArray(String[]::new);
+    }
+
+    private void storeBatches(final boolean isOn) throws Exception
+    {
+        cluster.node(0).logs().alter(topic + "/0", options -> TopicLogs.withBatches(options, isOn)).get();
+        cluster.awaitCatalog();
+    }
+
+    private void assertHas(final String[] values) throws IOException
+    {
+        assertIterableEquals(IntStream.range(0, values.length).mapToObj(index -> index + "=" + values[index]).toList(),
+            Wire.readAll(raw, topic));
+    }
+
+    /** The fullest batches of librdkafka and franz-go, and of sarama, which limits only an estimate of the bytes. */
+    @ParameterizedTest
+    @CsvSource({"10000, 91, true", "10000, 91, false", "28400, 1, true", "28400, 1, false", "1000, 1040, false"})
+    void storesADefaultBatchInOneEntry(final int count, final int length, final boolean storesBatches) throws Exception
+    {
+        storeBatches(storesBatches);
+        assertEquals("0", send(idempotent(7, 0, 0, values(count, length))));
+
+        final Set<Long> entryTimes = new HashSet<>();
+        try (Subscription all = cluster.node(0).log(topic + "/0")
+            .subscribe(1, (sequence, timeNs, sessionId, buffer, offset, bytes) -> entryTimes.add(timeNs)))
+        {
+            KafkaCluster.await("all commands", () -> all.poll(count) == 0 && all.nextSequence() > count);
+        }
+        assertEquals(1, entryTimes.size());
+        assertHas(values(count, length));
+    }
+
+    @Test
+    void anotherGatewayKnowsTheOffsetsOfTheLastFiveFullBatches() throws Exception
+    {
+        final String[] values = values(10_000, 1);
+        for (int index = 0; index < 5; index++)
+        {
+            send(idempotent(7, 0, index * 10_000, values));
+            send(batch("between"));
+        }
+        cluster.stopGateway(0);
+        cluster.startGateway(0);
+        raw = cluster.raw(0);
+        for (int index = 0; index < 5; index++)
+        {
+            assertEquals("" + index * 10_001, send(idempotent(7, 0, index * 10_000, values)));
+        }
+        assertEquals("50005", send(batch("next")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, true", "10000, false", "18000, true", "40000, false"})
+    void aResendAddsTheRestOfALongBatchWhereverThatWasCut(final int count, final boolean storesBatches) throws Exception
+    {
+        final String[] values = values(count, 120);
+        storeBatches(!storesBatches);
+        assertEquals("0", send(idempotent(7, 0, 0, Arrays.copyOf(values, 3333))));
+        storeBatches(storesBatches);
+
+        assertEquals("0", send(idempotent(7, 0, 0, values)));
+        assertHas(values);
+    }
+
+    @Test
+    void nullRecordsGetAnErrorOnAConnectionThatStaysOpen() throws Exception
+    {
+        assertEquals("INVALID_RECORD", send(null));
+        assertEquals(Errors.INVALID_REQUIRED_ACKS.code(), Wire.only(raw.call(
+            Wire.produce(topic, null).setAcks((short)2), Wire.PRODUCE_VERSION, ProduceResponseData.class)).errorCode());
+        assertEquals("0", send(batch("still served")));
     }
 
     @Test

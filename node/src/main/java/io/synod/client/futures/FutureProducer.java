@@ -119,14 +119,20 @@ public final class FutureProducer implements LogProducer
         throws InterruptedException
     {
         checkNumber(firstNumber);
-        return isClosed ? closed() : futures.client().commands().add(Request.atomic(commands).numbered(firstNumber));
+        return isClosed ? closed() : futures.client().commands().add(atomic(firstNumber, commands));
     }
 
     @Override
     public CompletableFuture<Long> appendAllAsync(final long firstNumber, final List<byte[]> commands)
     {
         checkNumber(firstNumber);
-        return isClosed ? closed() : futures.client().commands().tryAdd(Request.atomic(commands).numbered(firstNumber));
+        return isClosed ? closed() : futures.client().commands().tryAdd(atomic(firstNumber, commands));
+    }
+
+    private Request<Long> atomic(final long firstNumber, final List<byte[]> commands)
+    {
+        return (core.hasLongAppends() ? Request.atomic(commands, Integer.MAX_VALUE) : Request.atomic(commands))
+            .numbered(firstNumber);
     }
 
     private static void checkNumber(final long number)

@@ -70,6 +70,11 @@ public final class Request<T>
     /** Copies the commands of an atomic append. The result is the sequence of the first command. */
     public static Request<Long> atomic(final List<byte[]> commands)
     {
+        return atomic(commands, OrderedLog.MAX_ATOMIC_COMMANDS);
+    }
+
+    static Request<Long> atomic(final List<byte[]> commands, final int maxCommands)
+    {
         if (Objects.requireNonNull(commands, "commands must not be null").isEmpty())
         {
             throw new IllegalArgumentException("an atomic append needs at least one command");
@@ -79,10 +84,10 @@ public final class Request<T>
         {
             length += Objects.requireNonNull(command, "a command must not be null").length;
         }
-        if (commands.size() > OrderedLog.MAX_ATOMIC_COMMANDS || length > MAX_LENGTH)
+        if (commands.size() > maxCommands || length > MAX_LENGTH)
         {
             return tooLong(Outcome.SEQUENCE, "an atomic append of " + commands.size() + " commands and " + length +
-                " bytes exceeds " + OrderedLog.MAX_ATOMIC_COMMANDS + " commands or limits.maxCommandLength: split it");
+                " bytes exceeds " + maxCommands + " commands or limits.maxCommandLength: split it");
         }
         final Request<Long> request = new Request<>(Outcome.SEQUENCE);
         request.count = commands.size();

@@ -30,7 +30,7 @@ final class BatchParser
 {
     static final int MAX_EXPANDED_LENGTH = StoredBatch.MAX_EXPANDED_LENGTH;
     static final int MAX_RECORDS = 250_000;
-    /** Kafka's default for {@code message.timestamp.after.max.ms}. {@link TimeSearch} relies on this bound. */
+    /** Kafka's default for {@code message.timestamp.after.max.ms}. */
     static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
 
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
@@ -94,7 +94,8 @@ final class BatchParser
             final long heapBytes = (long)batch.countOrNull() * OrderedLog.ATOMIC_COMMAND_OVERHEAD + (stored.isEmpty() ?
                 survey.commandBytes : stored.stream().mapToLong(entry -> entry.get(entry.size() - 1).length).sum());
             return new Batch(batch.producerId(), batch.producerEpoch(), batch.baseSequence(), entries, large,
-                heapBytes, survey.highestTimestampMs, survey.lacksTimestamp);
+                heapBytes, survey.highestTimestampMs, survey.lacksTimestamp,
+                entries.size() > 1 || !fitsAsSingleRecords(batch.countOrNull(), survey));
         }
         catch (final ApiException ex)
         {
@@ -108,6 +109,12 @@ final class BatchParser
         {
             throw invalid("the batch cannot be decoded: " + ex.getMessage());
         }
+    }
+
+    private boolean fitsAsSingleRecords(final long count, final Survey survey)
+    {
+        return count <= OrderedLog.MAX_ATOMIC_COMMANDS &&
+            survey.commandBytes + count * (tagLength + OrderedLog.ATOMIC_COMMAND_OVERHEAD) <= maxCommandLength;
     }
 
     private static BatchCodec codecOf(final DefaultRecordBatch batch)

@@ -3,7 +3,6 @@ package io.synod.kafka.records;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
@@ -60,9 +59,11 @@ final class BatchWriter
     private final Permit permit;
     private final Queue<Write> waiting = new ArrayDeque<>();
     private final Set<CompletableFuture<Long>> unfinished = new HashSet<>();
+    private final LongBatches longBatches = new LongBatches(this::append);
     private LogProducer producer;
     private long nextNumber;
     private int appendsInFlight;
+    private boolean isLongInFlight;
     private long progressNs = System.nanoTime();
     private Throwable end;
 
@@ -93,17 +94,18 @@ final class BatchWriter
         final OrderedLog log, final int leaderEpoch, final Batch first, final Duration expiry,
         final BooleanSupplier isServedHere)
     {
+        final ProducerOptions common = ProducerOptions.defaults().withExpiry(expiry).withLongAppends();
         if (permit != null)
         {
-            final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry).withStartAfter(firstSequence)
-                .withEpoch(Fences.writerEpoch(permit.tag()));
+            final ProducerOptions options =
+                common.withStartAfter(firstSequence).withEpoch(Fences.writerEpoch(permit.tag()));
             open(() -> log.openProducer(Fences.nameOf(permit.tag(), leaderEpoch), options), false,
                 () -> isServedHere.getAsBoolean() && permit.isRecent(System.nanoTime()));
             return;
         }
         final String name = NAME + "/" + first.producerId() + (leaderEpoch == 0 ? "" : "/" + leaderEpoch);
-        final ProducerOptions options = ProducerOptions.defaults().withExpiry(expiry)
-            .withStartAfter(firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
+        final ProducerOptions options =
+            common.withStartAfter(firstSequence > 0 ? ((epoch + 1L) << EPOCH_SHIFT) + firstSequence : 0);
         open(() -> first.isIdempotent() ?
             log.openProducer(name, options.withEpoch(first.epoch() + 1L)) :
             log.openProducer(NAME, options), first.isIdempotent(), isServedHere);
@@ -223,11 +225,10 @@ final class BatchWriter
 
     private void sendWaiting()
     {
-        while (producer != null && end == null && appendsInFlight < MAX_APPENDS_IN_FLIGHT && !waiting.isEmpty())
+        while (producer != null && end == null && !waiting.isEmpty() && maySend(waiting.peek().batch))
         {
             final Write write = waiting.remove();
-            final long number = write.batch.isIdempotent() ?
-                numberOf(write.batch.firstSequence(), nextNumber, base()) : nextNumber;
+            final long number = firstNumberOf(write.batch);
             if (number > nextNumber || number <= producer.lastNumberBeforeEpoch())
             {
                 // The batch leaves a gap, or precedes the one with which the producer started. The log would take the
@@ -243,6 +244,22 @@ final class BatchWriter
         }
     }
 
+    private long firstNumberOf(final Batch batch)
+    {
+        return batch.isIdempotent() ? numberOf(batch.firstSequence(), nextNumber, base()) : nextNumber;
+    }
+
+    private boolean maySend(final Batch batch)
+    {
+        return appendsInFlight < (isLongInFlight || needsLongAppend(batch) ? 1 : MAX_APPENDS_IN_FLIGHT);
+    }
+
+    /** A resent batch that is short only by compression may have been stored in parts, as single records. */
+    private boolean needsLongAppend(final Batch batch)
+    {
+        return batch.isSplit() || (batch.isLong() && firstNumberOf(batch) < nextNumber);
+    }
+
     /**
      * Converts Kafka's sequence number to the log producer's record number. The sequence starts at 0 in each epoch and
      * wraps around at 2^31, so several record numbers match. This returns the one closest to {@code nextNumber}.
@@ -255,23 +272,18 @@ final class BatchWriter
 
     private void send(final Write write, final long firstNumber)
     {
-        final List<CompletableFuture<Long>> appends = new ArrayList<>();
-        long number = firstNumber;
-        for (final List<byte[]> entry : write.batch.entries())
-        {
-            final long entryNumber = number;
-            appends.add(Futures.attempt(() -> producer.appendAllAsync(
-                entryNumber, permit == null ? entry : entry.stream().map(permit.tag()::wrap).toList())));
-            number += entry.size();
-        }
-        nextNumber = Math.max(nextNumber, number);
-        appendsInFlight += appends.size();
-        final Future<?> unused = Futures.all(appends).whenComplete((sequences, ex) ->
+        isLongInFlight = needsLongAppend(write.batch);
+        final CompletableFuture<Long> appended = isLongInFlight ?
+            longBatches.append(write.batch, firstNumber, nextNumber) :
+            append(firstNumber, write.batch.entries().get(0));
+        nextNumber = Math.max(nextNumber, firstNumber + write.batch.count());
+        appendsInFlight++;
+        final Future<?> unused = appended.whenComplete((sequence, ex) ->
         {
             if (ex == null)
             {
                 onStored(write);
-                write.offset.complete(offsetOf(write.batch, sequences));
+                write.offset.complete(sequence == LogProducer.UNKNOWN_SEQUENCE ? UNKNOWN_OFFSET : sequence - 1);
             }
             else
             {
@@ -280,27 +292,18 @@ final class BatchWriter
         });
     }
 
+    private synchronized CompletableFuture<Long> append(final long firstNumber, final List<byte[]> commands)
+    {
+        return Futures.attempt(() -> producer.appendAllAsync(
+            firstNumber, permit == null ? commands : commands.stream().map(permit.tag()::wrap).toList()));
+    }
+
     private synchronized void onStored(final Write write)
     {
-        appendsInFlight -= write.batch.entries().size();
+        appendsInFlight--;
         unfinished.remove(write.offset);
         progressNs = System.nanoTime();
         sendWaiting();
-    }
-
-    /** The batch's first offset; unknown if another producer's records lie between its entries. */
-    private static long offsetOf(final Batch batch, final List<Long> sequences)
-    {
-        long expected = sequences.get(0);
-        for (int index = 0; index < sequences.size(); index++)
-        {
-            if (sequences.get(index) != expected || expected == LogProducer.UNKNOWN_SEQUENCE)
-            {
-                return UNKNOWN_OFFSET;
-            }
-            expected += batch.entries().get(index).size();
-        }
-        return sequences.get(0) - 1;
     }
 
     /**

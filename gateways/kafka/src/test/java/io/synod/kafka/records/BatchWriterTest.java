@@ -25,7 +25,7 @@ class BatchWriterTest
 {
     private static final Duration EXPIRY = Duration.ofHours(1);
     private static final Batch PLAIN =
-        new Batch(-1, (short)-1, -1, List.of(List.of(new byte[1])), List.of(), 1, -1, true);
+        new Batch(-1, (short)-1, -1, List.of(List.of(new byte[1])), List.of(), 1, -1, true, false);
 
     private static BatchWriter open(final OrderedLog log, final boolean isServedHere)
     {

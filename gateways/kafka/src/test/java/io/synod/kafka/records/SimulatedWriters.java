@@ -32,7 +32,8 @@ public final class SimulatedWriters
         final List<byte[]> records)
     {
         final Batch batch = new Batch(
-            permit.tag().producerId(), permit.tag().epoch(), firstSequence, List.of(records), List.of(), 1, -1, true);
+            permit.tag().producerId(), permit.tag().epoch(), firstSequence, List.of(records), List.of(), 1, -1, true,
+            false);
         final Key key = new Key(log.logId(), leaderEpoch, batch.producerId(), batch.epoch());
         final BatchWriter old = writers.get(key);
         if (old != null && old.isUsable(0, batch) && old.transaction() == permit.tag().number())

@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.kafka.records;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+import org.agrona.BitUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.LogProducer;
+import io.synod.failure.Reason;
+import io.synod.kafka.protocol.KafkaErrors;
+import io.synod.topics.format.StoredBatch;
+
+/**
+ * Appends the batches of one {@link BatchWriter} that exceed an ordinary atomic append. Such a batch goes into one
+ * entry if the leader accepts that, and otherwise into several. An earlier attempt may therefore have stored its first
+ * records. The writer must have no other append in flight meanwhile.
+ * <p>
+ * All futures here have the first sequence of their records, or {@link LogProducer#UNKNOWN_SEQUENCE} if that is
+ * forgotten or the records are not contiguous.
+ */
+final class LongBatches
+{
+    /** In an entry, each command has a header, and is padded to whole words. */
+    private static final int HEADER_LENGTH = 24;
+    /** Stands for a record that the log has. A log producer compares only the numbers of duplicates. */
+    private static final List<byte[]> DUPLICATE = List.of(new byte[0]);
+
+    private final BiFunction<Long, List<byte[]>, CompletableFuture<Long>> log;
+    /** The shortest entry that was too long. A rejection costs a session, so no longer one is tried. */
+    private volatile long rejectedLength = Long.MAX_VALUE;
+
+    /** {@code log} appends like {@link LogProducer#appendAllAsync}. */
+    LongBatches(final BiFunction<Long, List<byte[]>, CompletableFuture<Long>> log)
+    {
+        this.log = log;
+    }
+
+    /** Appends the records that the log lacks, which has the numbers below {@code nextNumber}. */
+    CompletableFuture<Long> append(final Batch batch, final long firstNumber, final long nextNumber)
+    {
+        final int stored = (int)Math.min(batch.count(), nextNumber - firstNumber);
+        if (stored == 0)
+        {
+            return appendGroups(firstNumber, batch.entries());
+        }
+        final CompletableFuture<Long> earlier = log.apply(firstNumber, DUPLICATE)
+            .thenCompose(first -> joined(first, stored - 1, log.apply(firstNumber + stored - 1, DUPLICATE)));
+        return stored == batch.count() ? earlier :
+            earlier.thenCompose(first -> joined(first, stored, appendGroups(nextNumber, groupsAfter(batch, stored))));
+    }
+
+    private CompletableFuture<Long> appendGroups(final long number, final List<List<byte[]>> groups)
+    {
+        if (groups.size() == 1)
+        {
+            return log.apply(number, groups.get(0));
+        }
+        final List<byte[]> all = groups.stream().flatMap(List::stream).toList();
+        final long length =
+            all.stream().mapToLong(each -> BitUtil.align(HEADER_LENGTH + each.length, Long.BYTES)).sum();
+        if (length >= rejectedLength)
+        {
+            return appendHalves(number, groups);
+        }
+        return log.apply(number, all).exceptionallyCompose(failure ->
+        {
+            if (KafkaErrors.reasonOf(failure) != Reason.TOO_LONG)
+            {
+                return CompletableFuture.failedFuture(failure);
+            }
+            rejectedLength = length;
+            return appendHalves(number, groups);
+        });
+    }
+
+    private CompletableFuture<Long> appendHalves(final long number, final List<List<byte[]>> groups)
+    {
+        final List<List<byte[]>> head = groups.subList(0, groups.size() / 2);
+        final List<List<byte[]>> tail = groups.subList(head.size(), groups.size());
+        final int count = head.stream().mapToInt(List::size).sum();
+        return appendGroups(number, head)
+            .thenCompose(first -> joined(first, count, appendGroups(number + count, tail)));
+    }
+
+    /** Joins {@code count} records from the sequence {@code first} with the records that should follow them. */
+    private static CompletableFuture<Long> joined(final long first, final int count, final CompletableFuture<Long> rest)
+    {
+        return rest.thenApply(next -> next == first + count ? first : LogProducer.UNKNOWN_SEQUENCE);
+    }
+
+    /** The groups without the first records. What is left of a group becomes single records. */
+    private static List<List<byte[]>> groupsAfter(final Batch batch, final int stored)
+    {
+        final List<List<byte[]>> rest = new ArrayList<>();
+        int missing = -stored;
+        for (final List<byte[]> group : batch.entries())
+        {
+            missing += group.size();
+            if (missing >= group.size())
+            {
+                rest.add(group);
+            }
+            else if (missing > 0)
+            {
+                lastRecordsOf(group, missing).forEach(record -> rest.add(List.of(record)));
+            }
+        }
+        return rest;
+    }
+
+    private static List<byte[]> lastRecordsOf(final List<byte[]> group, final int count)
+    {
+        final byte[] last = group.get(group.size() - 1);
+        return StoredBatch.isPayload(new UnsafeBuffer(last), 0, last.length) ?
+            StoredBatch.singleCommands(last, count) : group.subList(group.size() - count, group.size());
+    }
+}
