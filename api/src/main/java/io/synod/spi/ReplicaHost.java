@@ -27,6 +27,12 @@ public interface ReplicaHost
      */
     void truncateThrough(long sequence);
 
+    /**
+     * Like {@link #truncateThrough}, but also removes those entries from the disk without waiting for their file to
+     * fill. That truncates the later entries of the file too.
+     */
+    void eraseThrough(long sequence);
+
     /** Registers the action for when the log's options have changed. It must not block. */
     void onOptionsChanged(Runnable action);
 

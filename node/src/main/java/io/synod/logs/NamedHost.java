@@ -67,6 +67,13 @@ final class NamedHost implements ReplicaHost
     }
 
     @Override
+    public void eraseThrough(final long sequence)
+    {
+        replica.member().eraseThrough(sequence);
+        replica.wake();
+    }
+
+    @Override
     public void onOptionsChanged(final Runnable action)
     {
         optionListeners.add(action);

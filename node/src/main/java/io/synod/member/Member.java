@@ -306,6 +306,13 @@ public final class Member implements AutoCloseable
         snapshots.mailbox.superseded.accumulateAndGet(sequence, Math::max);
     }
 
+    /** See {@link io.synod.spi.ReplicaHost#eraseThrough}. The caller must wake a replica that sleeps. */
+    public void eraseThrough(final long sequence)
+    {
+        truncateThrough(sequence);
+        snapshots.mailbox.erased.accumulateAndGet(sequence, Math::max);
+    }
+
     /**
      * Subscribes to the member's own journal, starting at {@code fromSequence} (at least 1). The handler is called
      * during polls.

@@ -38,6 +38,7 @@ public final class RetentionManager extends RetentionPart
     private final SnapshotRenewal renewal;
     private final EarlySnapshots early;
     private final Cleaner cleaner;
+    private final Erasure erasure;
     private long leftBytes = -1;
     private TruncationBlocker blocker = TruncationBlocker.NOTHING;
     private long blockerCheckedNs = Long.MIN_VALUE / 2;
@@ -75,6 +76,7 @@ public final class RetentionManager extends RetentionPart
         early = new EarlySnapshots(parts, taker, cover);
         cleaner = new Cleaner(parts, truncation, cover);
         cleaner.retain(config.ageNs(), false);
+        erasure = new Erasure(parts, truncation, cover);
     }
 
     /**
@@ -132,7 +134,7 @@ public final class RetentionManager extends RetentionPart
         requests.work();
         final int renewalWork = renewal.work(nowNs) + early.work(nowNs);
         return workCount + renewalWork + findBlocker(nowNs) + (isTruncating ? truncate() + fullDisk.work(nowNs) : 0) +
-            cleaner.work(nowNs);
+            cleaner.work(nowNs) + erasure.work(nowNs);
     }
 
     /** For how long {@link #work} need not be called if nothing arrives, as in {@link Replica#restNs}. */
@@ -147,7 +149,8 @@ public final class RetentionManager extends RetentionPart
         final boolean isBlockerStale = retainedPosition != log.tailPosition();
         final long restNs =
             log.isOutOfSpace() || released.isRepeated() || isBlockerStale ? BLOCKER_INTERVAL_NS : Replica.UNTIL_WOKEN;
-        return Math.min(Math.min(restNs, early.restNs()), Math.min(renewal.restNs(), cleaner.restNs()));
+        final long untilDeletionNs = Math.min(cleaner.restNs(), erasure.restNs());
+        return Math.min(Math.min(restNs, early.restNs()), Math.min(renewal.restNs(), untilDeletionNs));
     }
 
     /**

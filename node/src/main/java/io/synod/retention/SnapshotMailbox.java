@@ -41,6 +41,8 @@ public final class SnapshotMailbox
     public final AtomicLong renewals = new AtomicLong();
     /** The last sequence that the state machine has asked to delete from the log; 0 for none. */
     public final AtomicLong superseded = new AtomicLong();
+    /** The last of those sequences that must not stay on the disk either. */
+    public final AtomicLong erased = new AtomicLong();
 
     /** Why the last snapshot has failed; null if it has not. The replica thread writes this. */
     public volatile String failure;

@@ -127,7 +127,7 @@ final class Agenda
     {
         final long dirtyBytes = Segment.lengthOf(dirty);
         final long sinceNs = dirty.get(0).firstTimeNs();
-        return hasPassed(sinceNs, settings.maxLagNs()) ||
+        return hasPassed(sinceNs, settings.dueNs()) ||
             dirtyBytes >= settings.dirtyRatio() * (dirtyBytes + Segment.lengthOf(clean)) &&
             (dirtyBytes >= settings.rawLength(limits) || hasPassed(sinceNs, settings.segmentNs()));
     }

@@ -71,10 +71,16 @@ record CleanerSettings(
         return retentionNs == NEVER ? NEVER : retentionNs / RETENTION_PARTS;
     }
 
+    /** The age at which a record must be cleaned. The last tenth of its lag is left for the pass and the erasure. */
+    long dueNs()
+    {
+        return maxLagNs == NEVER ? NEVER : maxLagNs - maxLagNs / 10;
+    }
+
     /** The age of its first record at which the active file is sealed. */
     long sealNs()
     {
-        return Math.min(Math.min(segmentNs, maxLagNs), spanNs());
+        return Math.min(Math.min(segmentNs, dueNs()), spanNs());
     }
 
     long rawLength(final CleanerLimits limits)

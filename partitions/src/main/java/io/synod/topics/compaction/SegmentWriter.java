@@ -69,6 +69,7 @@ final class SegmentWriter
 
     void add(final long sequence, final long timeNs, final int kind, final long transaction, final DirectBuffer bytes)
     {
+        Verify.that(sequence > lastSequence, "the entries of a segment ascend", sequence, lastSequence);
         final int at = Blocks.HEADER_LENGTH + pending;
         final int headerLength = HEADER_LENGTH + (transaction == NO_TRANSACTION ? 0 : Long.BYTES);
         final int limit = at + headerLength + bytes.capacity();

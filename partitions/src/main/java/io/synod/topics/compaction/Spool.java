@@ -54,6 +54,7 @@ final class Spool
     void onCommand(
         final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
+        Verify.that(sequence >= nextSequence, "each command is applied once, in order", sequence, nextSequence);
         if (nextSequence == 1)
         {
             startAt(sequence);

@@ -16,7 +16,7 @@ import io.synod.spi.ReplicaHost;
 /**
  * The background work of one replica, on the {@link Cleaner}'s executor: it seals, deletes and cleans segments when the
  * {@link Agenda} says so. It runs shortly after a command, and then only at the agenda's next deadline. It wakes the
- * replica only to ask for a snapshot.
+ * replica only to ask for a snapshot or a truncation.
  */
 final class Upkeep
 {
@@ -37,6 +37,7 @@ final class Upkeep
     private Cleaning cleaning;
     private long retryDelayNs;
     private long retryNs;
+    private long erasedThrough;
 
     Upkeep(
         final Cleaner cleaner, final ReplicaHost host, final Supplier<LogOptions> options,
@@ -114,6 +115,11 @@ final class Upkeep
     {
         final CleanerSettings settings = CleanerSettings.of(options.get());
         log.rest(settings.rawLength(limits));
+        if (settings.maxLagNs() != CleanerSettings.NEVER && log.supersededThrough() > erasedThrough)
+        {
+            erasedThrough = log.supersededThrough();
+            host.eraseThrough(erasedThrough);
+        }
         final long nowNs = host.timeNs();
         if (nowNs == 0)
         {
@@ -217,7 +223,8 @@ final class Upkeep
         retryDelayNs = failure == null ?
             FIRST_RETRY * limits.checkNs() : Math.min(2 * retryDelayNs, MAX_REST * limits.checkNs());
         retryNs = cleaner.clock.nanoTime() + retryDelayNs;
-        failure = thrown instanceof DamagedSegmentException ? thrown.getMessage() :
+        failure = thrown instanceof DamagedSegmentException || thrown instanceof Verify.Violation ?
+            thrown.getMessage() :
             "compaction has failed, and will be retried (" + thrown + "): check the free disk space and the heap";
         host.report(new IllegalStateException(failure, thrown));
         if (thrown instanceof DamagedSegmentException)

@@ -3,6 +3,7 @@ package io.synod.topics.compaction;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,8 +14,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +33,10 @@ import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.topics.format.RecordFormat;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 @Tag("once")
 @Tag("slow")
@@ -70,6 +75,8 @@ class CompactedClusterTest
             logs.alter(LOG, options -> options.withProperty("topic.config.max.compaction.lag.ms", "100")).get();
             awaitTruncated(0, last);
             awaitTruncated(1, last);
+            final String replaced = new String(latest.values().iterator().next().array(), 1000, 32, ISO_8859_1);
+            await(() -> isOnDisk(0, replaced));
 
             // The second cleaning replaces the file of the first, which the older snapshot must then release.
             last = write(log);
@@ -79,6 +86,7 @@ class CompactedClusterTest
                 final File snapshots = directory(member).resolve("snapshots").toFile();
                 await(() -> snapshots.list((parent, name) -> name.endsWith(".file")).length == 1);
             }
+            await(() -> !isOnDisk(0, replaced) && !isOnDisk(1, replaced));
             final CompactedPage page = CompactedPage.decode(
                 log.query(CompactedPage.query(1, 0, CompactedPage.MAX_BYTES), Consistency.LINEARIZABLE).get());
             assertEquals(latest, valuesIn(page));
@@ -101,6 +109,26 @@ class CompactedClusterTest
     private Path directory(final int member)
     {
         return cluster.directory(member).resolve("logs/" + logId);
+    }
+
+    /** Searches all files of a member's named logs. Random bytes stay as they are in compressed files. */
+    private boolean isOnDisk(final int member, final String bytes)
+    {
+        try (Stream<Path> files = Files.walk(directory(member).getParent()))
+        {
+            for (final Path file : files.filter(Files::isRegularFile).toList())
+            {
+                if (Files.readString(file, ISO_8859_1).contains(bytes))
+                {
+                    return true;
+                }
+            }
+            return false;
+        }
+        catch (final IOException | UncheckedIOException deletedMeanwhile)
+        {
+            return isOnDisk(member, bytes);
+        }
     }
 
     /** Gives each key a new value, and returns the last sequence. */
@@ -144,8 +172,10 @@ class CompactedClusterTest
 
     private static void await(final Callable<Boolean> condition) throws Exception
     {
+        final long startNs = System.nanoTime();
         while (!condition.call())
         {
+            assertTrue(System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(120));
             new SleepingMillisIdleStrategy(20).idle();
         }
     }

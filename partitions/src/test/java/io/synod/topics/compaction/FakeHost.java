@@ -19,6 +19,7 @@ final class FakeHost implements ReplicaHost
     String alarm;
     int renewals;
     long truncatedThrough;
+    long erasedThrough;
 
     private final Path directory;
     private final History history;
@@ -80,6 +81,12 @@ final class FakeHost implements ReplicaHost
     {
         truncatedThrough = Math.max(truncatedThrough, sequence);
         history.onCleaned(sequence, timeNs());
+    }
+
+    @Override
+    public void eraseThrough(final long sequence)
+    {
+        erasedThrough = Math.max(erasedThrough, sequence);
     }
 
     @Override
