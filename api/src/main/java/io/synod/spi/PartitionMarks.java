@@ -21,6 +21,8 @@ public record PartitionMarks(String log, LogOptions options)
 {
     private static final String CUT = "cut";
     private static final String DELETED = "deleted";
+    private static final String LARGE = "large";
+    private static final String FORMATS = "formats";
     private static final Pattern INDEX = Pattern.compile("[0-9]{1,4}");
     private static final Pattern SEQUENCE = Pattern.compile("[0-9]{1,18}");
     private static final Pattern LOG_AND_SEQUENCE = Pattern.compile("([0-9]{1,9}):([0-9]{1,18})");
@@ -103,6 +105,46 @@ public record PartitionMarks(String log, LogOptions options)
     public LogOptions withDeletedThrough(final int logId, final long sequence)
     {
         return options.withProperty(key(DELETED), logId + ":" + sequence);
+    }
+
+    /** Whether the log may have records in fragments. Release 0.3.0 has stored those without this mark. */
+    public boolean hasLargeRecords()
+    {
+        return property(LARGE).isPresent();
+    }
+
+    public LogOptions withLargeRecords()
+    {
+        return withFlag(LARGE);
+    }
+
+    /** Whether the log may have formats of release 0.3.0: batches, large records, transactions or compacted records. */
+    public boolean hasNewFormats()
+    {
+        final boolean storesBatches = options.machine().isEmpty() && options.property(ReservedProperties.BATCHES)
+            .map(Boolean::parseBoolean).orElse(options.property(ReservedProperties.KAFKA_ID).isPresent());
+        return storesBatches || options.machine().equals(Optional.of(ReservedProperties.COMPACTED_KIND)) ||
+            hasLargeRecords() || property(FORMATS).isPresent();
+    }
+
+    /** Returns options with which the partition {@linkplain #hasNewFormats has new formats}. */
+    public LogOptions withNewFormats()
+    {
+        return hasNewFormats() ? options : withFlag(FORMATS);
+    }
+
+    private LogOptions withFlag(final String name)
+    {
+        try
+        {
+            return isPartition() ? options.withProperty(key(name), "1") : options;
+        }
+        catch (final IllegalArgumentException tooLong)
+        {
+            BackgroundLog.warn("the log '" + log + "' cannot record which formats it has, because its options are " +
+                "too long: remove some of its configs");
+            return options;
+        }
     }
 
     private record Deletion(int logId, long sequence)

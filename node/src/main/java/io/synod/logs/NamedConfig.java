@@ -3,7 +3,6 @@ package io.synod.logs;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 import org.agrona.BitUtil;
@@ -22,7 +21,6 @@ import io.synod.retention.RetentionConfig;
 import io.synod.role.Limits;
 import io.synod.server.ReaderLevel;
 import io.synod.spi.PartitionMarks;
-import io.synod.spi.ReservedProperties;
 import io.synod.support.RetentionSize;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.aeron.MemberAddresses;
@@ -88,18 +86,15 @@ public final class NamedConfig
         final LiveOptions capped = node.withMaxBytes(options.retentionMaxBytes().orElse(RetentionConfig.ALL))
             .withDeletedThrough(
             options.machine().isEmpty() ? new PartitionMarks(plan.name(), options).deletedThrough(plan.id()) : 0);
-        return capped.withReadersFrom(readersOf(options)).withRetention(new RetentionConfig(
+        return capped.withReadersFrom(readersOf(plan)).withRetention(new RetentionConfig(
             isPlaceholder ? RetentionConfig.ALL : bytes,
             options.retentionAge().map(Duration::toNanos).orElse(RetentionConfig.ALL),
             options.snapshotInterval().orElse(RetentionConfig.all().snapshotInterval())));
     }
 
-    /** A topic that is compacted, or stores batches, has formats of release 0.3.0. */
-    private static ReaderLevel readersOf(final LogOptions options)
+    private static ReaderLevel readersOf(final LogPlan plan)
     {
-        final boolean mayHaveBatches = options.machine().isEmpty() && options.property(ReservedProperties.BATCHES)
-            .map(Boolean::parseBoolean).orElse(options.property(ReservedProperties.KAFKA_ID).isPresent());
-        return mayHaveBatches || options.machine().equals(Optional.of(ReservedProperties.COMPACTED_KIND)) ?
+        return new PartitionMarks(plan.name(), plan.options()).hasNewFormats() ?
             ReaderLevel.UNDECLARED : ReaderLevel.ANY;
     }
 

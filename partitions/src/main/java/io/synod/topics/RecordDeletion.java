@@ -4,6 +4,7 @@ package io.synod.topics;
 import java.util.concurrent.CompletableFuture;
 
 import io.synod.LogInfo;
+import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.spi.PartitionMarks;
@@ -31,11 +32,23 @@ record RecordDeletion(TopicAssembly assembly, int partition)
                 throw new SynodException(Reason.REJECTED, "the records of '" + name + "' cannot be deleted, because " +
                     "it has a state machine, as the target of an atomic appender does: set a retention instead");
             }
-            return assembly.logs().logAsync(name)
-                .thenCompose(open -> open.endSequence()
-                .thenCompose(end -> TrimPoint.find(open, checked(name, sequence, end), end)))
+            return assembly.logs().logAsync(name).thenCompose(open -> findFirstKept(open, name, sequence))
                 .thenCompose(first -> store(log, first - 1));
         });
+    }
+
+    /** Reads the options after the end, because a gateway marks a partition before it appends a fragment. */
+    private CompletableFuture<Long> findFirstKept(final OrderedLog log, final String name, final long sequence)
+    {
+        return log.endSequence().thenCompose(end -> assembly.logs().find(name).thenCompose(current -> TrimPoint.find(
+            log, checked(name, sequence, end), end, current.filter(RecordDeletion::mayHaveLargeRecords).isPresent())));
+    }
+
+    /** Gateways of release 0.3.0 set no mark, but need the config unless a record compresses well. */
+    private static boolean mayHaveLargeRecords(final LogInfo log)
+    {
+        return PartitionMarks.of(log).hasLargeRecords() ||
+            TopicLogs.config(log.options(), "max.message.bytes").isPresent();
     }
 
     private static long checked(final String name, final long sequence, final long end)

@@ -105,7 +105,10 @@ record TopicSettings(TopicAssembly assembly)
             {
                 throw assembly.droppedMeanwhile();
             }
-            return change.apply(options);
+            // A partition that stops storing batches still has the earlier ones.
+            final LogOptions changed = change.apply(options);
+            return TopicLogs.storesBatches(options) ?
+                new PartitionMarks(listed.name(), changed).withNewFormats() : changed;
         });
     }
 
