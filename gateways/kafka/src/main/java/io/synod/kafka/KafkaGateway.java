@@ -74,6 +74,7 @@ public final class KafkaGateway implements AutoCloseable
         server = new KafkaServer(config.address(), config.maxConnections(), apis, responseMemory, tls, session ->
         {
             session.throttle(throttle);
+            session.memoryLoad(this::memoryLoad);
             authenticator.onConnect(session);
         });
         try
@@ -90,7 +91,7 @@ public final class KafkaGateway implements AutoCloseable
             final TimeIndexes times = new TimeIndexes(leaders);
             final OpenTransactions transactions = new OpenTransactions(brokers, topics);
             own(new ProduceApi(topics, leaders, transactions, node.config().limits(), config.producerExpiry(),
-                recordMemory, server.traffic(), times)).addTo(apis);
+                recordMemory, this::memoryLoad, server.traffic(), times)).addTo(apis);
             final Scans scans = new Scans(SystemNanoClock.INSTANCE);
             parts.push(member.addMetrics(scans::visit)::run);
             own(new FetchApi(topics, leaders, responseMemory, scans)).addTo(apis);
@@ -196,6 +197,11 @@ public final class KafkaGateway implements AutoCloseable
     MemoryBudget recordMemory()
     {
         return recordMemory;
+    }
+
+    private double memoryLoad()
+    {
+        return Math.max(recordMemory.load(), server.requestLoad());
     }
 
     /** Closes all connections. The member keeps running, and other gateways take over serving the partitions. */

@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.message.ProduceRequestData;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import io.synod.LogOptions;
 import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.spi.Seal;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.topics.Topics;
@@ -145,6 +147,87 @@ class BusyGatewayTest
 
         memory.release(Integer.MAX_VALUE);
         KafkaCluster.await("all records", () -> endOffset() == count);
+    }
+
+    /** A sealed partition takes no more records, like one whose disks are full. */
+    private void seal() throws Exception
+    {
+        assertEquals("0", send(cluster.raw(leader), Wire.batch("first")));
+        final int logId = cluster.node(leader).log(topic + "/0").logId();
+        cluster.node(0).logs().alter(topic + "/0", options -> Seal.on(options, logId)).get();
+        final RawKafka raw = cluster.raw(leader);
+        KafkaCluster.await("the seal", () -> Wire.only(raw.call(Wire.produce(topic, Wire.batch("v")).setTimeoutMs(500),
+            Wire.PRODUCE_VERSION, ProduceResponseData.class)).errorCode() != 0);
+    }
+
+    /** Takes this share of the memory for records, as other producers of a full partition would. */
+    private long occupy(final double share)
+    {
+        long taken = 0;
+        for (; cluster.recordMemory(leader).load() < share; taken += 1024)
+        {
+            cluster.recordMemory(leader).take(1024);
+        }
+        return taken;
+    }
+
+    private void unseal(final long taken) throws Exception
+    {
+        cluster.recordMemory(leader).release(taken);
+        cluster.node(0).logs().alter(topic + "/0", Seal::off).get();
+    }
+
+    @Test
+    void aProducerOfAFullPartitionLeavesMemoryForOthersAndLosesNothing() throws Exception
+    {
+        seal();
+        final long taken = occupy(0.8);
+        final RawKafka raw = cluster.raw(leader);
+        final MemoryRecords batch = MemoryRecords.withRecords(
+            Compression.zstd().build(), Wire.records("v".repeat(1_000_000)));
+        try
+        {
+            raw.sendAtOnce(Collections.nCopies(16, Wire.produce(topic, batch)), Wire.PRODUCE_VERSION);
+            // Each response needs memory too, and shows that the gateway has had time for the other connection.
+            final RawKafka other = cluster.raw(leader);
+            for (int round = 0; round < 10; round++)
+            {
+                other.call(Wire.produce(topic, Wire.batch("v")).setTimeoutMs(50), Wire.PRODUCE_VERSION,
+                    ProduceResponseData.class);
+                assertEquals(0.8, cluster.recordMemory(leader).load(), 0.09);
+            }
+        }
+        finally
+        {
+            unseal(taken);
+        }
+        for (int index = 0; index < 16; index++)
+        {
+            assertTrue(offsetOf(raw) > index);
+        }
+    }
+
+    @Test
+    void aFullPartitionGivesUpItsBatchesWhenTheMemoryRunsOut() throws Exception
+    {
+        seal();
+        final long taken = occupy(0.95);
+        final RawKafka raw = cluster.raw(leader);
+        try
+        {
+            assertEquals("KAFKA_STORAGE_ERROR", send(raw, Wire.idempotent(7, 0, 0, "a")));
+            raw.call(Wire.produce(topic, Wire.idempotent(7, 0, 0, "a")).setTimeoutMs(100), Wire.PRODUCE_VERSION,
+                ProduceResponseData.class);
+            assertEquals("KAFKA_STORAGE_ERROR", send(raw, Wire.idempotent(7, 0, 1, "b")));
+        }
+        finally
+        {
+            unseal(taken);
+        }
+        KafkaCluster.await("space", () -> !send(raw, Wire.idempotent(7, 0, 0, "a")).equals("KAFKA_STORAGE_ERROR"));
+        raw.sendAtOnce(List.of(Wire.produce(topic, Wire.idempotent(7, 0, 1, "b")),
+            Wire.produce(topic, Wire.idempotent(7, 0, 2, "c"))), Wire.PRODUCE_VERSION);
+        assertEquals(offsetOf(raw) + 1, offsetOf(raw));
     }
 
     @Test

@@ -242,6 +242,28 @@ class LargeRecordsTest
     }
 
     @Test
+    void aDeletionKeepsFragmentsWhoseStubIsFarAwayOrStillToCome() throws Exception
+    {
+        final Topic topic = cluster.createTopic("distant", 1);
+        final Topics topics = Topics.on(cluster.node(0).logs());
+        final OrderedLog log = topic.partitionLog(0);
+        final long first =
+            producer("gzip").send(new ProducerRecord<>("distant", "row ".repeat(500_000))).get().offset() + 2;
+        final byte[] stub = appendFragments(log, "v".repeat(150), commandOf("native"));
+        final long wanted = log.append(commandOf("native")).get() + 1;
+        assertEquals(first, topics.deleteBefore("distant", 0, wanted).get());
+
+        for (int count = 0; count < 20; count++)
+        {
+            log.append(commandOf("n".repeat(300_000))).get();
+        }
+        final long last = log.append(stub).get();
+        assertEquals(first, topics.deleteBefore("distant", 0, wanted).get());
+        assertEquals(List.of(summary(last - 1, "v".repeat(150))), fetch("distant", last - 1, 1));
+        assertEquals(last + 1, topics.deleteBefore("distant", 0, Long.MAX_VALUE).get());
+    }
+
+    @Test
     void aResentBatchIsStoredOnceAndADeletionKeepsItsLargeRecordsTogether() throws Exception
     {
         final Topic topic = Topics.on(cluster.node(0).logs())

@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 import org.apache.kafka.common.protocol.Errors;
 
@@ -22,6 +23,7 @@ import io.synod.OrderedLog;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.spi.LocalCatalog;
+import io.synod.spi.PartitionMarks;
 import io.synod.topics.Topics;
 import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
@@ -281,6 +283,16 @@ public final class TopicCache
     public LogOptions optionsOf(final LogInfo log)
     {
         return catalog.options(log.id()).orElse(log.options());
+    }
+
+    /** Changes a partition's marks in the catalog, unless the member's copy shows that nothing would change. */
+    public CompletableFuture<?> mark(final Partition partition, final Function<PartitionMarks, LogOptions> change)
+    {
+        final String name = partition.info().name();
+        final LogOptions known = optionsOf(partition.info());
+        return change.apply(new PartitionMarks(name, known)).equals(known) ? CompletableFuture.completedFuture(null) :
+            logs.alter(name, options -> change.apply(new PartitionMarks(name, options)))
+            .orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Makes the next use of a topic look it up again. */

@@ -210,8 +210,8 @@ final class Connection extends ChannelInboundHandlerAdapter
 
     private boolean startNext()
     {
-        final ByteBuffer frame =
-            hasFailed || isThrottled() ? null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
+        final ByteBuffer frame = hasFailed || isThrottled() || exceedsItsShare() ?
+            null : frames.peek(inFlight.isEmpty(), session.isAdmitted());
         if (frame == null || (channel.isActive() && !channel.isWritable()))
         {
             return false;
@@ -247,6 +247,12 @@ final class Connection extends ChannelInboundHandlerAdapter
             }, Math.min(delayNs, MAX_THROTTLE_NS), TimeUnit.NANOSECONDS);
         }
         return delayNs > 0;
+    }
+
+    private boolean exceedsItsShare()
+    {
+        return frames.isBeforeProduce() && !inFlight.isEmpty() &&
+            session.exceedsItsShare(inFlight.stream().mapToLong(Exchange::requestLength).sum());
     }
 
     private void awaitInput()

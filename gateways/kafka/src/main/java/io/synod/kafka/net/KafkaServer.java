@@ -85,6 +85,12 @@ public final class KafkaServer implements AutoCloseable
         stallLimit = limit;
     }
 
+    /** The {@linkplain MemoryBudget#load load} of the memory for ordinary requests. */
+    public double requestLoad()
+    {
+        return requestMemory.budgetFor(0).load();
+    }
+
     public Traffic traffic()
     {
         return traffic;

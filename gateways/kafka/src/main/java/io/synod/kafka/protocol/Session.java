@@ -8,17 +8,22 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 
 /** One client connection, as request handlers see it. Thread-safe. */
 public final class Session
 {
     private static final AtomicLong SESSIONS = new AtomicLong();
+    /** Beyond this load of the memory, only connections that hold less than {@link #SMALL_SHARE} get more. */
+    private static final double SHARED_LOAD = 0.5;
+    private static final int SMALL_SHARE = 256 << 10;
 
     private final long number = SESSIONS.incrementAndGet();
     private final InetSocketAddress remote;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
+    private final AtomicLong heldBytes = new AtomicLong();
     private final Executor executor;
     private final Consumer<String> closer;
     private volatile Access access = Access.NONE;
@@ -26,6 +31,7 @@ public final class Session
     private volatile String software = "";
     private volatile String clientName = "";
     private volatile Throttle throttle = Throttle.NONE;
+    private volatile DoubleSupplier memoryLoad = () -> 0;
 
     /** {@code closer} closes the connection, and logs the reason that it is given. */
     public Session(final InetSocketAddress remote, final Executor executor, final Consumer<String> closer)
@@ -91,6 +97,27 @@ public final class Session
     public long produceDelayNs()
     {
         return Math.max(0, throttle.delayNs(clientName));
+    }
+
+    /** Sets the source of the {@linkplain MemoryBudget#load load} of the memory that producers share. */
+    public void memoryLoad(final DoubleSupplier load)
+    {
+        memoryLoad = load;
+    }
+
+    /** Counts the memory of this connection's unacknowledged records; negative when it is released. */
+    public void onHeld(final long bytes)
+    {
+        heldBytes.addAndGet(bytes);
+    }
+
+    /**
+     * Whether the connection must finish a Produce request before it starts another. So the producers of a partition
+     * that makes no progress leave memory for the others.
+     */
+    public boolean exceedsItsShare(final long requestBytes)
+    {
+        return Math.max(requestBytes, heldBytes.get()) >= SMALL_SHARE && memoryLoad.getAsDouble() >= SHARED_LOAD;
     }
 
     public Access access()

@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.DoubleSupplier;
 import java.util.function.Predicate;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -18,15 +19,23 @@ import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
+import io.synod.kafka.cluster.TopicCache;
 import io.synod.role.Limits;
 import io.synod.spi.LocalReplica;
+import io.synod.spi.PartitionMarks;
 
 /** The open {@link BatchWriter} of each producer and partition. Thread-safe. */
 final class BatchWriters implements AutoCloseable
 {
     /** How long a writer may make no progress before it is ended. This is Kafka producers' default request timeout. */
     private static final long STALE_NS = TimeUnit.SECONDS.toNanos(30);
-    private static final long SWEEP_SECONDS = 5;
+    private static final long SWEEP_SECONDS = 2;
+    /**
+     * A partition that has stored nothing for this long loses its batches if the memory runs out. Resends can reorder
+     * records, so this is no shorter than a gateway's lease, whose end has the same effect.
+     */
+    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(6);
+    private static final double SCARCE_LOAD = 0.9;
     /** Beyond this number of writers in all partitions, idle ones are ended. */
     private static final int MAX_WRITERS = 65_536;
 
@@ -39,20 +48,26 @@ final class BatchWriters implements AutoCloseable
     private final AtomicInteger count = new AtomicInteger();
     private final ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(new DefaultThreadFactory("synod-kafka-writers", true));
+    private final TopicCache topics;
     private final Leaders leaders;
+    private final DoubleSupplier memoryLoad;
     private final Duration producerExpiry;
     /** Half of a log's sessions. The rest is left for native clients, and for sessions that are still closing. */
     private final int maxPerPartition;
     private final int maxCommandLength;
 
-    BatchWriters(final Leaders leaders, final Duration producerExpiry, final Limits limits)
+    BatchWriters(
+        final TopicCache topics, final Leaders leaders, final Duration producerExpiry, final Limits limits,
+        final DoubleSupplier memoryLoad)
     {
+        this.topics = topics;
+        this.memoryLoad = memoryLoad;
         this.leaders = leaders;
         this.producerExpiry = producerExpiry;
         maxPerPartition = Math.max(1, limits.maxSessions() / 2);
         maxCommandLength = limits.maxCommandLength();
         final Future<?> unused = timer.scheduleWithFixedDelay(
-            () -> endIf(writer -> writer.isStale(STALE_NS)), SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
+            this::sweep, SWEEP_SECONDS, SWEEP_SECONDS, TimeUnit.SECONDS);
     }
 
     /** Appends a batch as {@link BatchWriter#write} does, when its {@linkplain Turns turn} has come. */
@@ -74,7 +89,9 @@ final class BatchWriters implements AutoCloseable
     private CompletableFuture<Long> startLarge(final Writers writers, final Submission submission)
     {
         checkWanted(submission);
-        return new LargeWrites(submission.partition().log(), maxCommandLength).store(submission.batch())
+        final LargeWrites fragments = new LargeWrites(submission.partition().log(), maxCommandLength);
+        return topics.mark(submission.partition(), PartitionMarks::withLargeRecords)
+            .thenCompose(marked -> fragments.store(submission.batch()))
             .thenCompose(batch -> start(writers, submission.with(batch)));
     }
 
@@ -150,6 +167,24 @@ final class BatchWriters implements AutoCloseable
         writer.end(cause);
     }
 
+    private void sweep()
+    {
+        if (memoryLoad.getAsDouble() >= SCARCE_LOAD)
+        {
+            partitions.values().stream().filter(each -> !each.turns.isIdle() && each.turns.isQuietFor(STUCK_NS))
+                .forEach(this::shed);
+        }
+        endIf(writer -> writer.isStale(STALE_NS));
+    }
+
+    private void shed(final Writers writers)
+    {
+        final Throwable error = Errors.KAFKA_STORAGE_ERROR.exception(
+            "the partition stores nothing, because its disks are full or it has no majority: see 'synod doctor'");
+        writers.turns.shed(error);
+        Map.copyOf(writers.byId).forEach((id, writer) -> end(writers, id, writer, error));
+    }
+
     private void endIf(final Predicate<BatchWriter> condition)
     {
         partitions.forEach((logId, writers) ->
@@ -162,7 +197,8 @@ final class BatchWriters implements AutoCloseable
                         Errors.REQUEST_TIMED_OUT.exception("the partition has no majority, or its disks are full"));
                 }
             });
-            partitions.computeIfPresent(logId, (id, same) -> same.turns.isIdle() && same.byId.isEmpty() ? null : same);
+            partitions.computeIfPresent(logId, (id, same) ->
+                same.turns.isIdle() && same.turns.isQuietFor(STALE_NS) && same.byId.isEmpty() ? null : same);
         });
     }
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.DoubleSupplier;
 
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
@@ -36,6 +37,7 @@ import io.synod.kafka.transactions.Permit;
 import io.synod.kafka.transactions.Sender;
 import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
+import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.format.TransactionTag;
 
@@ -85,10 +87,14 @@ public final class ProduceApi implements AutoCloseable
     private final MemoryBudget memory;
     private final int defaultMaxBytes;
 
-    /** {@code memory} is the budget for records that are not acknowledged yet. */
+    /**
+     * {@code memory} is the budget for records that are not acknowledged yet. {@code memoryLoad} is its load, or that
+     * of the budget for requests if that is higher.
+     */
     public ProduceApi(
         final TopicCache topics, final Leaders leaders, final OpenTransactions transactions, final Limits limits,
-        final Duration producerExpiry, final MemoryBudget memory, final Traffic traffic, final TimeIndexes times)
+        final Duration producerExpiry, final MemoryBudget memory, final DoubleSupplier memoryLoad,
+        final Traffic traffic, final TimeIndexes times)
     {
         this.transactions = transactions;
         this.times = times;
@@ -98,7 +104,7 @@ public final class ProduceApi implements AutoCloseable
         this.leaders = leaders;
         parser = new BatchParser(limits.maxCommandLength());
         taggedParser = new BatchParser(limits.maxCommandLength(), TransactionTag.LENGTH);
-        writers = new BatchWriters(leaders, producerExpiry, limits);
+        writers = new BatchWriters(topics, leaders, producerExpiry, limits, memoryLoad);
         defaultMaxBytes = limits.maxCommandLength();
     }
 
@@ -153,7 +159,8 @@ public final class ProduceApi implements AutoCloseable
         final Future<?> unused = finished.completeOnTimeout(null, Math.max(1, timeoutMs), TimeUnit.MILLISECONDS);
     }
 
-    private CompletableFuture<Partition> find(final Request<?> request, final String kafkaName, final int index)
+    private CompletableFuture<Partition> find(
+        final Request<ProduceRequestData> request, final String kafkaName, final int index)
     {
         final String name = TopicNames.toSynod(kafkaName);
         if (!request.session().access().mayProduce(name))
@@ -163,9 +170,16 @@ public final class ProduceApi implements AutoCloseable
         // Batches and single records are divided among entries at different places. So the choice between them waits
         // for the registration: otherwise a resent batch might not match its first attempt.
         final CompletableFuture<?> registered = leaders.registered();
-        final CompletableFuture<Partition> found = topics.partition(name, index);
+        final CompletableFuture<Partition> found = request.data().transactionalId() == null ?
+            topics.partition(name, index) : topics.partition(name, index).thenCompose(this::readyForTransactions);
         return registered.isDone() ? found : found.thenCompose(
             partition -> topics.storesBatches(partition) ? registered.thenApply(done -> partition) : found);
+    }
+
+    /** Makes the members refuse readers that cannot read transactions, unless they do so already. */
+    private CompletableFuture<Partition> readyForTransactions(final Partition partition)
+    {
+        return topics.mark(partition, PartitionMarks::withNewFormats).thenApply(marked -> partition);
     }
 
     private void submit(final Request<ProduceRequestData> request, final Part part)
@@ -225,11 +239,13 @@ public final class ProduceApi implements AutoCloseable
         final long heapBytes = batch.heapBytes() + BATCH_OVERHEAD;
         final int count = batch.count();
         memory.take(heapBytes);
+        request.session().onHeld(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
         final Submission submission = new Submission(partition, epoch, batch, permit, isBehindFailure, isAbandoned);
         return Futures.attempt(() -> writers.write(submission))
             .whenComplete((offset, ex) ->
             {
+                request.session().onHeld(-heapBytes);
                 memory.release(heapBytes);
                 if (ex == null)
                 {

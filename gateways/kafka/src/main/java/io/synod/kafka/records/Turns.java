@@ -3,6 +3,7 @@ package io.synod.kafka.records;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,10 @@ final class Turns
     private boolean isLargeInFlight;
     /** Whether a thread is starting batches. Only one does, so that they start in order. */
     private boolean isStarting;
+    /** When a batch last finished, or arrived at the idle partition. */
+    private long progressNs;
+    /** The error for all but one batch at a time, from {@link #shed} until a batch is stored; otherwise null. */
+    private Throwable refusal;
 
     Turns(final int maxBusyWriters)
     {
@@ -44,6 +49,14 @@ final class Turns
     synchronized CompletableFuture<Long> add(
         final long writerId, final Batch batch, final Supplier<CompletableFuture<Long>> start)
     {
+        if (isIdle())
+        {
+            progressNs = System.nanoTime();
+        }
+        else if (refusal != null)
+        {
+            return CompletableFuture.failedFuture(refusal);
+        }
         final Turn turn =
             new Turn(writerId, batch.isSplit(), !batch.large().isEmpty(), start, new CompletableFuture<>());
         waiting.add(turn);
@@ -58,6 +71,30 @@ final class Turns
     synchronized boolean isIdle()
     {
         return busy.isEmpty() && waiting.isEmpty();
+    }
+
+    /** Whether no batch has finished for this long. */
+    synchronized boolean isQuietFor(final long durationNs)
+    {
+        return System.nanoTime() - progressNs > durationNs;
+    }
+
+    /** Fails the waiting batches, and from now on accepts only one at a time, until the partition stores one. */
+    void shed(final Throwable error)
+    {
+        final List<Turn> failed;
+        synchronized (this)
+        {
+            refusal = error;
+            failed = List.copyOf(waiting);
+            waiting.clear();
+        }
+        failed.forEach(turn -> turn.result.completeExceptionally(error));
+    }
+
+    private synchronized void onStored()
+    {
+        refusal = null;
     }
 
     /** Starts the batches whose turn has come. It calls them without a lock, because writers have their own. */
@@ -107,6 +144,7 @@ final class Turns
         {
             if (ex == null)
             {
+                onStored();
                 turn.result.complete(offset);
             }
             else
@@ -123,5 +161,6 @@ final class Turns
         busy.compute(turn.writerId, (id, count) -> count == 1 ? null : count - 1);
         splitInFlight -= turn.isSplit ? 1 : 0;
         isLargeInFlight = false;
+        progressNs = System.nanoTime();
     }
 }
