@@ -209,6 +209,9 @@ final class CompactedLog
     {
         synchronized (this)
         {
+            verifySwap(old, resolved);
+            Verify.that(lastTombstone <= times.cleanedThrough(), "a tombstone outlasts the values that it deletes",
+                lastTombstone, times.cleanedThrough());
             horizon = Math.max(horizon, lastTombstone);
             swap(old, resolved);
         }
@@ -220,10 +223,47 @@ final class CompactedLog
     {
         synchronized (this)
         {
+            verifySwap(old, List.of());
+            verifyDeletion(old);
             deletedThrough = old.get(old.size() - 1).lastSequence();
             swap(old, List.of());
         }
         files.delete(SegmentFiles.numbersOf(old));
+    }
+
+    private void verifySwap(final List<Segment> old, final List<Segment> resolved)
+    {
+        int index = Segment.find(sealed, old.get(0).firstSequence());
+        for (final Segment segment : old)
+        {
+            Verify.that(index < sealed.size() && sealed.get(index).number() == segment.number(),
+                "only consecutive sealed segments are replaced", segment.number(), index);
+            index++;
+        }
+        final long last = old.get(old.size() - 1).lastSequence();
+        verifyDecided(last);
+        long previous = old.get(0).firstSequence() - 1;
+        for (final Segment segment : resolved)
+        {
+            Verify.that(previous < segment.firstSequence() && segment.lastSequence() <= last,
+                "new segments ascend within the range of the old ones", segment.firstSequence(), previous);
+            previous = segment.lastSequence();
+        }
+    }
+
+    private void verifyDeletion(final List<Segment> old)
+    {
+        Verify.that(old.get(0).number() == sealed.get(0).number(), "retention deletes the oldest segments",
+            old.get(0).number(), sealed.get(0).number());
+        final long last = old.get(old.size() - 1).lastSequence();
+        final long needed = view().fragmentsFrom(old.size());
+        Verify.that(last < needed, "a stub keeps its fragments", last, needed);
+    }
+
+    private void verifyDecided(final long sequence)
+    {
+        final long open = spool.outcomes.firstOpen();
+        Verify.that(sequence < open, "the cleaner stops before an open transaction", sequence, open);
     }
 
     private void swap(final List<Segment> old, final List<Segment> resolved)
@@ -238,6 +278,9 @@ final class CompactedLog
     /** Records that no segment has a record that one up to this sequence replaces. */
     synchronized void onCleaned(final long throughSequence, final long timeNs, final long tombstoneNs)
     {
+        Verify.that(throughSequence >= times.cleanedThrough() && throughSequence < spool.endSequence(),
+            "cleaning advances within the log", throughSequence, times.cleanedThrough());
+        verifyDecided(throughSequence);
         times = times.with(throughSequence, timeNs, tombstoneNs);
     }
 

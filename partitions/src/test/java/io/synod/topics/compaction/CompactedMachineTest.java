@@ -113,6 +113,37 @@ class CompactedMachineTest
     }
 
     @Test
+    void theJournalIsErasedBeforeTheMaximumLag()
+    {
+        start("max.compaction.lag.ms=5000");
+        write(4, 1);
+        time.run(Duration.ofMillis(4700));
+        assertEquals(List.of(1, 4L), List.of(readAll(), replica.host.erasedThrough));
+    }
+
+    @Test
+    void aBrokenInvariantLeavesTheFilesAsTheyAre()
+    {
+        final CompactedLog log = new CompactedLog(directory, cleaner, null);
+        final byte[] open = new TransactionTag(1, (short)0, 1).wrap(record(0, 1));
+        final List<byte[]> commands = List.of(record(0, 1), record(1, 1), open);
+        for (int index = 0; index < commands.size(); index++)
+        {
+            log.onCommand(index + 1, 1, new UnsafeBuffer(commands.get(index)), 0, commands.get(index).length);
+            log.seal();
+        }
+        final List<Segment> all = log.view().segments();
+
+        assertThrows(Verify.Violation.class, () -> log.deleteFirst(all));
+        assertThrows(Verify.Violation.class, () -> log.deleteFirst(all.subList(1, 2)));
+        assertThrows(Verify.Violation.class, () -> log.replace(all.subList(0, 1), List.of(), 1));
+        assertThrows(Verify.Violation.class, () -> log.replace(all.subList(0, 1), all.subList(1, 2), 0));
+        assertThrows(Verify.Violation.class, () -> log.onCleaned(3, 1, 1));
+        assertThrows(Verify.Violation.class, () -> log.onCommand(3, 1, new UnsafeBuffer(open), 0, open.length));
+        assertEquals(all, log.view().segments());
+    }
+
+    @Test
     void aCleaningWaitsForTheDirtyRatioAndKeepsUnchangedFiles() throws Exception
     {
         start("segment.ms=10");
