@@ -362,6 +362,29 @@
         <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
     </sbe:message>
 
+    <sbe:message name="Skip" id="55" description="A request to the main log: about a command or timer at which a state machine fails">
+        <field name="nonce" id="1" type="int64" description="Comes back in the answer"/>
+        <field name="id" id="2" type="int64" description="The command's sequence, or the timer's id"/>
+        <field name="slot" id="3" type="int64" description="Of its entry; 0 if it is not known"/>
+        <field name="timeNs" id="4" type="int64" description="Of its entry"/>
+        <field name="isTimer" id="5" type="int32" description="0 or 1"/>
+        <field name="logId" id="6" type="int32" description="0 for the main log"/>
+        <field name="isOrder" id="7" type="int32" description="1: skip it; 0: only report"/>
+    </sbe:message>
+
+    <sbe:message name="SkipStatus" id="56" description="The answer to each Skip">
+        <field name="nonce" id="1" type="int64" description="Of the request"/>
+        <field name="slot" id="2" type="int64" description="Of the entry; 0 if it is not known"/>
+        <field name="timeNs" id="3" type="int64" description="Of the entry"/>
+        <field name="voters" id="4" type="int64" description="Of the log, one bit each"/>
+        <field name="state" id="5" type="int32" description="See SkipState"/>
+    </sbe:message>
+
+    <sbe:message name="CommandSkipped" id="57" description="In place of a Result; only for clients that speak version 5">
+        <field name="sessionId" id="1" type="SessionId" description="Whose"/>
+        <field name="requestId" id="2" type="RequestId" description="Which"/>
+    </sbe:message>
+
     <sbe:message name="LinkStatus" id="40" description="Before a Status: the member's link to one peer">
         <field name="nonce" id="1" type="int64" description="Of the query"/>
         <field name="roundTripNs" id="2" type="int64" description="Recent average"/>

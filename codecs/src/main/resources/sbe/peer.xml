@@ -239,6 +239,13 @@
         </group>
     </sbe:message>
 
+    <sbe:message name="Skipped" id="26" sinceVersion="6" description="The sender's state machine skips a command or a timer">
+        <field name="id" id="1" type="int64" description="The command's sequence, or the timer's id"/>
+        <field name="slot" id="2" type="int64" description="Of its entry"/>
+        <field name="timeNs" id="3" type="int64" description="Of its entry"/>
+        <field name="isTimer" id="4" type="int32" description="0 or 1"/>
+    </sbe:message>
+
     <sbe:message name="VersionPoll" id="23" sinceVersion="5" description="A leader asks which version of a state machine the receiver has">
         <field name="ballot" id="1" type="Ballot" description="At which the sender leads"/>
         <field name="round" id="2" type="int64" description="Counts the sender's polls; any value"/>

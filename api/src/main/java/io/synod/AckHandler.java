@@ -58,6 +58,17 @@ public interface AckHandler
     }
 
     /**
+     * Called instead of {@link #onResult} if an operator has skipped the command with {@code synod skip}. The command
+     * is in the log, but has not changed the state. By default, this calls {@link #onAnswerLost}.
+     *
+     * @param requestId the id that {@link Appender#offer} returned.
+     */
+    default void onSkipped(final long requestId)
+    {
+        onAnswerLost(requestId);
+    }
+
+    /**
      * Called with the state machine's result for a command, either before or after {@link #onAck}.
      * <p>
      * An appender from {@link OrderedLog#newSubmitter} gets one result per command, which is empty if the state machine

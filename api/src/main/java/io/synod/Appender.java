@@ -129,7 +129,7 @@ public interface Appender extends AutoCloseable
             case (int)NO_STATE_MACHINE ->
                 "the queried member hosts no state machine: pass one to NodeBuilder.stateMachine on every member";
             case (int)QUERY_FAILED ->
-                "the state machine threw an exception in onQuery: see the log of the queried member";
+                "the state machine threw an exception in onQuery, or blocked there: see the log of the queried member";
             case (int)REPLACED -> "the query was waiting for a command of a cluster that has been replaced, perhaps " +
                 "by a restore from a backup: repeat it with Consistency.LINEARIZABLE";
             default -> "unknown code " + code;

@@ -82,7 +82,9 @@ public enum Reason
     OUT_OF_ORDER,
 
     /** A command is damaged on disk, and no reachable member has an intact copy. */
-    DAMAGED;
+    DAMAGED,
+    /** The command made the state machine fail, and an operator has skipped it. It has not changed the state. */
+    SKIPPED;
 
     /** Returns whether the condition can end without any change to the application or its configuration. */
     public boolean isTransient()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -12,6 +13,7 @@ import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.StateMachineFault;
 import io.synod.feed.EntryReader;
 import io.synod.machine.AnswerCache;
 import io.synod.machine.Applier;
@@ -52,6 +54,7 @@ public final class ApplierAgent implements Agent
     private final AnswerCache answers;
     private final ControlledMessageHandler onMessage = this::onMessage;
     private final MachineQueries queries;
+    private final BadSteps badSteps;
     /** Held by the thread that uses the machine. */
     private final ReentrantLock turn = new ReentrantLock();
     /** Whether the machine may be used. False before startup, during a turn, and after a turn that threw. */
@@ -85,6 +88,8 @@ public final class ApplierAgent implements Agent
         this.onApplied = onApplied;
         history = mailbox.isSmall() ? DigestHistory.small() : new DigestHistory();
         calls = mailbox.health().calls();
+        badSteps = new BadSteps(skips, calls, mailbox.snapshots()::appliedThrough);
+        mailbox.health().badSteps(badSteps);
         answers = new AnswerCache(answersPerSession);
         applier = new Applier(reader, machine, outbox, history, skips, answers, calls,
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
@@ -186,7 +191,7 @@ public final class ApplierAgent implements Agent
             comparison.onRestored();
         }
         final boolean mayApply = snapshots.begin();
-        int applied = mayApply ? applier.work(decided, ENTRY_LIMIT) : 0;
+        int applied = mayApply ? apply(decided, ENTRY_LIMIT) : 0;
         if (applied == 0)
         {
             reader.releaseTruncated();
@@ -209,6 +214,33 @@ public final class ApplierAgent implements Agent
         outbox.wakeReplica();
         mailbox.tables().work(machine, calls, nowNs);
         return applied + asked + (isChanged ? 1 : 0) + received + compared;
+    }
+
+    private int apply(final long decided, final int entryLimit)
+    {
+        try
+        {
+            return applier.work(badSteps.applicable(decided), entryLimit);
+        }
+        catch (final StateMachineFault fault)
+        {
+            recordFailure(fault);
+            throw fault;
+        }
+    }
+
+    private void recordFailure(final StateMachineFault fault)
+    {
+        try
+        {
+            // The state machine may have left an interrupt, which would fail the write.
+            Thread.interrupted();
+            badSteps.onFailure();
+        }
+        catch (final IOException | OutOfMemoryError ex)
+        {
+            fault.addSuppressed(ex);
+        }
     }
 
     private boolean onApplied(final long before, final long decided)
@@ -241,7 +273,7 @@ public final class ApplierAgent implements Agent
             outbox.onReplica(true);
             for (int i = 0; i < MAX_SHORT && applier.isShort(decided); i++)
             {
-                applier.work(decided, 1);
+                apply(decided, 1);
             }
             outbox.onReplica(false);
             mailbox.snapshots().onApplied(applier.appliedThrough());

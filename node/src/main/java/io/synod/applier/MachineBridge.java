@@ -18,6 +18,7 @@ import io.synod.transport.FrameSink;
 import io.synod.transport.PeerAdapter;
 import io.synod.transport.PeerIdentity;
 import io.synod.transport.SampleChannel;
+import io.synod.transport.SkipChannel;
 import io.synod.transport.VersionChannel;
 import io.synod.transport.client.MachineMethod;
 
@@ -38,6 +39,7 @@ public final class MachineBridge
     private final WithheldAnswers withheld = new WithheldAnswers();
     private final MachineWatch watch;
     private final VersionRollout rollout;
+    private final SkipExchange skips;
     private final ControlledMessageHandler onMessage = this::onMessage;
     /**
      * The first command whose reply this member may send. Earlier commands were decided before this member started, so
@@ -76,7 +78,9 @@ public final class MachineBridge
         outbox.directHandler(onMessage);
         links = new DigestLinks(mailbox, replica.view(), identity, sink, versions);
         gate = new AnswerGate(mailbox, replica, links);
-        watch = new MachineWatch(mailbox, replica);
+        watch = new MachineWatch(
+            mailbox, replica, (connectionId, nonce) -> service.machineAnswers().onQueryRunning(connectionId, nonce));
+        skips = new SkipExchange(mailbox, replica.view(), identity, sink, versions);
         rollout = new VersionRollout(mailbox, replica, identity, sink, versions);
     }
 
@@ -84,7 +88,7 @@ public final class MachineBridge
     public static boolean takes(final int templateId)
     {
         return templateId == DigestAdapter.TEMPLATE_ID || templateId == SampleChannel.TEMPLATE_ID ||
-            VersionChannel.takes(templateId);
+            templateId == SkipChannel.TEMPLATE_ID || VersionChannel.takes(templateId);
     }
 
     public VersionRollout rollout()
@@ -139,10 +143,15 @@ public final class MachineBridge
         return queries.work(nowNs);
     }
 
-    /** Handles a peer's digests, samples and messages about versions. */
+    /** Handles a peer's digests, samples and messages about versions and skipped commands. */
     public void onFrame(final DirectBuffer buffer, final int offset, final int length)
     {
-        if (VersionChannel.takes(PeerAdapter.templateId(buffer, offset, length)))
+        final int templateId = PeerAdapter.templateId(buffer, offset, length);
+        if (templateId == SkipChannel.TEMPLATE_ID)
+        {
+            skips.onFrame(buffer, offset, length);
+        }
+        else if (VersionChannel.takes(templateId))
         {
             rollout.onFrame(buffer, offset, length);
         }
@@ -165,6 +174,7 @@ public final class MachineBridge
     public int work(final long nowNs)
     {
         links.work(nowNs);
+        skips.work(nowNs);
         int workCount = gate.work(nowNs) + rollout.work(nowNs);
         if (!withheld.isEmpty() && mailbox.health().mayAnswer())
         {
@@ -195,7 +205,7 @@ public final class MachineBridge
         final long awaitedNs = outbox.awaitedTimeNs();
         final long timerNs = replica.role() != Role.LEADER || awaitedNs == ApplierOutbox.NEVER ?
             Replica.UNTIL_WOKEN : Math.max(awaitedNs, replica.timeNs()) - replica.timeNs();
-        final long peersNs = Math.min(links.restNs(), rollout.restNs());
+        final long peersNs = Math.min(links.restNs(), Math.min(rollout.restNs(), skips.restNs()));
         return Math.min(Math.min(timerNs, peersNs), Math.min(gate.restNs(), watch.restNs()));
     }
 

@@ -3,8 +3,10 @@ package io.synod.applier;
 
 import io.synod.machine.Divergence;
 import io.synod.machine.MachineCalls;
+import io.synod.machine.SkipList;
 import io.synod.machine.TrialRestore;
 import io.synod.protocol.MemberSet;
+import io.synod.transport.MachineStep;
 import io.synod.transport.client.MachineMethod;
 
 /**
@@ -27,6 +29,9 @@ public final class MachineHealth
     volatile Divergence divergence;
     /** Set shortly before the member stops because a majority has another state. */
     volatile boolean isOutvoted;
+    /** The query that is running; the nonce is 0 if none is. Other threads see these through {@link #calls}. */
+    long queryConnectionId;
+    long queryNonce;
 
     // Written by the replica thread.
 
@@ -41,6 +46,7 @@ public final class MachineHealth
     volatile boolean hasReadyPeer;
 
     private final MachineCalls calls = new MachineCalls();
+    private volatile BadSteps badSteps = new BadSteps(SkipList.empty(), calls, () -> 0);
     private volatile TrialRestore trial = TrialRestore.none();
 
     boolean mayAnswer()
@@ -59,16 +65,36 @@ public final class MachineHealth
         trial = newTrial;
     }
 
+    void badSteps(final BadSteps steps)
+    {
+        badSteps = steps;
+    }
+
+    public BadSteps badSteps()
+    {
+        return badSteps;
+    }
+
+    /** Says why the state machine waits after a restart; null if it does not. */
+    public String describeHold()
+    {
+        final MachineStep step = badSteps.held();
+        return step == null ? null : "the state machine failed at " + step + " before the restart, and will try it " +
+            "again in a moment, unless you run '" + step.skipCommand() + "'";
+    }
+
     public MachineCalls calls()
     {
         return calls;
     }
 
-    /** Names the method that is running, as in "onCommand of the state machine". */
+    /** Names the method that is running, as in "at command 7, onCommand of the state machine". */
     public String describeCall()
     {
         final MachineMethod method = calls.method();
-        return (method == MachineMethod.NONE ? "" : method.javaName() + " of ") + "the state machine";
+        final MachineStep step = calls.step();
+        return (step == null ? "" : "at " + step + ", ") +
+            (method == MachineMethod.NONE ? "" : method.javaName() + " of ") + "the state machine";
     }
 
     /** The peers whose states differ from this member's; null if none is known to. */

@@ -150,6 +150,8 @@ final class MachineQueries
         nonce = newNonce;
         isAnswered = false;
         isAsking = true;
+        mailbox.health().queryConnectionId = connectionId;
+        mailbox.health().queryNonce = nonce;
         try
         {
             if (!machine.ask(text, offset, length, mayWait, reply) && !isAnswered)
@@ -172,6 +174,7 @@ final class MachineQueries
         finally
         {
             isAsking = false;
+            mailbox.health().queryNonce = 0;
         }
         return true;
     }

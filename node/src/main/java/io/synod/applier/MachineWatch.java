@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.applier;
 
+import org.agrona.collections.LongLongConsumer;
+
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
@@ -30,6 +32,8 @@ final class MachineWatch
     private final MachineHealth health;
     private final Replica replica;
     private final ReplicaView view;
+    /** Gets the connection and the nonce of a query that runs for long, so that its client does not resend it. */
+    private final LongLongConsumer onSlowQuery;
     private long checkedNs = Long.MIN_VALUE / 2;
     private long progress = -1;
     /** How long the current call has made no progress. */
@@ -44,8 +48,9 @@ final class MachineWatch
     private long triedNs = Long.MIN_VALUE / 2;
     private int lastTried = MemberSet.NOBODY;
 
-    MachineWatch(final ApplierMailbox mailbox, final Replica replica)
+    MachineWatch(final ApplierMailbox mailbox, final Replica replica, final LongLongConsumer onSlowQuery)
     {
+        this.onSlowQuery = onSlowQuery;
         this.mailbox = mailbox;
         this.replica = replica;
         health = mailbox.health();
@@ -73,6 +78,11 @@ final class MachineWatch
         }
         measure(Math.min(nowNs - checkedNs, MAX_STEP_NS), waitsForClient);
         checkedNs = nowNs;
+        final long nonce = health.queryNonce;
+        if (callNs > 0 && nonce != 0)
+        {
+            onSlowQuery.accept(health.queryConnectionId, nonce);
+        }
         backoff = nowNs - triedNs >= FORGET_NS ? 0 : backoff;
         final boolean isStuck = callNs >= HAND_OVER_NS;
         stuckMethod = isStuck ? health.calls().method() : MachineMethod.NONE;
@@ -133,6 +143,10 @@ final class MachineWatch
     /** See {@link Replica#restNs}. */
     long restNs()
     {
+        if (health.calls().progress() >= 0 && health.queryNonce != 0)
+        {
+            return CHECK_INTERVAL_NS;
+        }
         return isReady() && health.calls().progress() < 0 ? Replica.UNTIL_WOKEN : MAX_STEP_NS / 2;
     }
 }

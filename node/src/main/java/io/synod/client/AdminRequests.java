@@ -22,6 +22,7 @@ import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.RequestOutbox;
 import io.synod.transport.client.SavedPosition;
+import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
 
@@ -296,5 +297,11 @@ public final class AdminRequests implements AdminReplyInbox
     public void onSavedPosition(final int memberId, final long nonce, final SavedPosition position, final long result)
     {
         onReply(memberId, nonce, new Positioned(position, result));
+    }
+
+    @Override
+    public void onSkipStatus(final int memberId, final long nonce, final SkipStatus status)
+    {
+        onReply(memberId, nonce, status);
     }
 }

@@ -13,6 +13,7 @@ import io.synod.protocol.Proposal;
 import io.synod.session.ProducerState;
 import io.synod.transport.client.AckRuns;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 import io.synod.transport.client.SessionEnd;
 
@@ -454,6 +455,25 @@ public final class ClientCore extends MemberCore
         if (session == sessionId())
         {
             commands.onAnswersLost(throughRequest);
+        }
+    }
+
+    @Override
+    public void onCommandSkipped(final int memberId, final long session, final long requestId)
+    {
+        if (session == sessionId())
+        {
+            commands.onSkipped(requestId);
+        }
+    }
+
+    @Override
+    public void onMachineStuck(final int memberId, final MachineMethod method)
+    {
+        super.onMachineStuck(memberId, method);
+        if (method == MachineMethod.SNAPSHOT)
+        {
+            queries.onPaused(memberId);
         }
     }
 }

@@ -29,7 +29,7 @@ abstract class MemberCore implements ReplyInbox
     }
 
     @Override
-    public final void onMachineStuck(final int memberId, final MachineMethod method)
+    public void onMachineStuck(final int memberId, final MachineMethod method)
     {
         members.onMachineStuck(memberId, method);
     }

@@ -283,6 +283,15 @@ final class PendingCommands
         }
     }
 
+    void onSkipped(final long requestId)
+    {
+        final long id = sender.requestId(requestId);
+        if (id < window.nextRequestId() && answers.markDone(id, nowNs))
+        {
+            handler.onSkipped(id);
+        }
+    }
+
     /** Rejects the oldest request or atomic append, which this session has not sent. */
     void refuseFirst(final long reason)
     {

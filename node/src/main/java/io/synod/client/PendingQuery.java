@@ -26,6 +26,10 @@ final class PendingQuery
     boolean isDue;
     /** Whether the query was sent and can be answered now, so that its answer may soon need buffer space. */
     boolean isInFlight;
+    /** Whether a member has reported that it is running the query, and when it did so first and last. */
+    boolean isRunning;
+    long firstRunningNs;
+    long lastRunningNs;
 
     PendingQuery(final int index)
     {

@@ -28,6 +28,8 @@ public final class QueryCore
 
     /** After this many retry intervals a query is resent, even if the member is busy sending long answers. */
     private static final int MAX_INTERVALS = 20;
+    /** A query that has run for this long is never sent again, because it would block the next member too. */
+    private static final long BLOCKING_NS = 2_000_000_000L;
 
     private final Members members;
     private final MemberLinks links;
@@ -98,6 +100,7 @@ public final class QueryCore
         query.leastSequence = leastSequence;
         query.sentTo = Members.NOBODY;
         query.isWaiting = true;
+        query.isRunning = false;
         waiting++;
         due(query);
         if (members.leader() != Members.NOBODY)
@@ -165,18 +168,39 @@ public final class QueryCore
         final boolean isLeaderNew = members.changes() != knownChanges;
         knownChanges = members.changes();
         sweptNs = nowNs;
-        for (final PendingQuery query : queries)
+        // The handler of a failed query may add another one.
+        for (int i = 0; i < queries.size(); i++)
         {
+            final PendingQuery query = queries.get(i);
             if (query.isWaiting && !query.isDue && checkOverdue(query, isLeaderNew))
             {
-                due(query);
+                onOverdue(query);
             }
         }
         reconnected = MemberSet.EMPTY;
     }
 
+    private void onOverdue(final PendingQuery query)
+    {
+        if (query.isRunning && query.lastRunningNs - query.firstRunningNs >= BLOCKING_NS)
+        {
+            final long id = query.id;
+            onAnswered(query);
+            handler.onRefused(id, Appender.QUERY_FAILED);
+        }
+        else
+        {
+            query.isRunning = false;
+            due(query);
+        }
+    }
+
     private boolean checkOverdue(final PendingQuery query, final boolean isLeaderNew)
     {
+        if (query.isRunning)
+        {
+            return nowNs - query.lastRunningNs >= BLOCKING_NS;
+        }
         if (query.isForLeader() && isLeaderNew ||
             MemberSet.contains(reconnected, query.sentTo) || !members.isServing(query.sentTo))
         {
@@ -294,6 +318,11 @@ public final class QueryCore
             // Already answered.
             return;
         }
+        if (result == AnswerLimits.RUNNING)
+        {
+            onRunning(query);
+            return;
+        }
         if (result == AnswerLimits.AGAIN)
         {
             askAgain(query);
@@ -315,6 +344,15 @@ public final class QueryCore
         }
     }
 
+    private void onRunning(final PendingQuery query)
+    {
+        query.firstRunningNs = query.isRunning ? query.firstRunningNs : nowNs;
+        query.lastRunningNs = nowNs;
+        query.isRunning = true;
+        // It may never end, and must not keep other queries waiting.
+        inFlight(query, false);
+    }
+
     /** Resends a query whose answer the member dropped, because unexpectedly long answers filled its buffer. */
     private void askAgain(final PendingQuery query)
     {
@@ -323,6 +361,18 @@ public final class QueryCore
         {
             query.sentTo = Members.NOBODY;
             due(query);
+        }
+    }
+
+    /** Moves the queries that any member can answer away from a member that reads its whole state. */
+    void onPaused(final int memberId)
+    {
+        for (final PendingQuery query : queries)
+        {
+            if (query.isWaiting && !query.isDue && !query.isForLeader() && query.sentTo == memberId)
+            {
+                due(query);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
@@ -21,6 +22,7 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.applier.ApplierMailbox;
+import io.synod.applier.BadSteps;
 import io.synod.applier.MachineHealth;
 import io.synod.backup.RestoreMark;
 import io.synod.failure.Reason;
@@ -69,6 +71,7 @@ public final class NamedReplica
     private final AgentTask applier;
     private final ReplicaExecutor executor;
     private final NamedHost host;
+    private final GuardedStartup startup;
     private final AtomicLong errors = new AtomicLong();
     private final AtomicReference<Throwable> fault = new AtomicReference<>();
     private final CompletableFuture<Void> opened = new CompletableFuture<>();
@@ -103,6 +106,7 @@ public final class NamedReplica
         applier = plan.id() == LogPlan.CATALOG ? new AgentTask(threads.feeders, this::fail) :
             new ApplierTask(threads.appliers, this::fail, this::report);
         executor = new ReplicaExecutor(threads.background, this::report);
+        startup = new GuardedStartup(threads.disk, ended::isDone, this::report);
         host = new NamedHost(this, new LogDirectories(context.node().directory()).of(plan.id()), context.clock());
         // The first wake-up registers the replica with its scheduler, so that early frames from other founders are
         // buffered.
@@ -164,7 +168,8 @@ public final class NamedReplica
         health = mailbox.health();
         machineReport = new MachineReport(health, member, this::report);
         final RevocableReader reader = new RevocableReader(member.newReader());
-        final Agent agent = member.newApplier(reader, machine, mailbox, context.divergences());
+        final Agent agent = callAtStartup("onStart of the state machine",
+            () -> member.newApplier(reader, machine, mailbox, context.divergences()));
         if (!isMachineTrusted)
         {
             mailbox.keepOffReplicaThread();
@@ -177,6 +182,17 @@ public final class NamedReplica
         {
             applier.start(agent);
         }
+    }
+
+    public boolean isStartupStuck()
+    {
+        return startup.isStuck();
+    }
+
+    /** Runs code that creates or starts the state machine. Unless that is trusted, it may block. */
+    public <T> T callAtStartup(final String what, final Supplier<T> code)
+    {
+        return isMachineTrusted || plan.id() == LogPlan.CATALOG ? code.get() : startup.call(what, code);
     }
 
     /**
@@ -207,6 +223,12 @@ public final class NamedReplica
     public void trySnapshotsWith(final ReplicatedStateMachine spare)
     {
         trial = TrialRestore.of(spare, this::report);
+    }
+
+    /** Null without a state machine, and until the files are open. */
+    public BadSteps badSteps()
+    {
+        return health == null ? null : health.badSteps();
     }
 
     /** Updates the alarms about the state and the snapshots of the state machine. */
@@ -312,6 +334,11 @@ public final class NamedReplica
     /** Describes where the application's code has been stuck for several seconds; null if it is not stuck. */
     String stall(final long nowNs)
     {
+        final String beforeStart = health == null || startup.isStuck() ? startup.stall() : health.describeHold();
+        if (beforeStart != null)
+        {
+            return beforeStart;
+        }
         final String inApplier = applier instanceof ApplierTask watched ? watched.stall() : null;
         final String inSnapshot = inApplier != null || member == null ? inApplier : member.snapshotStall();
         return inSnapshot != null ? inSnapshot : executor.stall(nowNs);
@@ -424,7 +451,7 @@ public final class NamedReplica
     }
 
     /** Wakes the replica, so that it sees what another thread has changed. */
-    void wake()
+    public void wake()
     {
         replica.wake();
     }

@@ -196,6 +196,21 @@ public final class ReplicaManager
         return old.closed().thenCompose(closed -> replace(old, plan, preparation));
     }
 
+    /** Closes a replica, and opens it again with a new state machine, unless it is deleted or replaced meanwhile. */
+    public CompletableFuture<Void> restart(final NamedReplica old)
+    {
+        threads.disk.execute(old::close);
+        return old.closed().thenRun(() -> restartIfCurrent(old));
+    }
+
+    private synchronized void restartIfCurrent(final NamedReplica old)
+    {
+        if (!isClosing && !deletions.containsKey(old.plan().id()) && old.equals(logs.get(old.plan().id())))
+        {
+            startReplica(old.plan(), () -> {});
+        }
+    }
+
     private synchronized CompletableFuture<Void> replace(
         final NamedReplica old, final LogPlan plan, final FileWork preparation)
     {
@@ -344,8 +359,8 @@ public final class ReplicaManager
             final boolean isEarly = System.nanoTime() - startNs < START_NS;
             hasCaughtUp = isStarted && logs.values().stream().allMatch(log -> log.fault() != null ||
                 log.metrics().get(Metric.CAUGHT_UP) == 1 ||
-                !isEarly && log.opened().isDone() &&
-                (log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE || log.stall(System.nanoTime()) != null));
+                !isEarly && (log.stall(System.nanoTime()) != null ||
+                log.opened().isDone() && log.metrics().get(Metric.LEADER_BALLOT) == Ballot.NONE));
         }
         return hasCaughtUp;
     }

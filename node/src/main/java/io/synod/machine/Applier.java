@@ -20,6 +20,7 @@ import io.synod.protocol.EntryKind;
 import io.synod.protocol.Slot;
 import io.synod.protocol.Verify;
 import io.synod.protocol.VersionDescriptor;
+import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.BatchCursor;
 import io.synod.transport.client.MachineMethod;
 
@@ -232,7 +233,8 @@ public final class Applier
     private void applyCommand(final long sequence)
     {
         isAnswered = false;
-        if (skips.hasCommand(sequence))
+        final boolean isSkipped = isSkipped(false, sequence);
+        if (isSkipped || skips.hasCommand(sequence))
         {
             skip(sequence);
         }
@@ -243,14 +245,20 @@ public final class Applier
         digests.onApplied(sequence, machineDigest ^ skippedDigest);
         if (!isAnswered)
         {
-            sendResult(sequence, EMPTY, 0, 0);
+            sendResult(isSkipped ? AnswerLimits.SKIPPED : sequence, EMPTY, 0, 0);
         }
+    }
+
+    /** Whether {@code synod skip} has named a command or timer of the current entry. */
+    private boolean isSkipped(final boolean isTimer, final long id)
+    {
+        return skips.hasStep(isTimer, id, nextSlot, timeNs);
     }
 
     /**
      * Caches and sends a reply. A client may have asked this member for every answer ({@link AnswerCache#onAsked}).
      * That client is answered even if a command has no reply, or dates from before this member became leader. The
-     * sequence is the command's, or {@link AnswerSink#LOST}.
+     * sequence is the command's, {@link AnswerSink#LOST} or {@link AnswerLimits#SKIPPED}.
      */
     private void sendResult(final long sequence, final DirectBuffer buffer, final int offset, final int length)
     {
@@ -270,13 +278,13 @@ public final class Applier
         try
         {
             isApplying = true;
+            calls.onStep(false, sequence, nextSlot, timeNs);
             calls.enter(MachineMethod.ON_COMMAND);
             machine.onCommand(current.at(timeNs), reply);
             current.endCall();
             isApplying = false;
             calls.enter(MachineMethod.DIGEST);
             machineDigest = machine.digest();
-            calls.exit();
         }
         catch (final InternalError ex)
         {
@@ -285,9 +293,13 @@ public final class Applier
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(sequence, "the state machine threw " + ex + " at command " + sequence +
-                memoryAdvice(ex) + skips.advice(Long.toString(sequence)), ex);
+            throw MachineFaults.inStep(calls.step(), sequence, ex);
         }
+        if (isSkipped(false, sequence))
+        {
+            throw MachineFaults.skippedMeanwhile(calls.step(), sequence);
+        }
+        calls.exit();
     }
 
     /**
@@ -304,39 +316,30 @@ public final class Applier
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex +
-                " in onRestored, after command " + digests.lastSequence() +
-                ". That method must not throw: fix it, and restart the member", ex);
+            throw MachineFaults.inMethod("onRestored", digests.lastSequence(), ex);
         }
     }
 
     private void applyTimer(final long timerId)
     {
-        if (skips.hasTimer(timerId, timeNs))
+        if (isSkipped(true, timerId) || skips.hasTimer(timerId, timeNs))
         {
             skip(timerId ^ timeNs);
             return;
         }
         try
         {
+            calls.onStep(true, timerId, nextSlot, timeNs);
             machine.onTimer(timerId, timeNs);
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex + " at timer " +
-                timerId + ", after command " + digests.lastSequence() + memoryAdvice(ex) +
-                skips.advice(SkipList.timerLine(timerId, timeNs)), ex);
+            throw MachineFaults.inStep(calls.step(), digests.lastSequence(), ex);
         }
-    }
-
-    /**
-     * Advice for an {@link OutOfMemoryError}: skipping the command does not help if the whole state has outgrown the
-     * heap.
-     */
-    private static String memoryAdvice(final Throwable thrown)
-    {
-        return thrown instanceof OutOfMemoryError ?
-            ": " + MemoryAdvice.of(thrown) + ". If only this command needs too much memory: " : ". ";
+        if (isSkipped(true, timerId))
+        {
+            throw MachineFaults.skippedMeanwhile(calls.step(), digests.lastSequence());
+        }
     }
 
     private void skip(final long what)
@@ -364,7 +367,7 @@ public final class Applier
             results.onTooLong(batch.sequence(), length);
             sendResult(AnswerSink.LOST, EMPTY, 0, 0);
         }
-        else
+        else if (!isSkipped(false, batch.sequence()))
         {
             sendResult(batch.sequence(), buffer, offset, length);
         }
@@ -385,9 +388,7 @@ public final class Applier
         }
         catch (final Throwable ex)
         {
-            throw new StateMachineFault(digests.lastSequence(), "the state machine threw " + ex +
-                " in digest, after command " + digests.lastSequence() +
-                ". That method must not throw: fix it, and restart the member", ex);
+            throw MachineFaults.inMethod("digest", digests.lastSequence(), ex);
         }
     }
 
@@ -508,7 +509,7 @@ public final class Applier
         catch (final Throwable ex)
         {
             in.throwFailure();
-            throw restoreFault("threw " + ex + " while restoring", state, ex);
+            throw MachineFaults.inRestore("threw " + ex + " while restoring", state, ex);
         }
         finally
         {
@@ -517,16 +518,8 @@ public final class Applier
         in.throwFailure();
         if (isLeftUnread)
         {
-            throw restoreFault("did not read all of", state, null);
+            throw MachineFaults.inRestore("did not read all of", state, null);
         }
-    }
-
-    private static StateMachineFault restoreFault(final String what, final ApplierState state, final Throwable cause)
-    {
-        return new StateMachineFault(state.lastSequence(), "the state machine " + what + " the snapshot at slot " +
-            state.appliedThrough() + " (command " + state.lastSequence() + "). Its method restore must read exactly " +
-            "what its snapshots contain, including snapshots of its earlier versions: fix it, and restart the " +
-            "member", cause);
     }
 
     /** The last slot whose entry was applied; 0 if there is none. */

@@ -3,6 +3,7 @@ package io.synod.machine;
 
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.synod.transport.MachineStep;
 import io.synod.transport.client.MachineMethod;
 
 /**
@@ -17,6 +18,23 @@ public final class MachineCalls
     /** A count of the calls, followed by the ordinal of the current method. */
     private final AtomicLong state = new AtomicLong();
     private volatile Thread thread;
+    /** The latest command or timer. Other threads see the plain fields through {@link #state}. */
+    private long stepId;
+    private long slot;
+    private long timeNs;
+    private boolean isTimer;
+    private boolean isInStep;
+
+    /** Names the command or timer that the calls until {@link #exit} belong to. This does not count as progress. */
+    void onStep(final boolean isTimerStep, final long id, final long newSlot, final long newTimeNs)
+    {
+        isTimer = isTimerStep;
+        stepId = id;
+        slot = newSlot;
+        timeNs = newTimeNs;
+        isInStep = true;
+        state.setRelease(state.getPlain());
+    }
 
     public void enter(final MachineMethod method)
     {
@@ -29,6 +47,7 @@ public final class MachineCalls
 
     public void exit()
     {
+        isInStep = false;
         state.setRelease(state.getPlain() & ~METHOD_MASK);
     }
 
@@ -61,5 +80,19 @@ public final class MachineCalls
     public Thread thread()
     {
         return thread;
+    }
+
+    /** The command or timer that is running, or has thrown; null if there is none. Exact only while it is stuck. */
+    public MachineStep step()
+    {
+        return progress() >= 0 && isInStep ? new MachineStep(isTimer, stepId, slot, timeNs) : null;
+    }
+
+    /** Whether a later step than this one is running. Within an entry, timers precede commands. */
+    public boolean hasPassed(final MachineStep step)
+    {
+        final MachineStep now = step();
+        return now != null && (now.slot() > step.slot() ||
+            now.slot() == step.slot() && !now.isTimer() && (step.isTimer() || now.id() > step.id()));
     }
 }

@@ -2,34 +2,46 @@
 package io.synod.machine;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
 import org.agrona.collections.LongHashSet;
 
 import io.synod.protocol.ConfigException;
+import io.synod.transport.MachineStep;
 
 /**
- * Commands and timers that are withheld from a state machine because they make it throw. An operator lists them in a
- * text file in each member's directory: a line {@code 17} for a command, {@code timer 5 at 1766000000000000000} for a
- * timer.
+ * Commands and timers that are withheld from a state machine because they make it fail. The file {@code skipped} has a
+ * {@link MachineStep#line} for each that {@code synod skip} has named, and members pass those on to their peers. An
+ * operator may also write {@code 17} or {@code timer 5 at 1766000000000000000}, which holds for this member alone.
  * <p>
- * The file must be the same on every member. A line must stay as long as any member's log has that command, because the
- * command may be replayed at each restart. Snapshots contain the digest of what was skipped before them.
+ * A line must stay as long as any member's log has that command, because the command may be replayed at each restart.
+ * Snapshots contain the digest of what was skipped before them. One thread at a time may write files; the other methods
+ * are thread-safe.
  */
 public final class SkipList
 {
     private static final String FILE = "skipped";
+    /** Has the step at which the state machine has last failed. */
+    private static final String FAILED_FILE = "failed";
     private static final Pattern COMMAND = Pattern.compile("\\d{1,18}");
     private static final Pattern TIMER = Pattern.compile("timer -?\\d{1,19} at \\d{1,19}");
 
+    /** Null for a member without a directory. */
     private final Path file;
     private final LongHashSet commands = new LongHashSet();
     private final Set<String> timers = new HashSet<>();
+    private final CopyOnWriteArrayList<MachineStep> steps = new CopyOnWriteArrayList<>();
+    private volatile List<MachineStep> stored = List.of();
 
     private SkipList(final Path file)
     {
@@ -39,7 +51,7 @@ public final class SkipList
     /** An empty list, for a member without a directory. */
     public static SkipList empty()
     {
-        return new SkipList(Path.of(FILE));
+        return new SkipList(null);
     }
 
     /** Reads a member's file. Throws {@link ConfigException} if it cannot be read, or has an invalid line. */
@@ -58,6 +70,7 @@ public final class SkipList
         {
             throw new ConfigException(list.file + " cannot be read: " + ex);
         }
+        list.stored = List.copyOf(list.steps);
         return list;
     }
 
@@ -74,6 +87,10 @@ public final class SkipList
         else if (TIMER.matcher(line).matches())
         {
             timers.add(line);
+        }
+        else if (MachineStep.parse(line) != null)
+        {
+            add(MachineStep.parse(line));
         }
         else
         {
@@ -97,11 +114,90 @@ public final class SkipList
         return "timer " + timerId + " at " + timeNs;
     }
 
-    /** The advice for a state machine that throws on a command or timer. */
-    String advice(final String line)
+    /** Whether {@code synod skip} has named a step. */
+    boolean hasStep(final boolean isTimer, final long id, final long slot, final long timeNs)
     {
-        return "Every member stops here, at every restart, until the state machine is fixed. To skip this instead: " +
-            "stop all members, add the line '" + line + "' to " + file +
-            " and to the same file on every other member, and restart them. Never remove that line";
+        for (int i = 0; i < steps.size(); i++)
+        {
+            final MachineStep step = steps.get(i);
+            if (step.id() == id && step.isTimer() == isTimer && step.slot() == slot && step.timeNs() == timeNs)
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Skips a step from now on. It is durable after the next {@link #store}. */
+    public void add(final MachineStep step)
+    {
+        steps.addIfAbsent(step);
+    }
+
+    /** The steps from {@code synod skip} that are durable. */
+    public List<MachineStep> stored()
+    {
+        return stored;
+    }
+
+    public boolean isStored()
+    {
+        return stored.size() == steps.size();
+    }
+
+    /** Adds the new steps to the file. */
+    public void store() throws IOException
+    {
+        if (!isStored())
+        {
+            final List<MachineStep> all = List.copyOf(steps);
+            final Set<String> lines = new LinkedHashSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+            all.forEach(step -> lines.add(step.line()));
+            replace(file, lines);
+            stored = all;
+        }
+    }
+
+    /** Returns the step of the last {@link #writeFailed}; null if there is none. */
+    public MachineStep readFailed()
+    {
+        try
+        {
+            return file == null ? null : MachineStep.parse(Files.readString(file.resolveSibling(FAILED_FILE)).strip());
+        }
+        catch (final IOException missing)
+        {
+            // If the state machine still fails, the file is written again.
+            return null;
+        }
+    }
+
+    public void writeFailed(final MachineStep step) throws IOException
+    {
+        if (file != null)
+        {
+            replace(file.resolveSibling(FAILED_FILE), List.of(step.line()));
+        }
+    }
+
+    public void deleteFailed() throws IOException
+    {
+        Files.deleteIfExists(file.resolveSibling(FAILED_FILE));
+    }
+
+    private static void replace(final Path target, final Iterable<String> lines) throws IOException
+    {
+        final Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
+        sync(Files.write(temporary, lines), StandardOpenOption.WRITE);
+        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
+        sync(target.toAbsolutePath().getParent(), StandardOpenOption.READ);
+    }
+
+    private static void sync(final Path path, final StandardOpenOption mode) throws IOException
+    {
+        try (FileChannel channel = FileChannel.open(path, mode))
+        {
+            channel.force(true);
+        }
     }
 }

@@ -64,7 +64,7 @@ public final class MachineReport
                 describedNs = nowNs;
                 inSnapshot = snapshotStall.get();
             }
-            alarms.set(AlarmKind.MACHINE_STUCK, inSnapshot);
+            alarms.set(AlarmKind.MACHINE_STUCK, inSnapshot == null ? health.describeHold() : inSnapshot);
             return;
         }
         if (call == null)

@@ -57,6 +57,8 @@ import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestAdapter;
+import io.synod.transport.client.SkipRequest;
+import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 
 /**
@@ -572,6 +574,12 @@ final class ReplicaState
             }
             return replica.role() == Role.LEADER && (control.isSealed || control.mayBeObsolete) ||
                 bridge != null && bridge.rollout().checkHoldsCommand();
+        }
+
+        @Override
+        public SkipStatus skip(final SkipRequest request)
+        {
+            return metrics.control().skips.apply(request);
         }
 
         @Override

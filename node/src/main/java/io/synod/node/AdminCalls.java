@@ -6,6 +6,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -107,6 +109,19 @@ final class AdminCalls implements AutoCloseable
                 return isOver;
             });
         return answers;
+    }
+
+    /** Sends a request to all members. Returns the replies that have arrived in time, by member id. */
+    <T> SortedMap<Integer, T> askEach(final Sender request, final Class<T> type, final long timeoutNs)
+        throws InterruptedException
+    {
+        final SortedMap<Integer, T> replies = new TreeMap<>();
+        run(requests -> requests.ask(AdminRequests.ALL, REPEAT_NS, request, type, (memberId, reply) ->
+        {
+            replies.put(memberId, reply);
+            return true;
+        }), client -> hasReply(client) || hasWaited(timeoutNs));
+        return replies;
     }
 
     private static long idsOf(final Map<Integer, MemberStatus> statuses)

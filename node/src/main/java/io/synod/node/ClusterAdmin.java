@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.synod.SynodException;
+import io.synod.annotation.Internal;
 import io.synod.client.AdminRequests.Positioned;
 import io.synod.client.AdminRequests.Sender;
 import io.synod.client.PositionSaver;
@@ -26,6 +28,8 @@ import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.SavedPosition;
+import io.synod.transport.client.SkipRequest;
+import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Party;
@@ -201,6 +205,16 @@ public final class ClusterAdmin implements AutoCloseable
     {
         party.require(Right.ADMINISTER);
         return PendingActivation.run(calls, NANOSECONDS.convert(timeout));
+    }
+
+    /** One round of {@code synod skip}, for the main log's administrator. Returns the replies by member id. */
+    @Internal
+    public synchronized SortedMap<Integer, SkipStatus> skip(final SkipRequest request, final Duration timeout)
+        throws InterruptedException
+    {
+        party.require(Right.ADMINISTER);
+        return calls.askEach(
+            (outbox, nonce) -> outbox.sendSkip(nonce, request), SkipStatus.class, NANOSECONDS.convert(timeout));
     }
 
     /**

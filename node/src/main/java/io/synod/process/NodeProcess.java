@@ -114,6 +114,7 @@ public final class NodeProcess implements AutoCloseable
     private final StallWatch stalls;
     private final DiskScan scan;
     private final GateWatch gateWatch;
+    private final SkipDesk skips;
     private NodeLog log;
     /** The threads' runners, in closing order. The syncer is last, so that it syncs everything the others wrote. */
     private final List<AgentRunner> runners = new ArrayList<>();
@@ -171,6 +172,9 @@ public final class NodeProcess implements AutoCloseable
         }
         driver.probes().reply(() -> new Probe.Reply(
             memberId, config.clusterName(), duty.membersNotMet(), member.metrics().alarms().worst()));
+        skips = new SkipDesk(
+            member, mailbox, this::stuckMethod, manager, new CallQueue("synod-skips-" + memberId, errorLog::record));
+        observer.onTick(skips);
         addRunners(machine, cycle);
     }
 
@@ -545,7 +549,7 @@ public final class NodeProcess implements AutoCloseable
     private void end()
     {
         Closing.closeAll(this::leave, scan, () -> Closing.closeAll(runners.toArray(new AgentRunner[0])),
-            gateWatch, this::closeFiles, observer, faults, metricsFile);
+            gateWatch, skips, this::closeFiles, observer, faults, metricsFile);
     }
 
     private void leave()

@@ -19,6 +19,7 @@ import io.synod.transport.client.AlarmKind;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.SkipRequest;
 
 /**
  * Dispatches the requests of a member's clients: commands to {@link ClientAppends}, other requests that need a log
@@ -425,6 +426,16 @@ public final class ClientService implements RequestInbox
         if (connection != null)
         {
             connection.answers.sendSnapshotTaken(nonce, services.takeSnapshot(connectionId, nonce));
+        }
+    }
+
+    @Override
+    public void onSkip(final long connectionId, final long nonce, final SkipRequest request)
+    {
+        final Connection connection = connections.heard(connectionId);
+        if (connection != null)
+        {
+            connection.answers.sendSkipStatus(nonce, services.skip(request));
         }
     }
 

@@ -28,6 +28,7 @@ final class DueReplies
     private long reportedBallot;
     private ClusterMembers reportedMembers;
     private boolean wasLeader;
+    private MachineMethod reportedStuck = MachineMethod.NONE;
 
     DueReplies(final Replica replica, final DeskConfig config, final MemberServices services)
     {
@@ -215,7 +216,8 @@ final class DueReplies
         final boolean leads = replica.role() == Role.LEADER;
         final ClusterMembers members = services.members();
         final boolean isNew = replica.leaderBallot() != reportedBallot || leads != wasLeader ||
-            !Objects.equals(members, reportedMembers);
+            !Objects.equals(members, reportedMembers) || services.stuckMethod() != reportedStuck;
+        reportedStuck = services.stuckMethod();
         reportedMembers = members;
         reportedBallot = replica.leaderBallot();
         wasLeader = leads;

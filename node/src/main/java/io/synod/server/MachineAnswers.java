@@ -2,6 +2,7 @@
 package io.synod.server;
 
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.protocol.Role;
 import io.synod.replica.Replica;
@@ -11,6 +12,8 @@ import io.synod.transport.client.AnswerPart;
 /** Sends the state machine's replies and query answers to clients, in a form that each client's release can read. */
 public final class MachineAnswers
 {
+    private static final DirectBuffer EMPTY = new UnsafeBuffer(new byte[0]);
+
     private final Replica replica;
     private final ConnectionTable connections;
     private final MemberServices services;
@@ -68,6 +71,16 @@ public final class MachineAnswers
         }
     }
 
+    /** Tells a client that its query is running. Under back pressure the message is dropped, so repeat the call. */
+    public void onQueryRunning(final long connectionId, final long nonce)
+    {
+        final Connection connection = connections.find(connectionId);
+        if (connection != null && connection.version >= AnswerLimits.SKIPS_SINCE_VERSION)
+        {
+            connection.answers.sendMachineAnswer(nonce, AnswerLimits.RUNNING, EMPTY, 0, 0);
+        }
+    }
+
     /**
      * Sends or queues an answer of the state machine. Returns false if the client's queue is full. A client of an
      * earlier release that cannot receive the answer gets an error code instead.
@@ -84,6 +97,10 @@ public final class MachineAnswers
         if (connection == null)
         {
             return true;
+        }
+        if (result == AnswerLimits.SKIPPED && connection.version < AnswerLimits.SKIPS_SINCE_VERSION)
+        {
+            return answer(connection, source, requestId, WaitingAnswers.LOST, buffer, offset, 0);
         }
         final boolean isTooLong = length > AnswerLimits.MAX_PART_LENGTH;
         final boolean isLost = requestId != AnswerPart.QUERY && result == WaitingAnswers.LOST;

@@ -9,6 +9,8 @@ import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.SkipRequest;
+import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.SnapshotOutcome;
 
@@ -156,5 +158,11 @@ public interface MemberServices
     default void activateVersions()
     {
         // There is no state machine by default.
+    }
+
+    /** Handles an operator's request about a failed command or timer of any of the node's logs. */
+    default SkipStatus skip(final SkipRequest request)
+    {
+        return SkipStatus.NO_MACHINE;
     }
 }

@@ -13,6 +13,7 @@ import io.synod.protocol.SubscriptionDescriptor;
 import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.SkipRequest;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -382,6 +383,16 @@ public final class RightsCheck implements RequestInbox
         if (begin(connectionId) && mayAdminister("activation of versions"))
         {
             next.onActivateVersions(connectionId, nonce);
+        }
+    }
+
+    @Override
+    public void onSkip(final long connectionId, final long nonce, final SkipRequest request)
+    {
+        if (begin(connectionId) && mayAdminister(
+            (request.isOrder() ? "skipping of " : "check of ") + request.step() + " of log " + request.logId()))
+        {
+            next.onSkip(connectionId, nonce, request);
         }
     }
 

@@ -10,6 +10,7 @@ import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.AnswerPart;
 import io.synod.transport.client.ReplyOutbox;
 
@@ -165,6 +166,10 @@ final class WaitingAnswers
         if (requestId == AnswerPart.QUERY)
         {
             return answers.sendMachineAnswer(source, result, buffer, offset, length);
+        }
+        if (result == AnswerLimits.SKIPPED)
+        {
+            return answers.sendCommandSkipped(source, requestId);
         }
         return result == LOST ? answers.sendAnswersLost(source, requestId) :
             answers.sendResult(source, requestId, result, buffer, offset, length);

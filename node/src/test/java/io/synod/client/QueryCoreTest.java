@@ -15,6 +15,7 @@ import io.synod.Appender;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.AnswerPart;
+import io.synod.transport.client.MachineMethod;
 import io.synod.transport.client.MemberState;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -108,6 +109,34 @@ final class QueryCoreTest
         assertEquals(0, core.queries().waiting());
         pass(2 * TIMES.retryIntervalNs(), 10);
         assertEquals(List.of(), asked());
+    }
+
+    @Test
+    void aQueryThatBlocksAMemberIsSentToNoOtherAndFailsWhenThatMemberRestarts()
+    {
+        core.queries().ask(0, TEXT, 0, 8);
+        final long nonce = nonce();
+        assertEquals(1, asked().size());
+        for (int i = 0; i < 10; i++)
+        {
+            core.onMachineAnswer(0, nonce, AnswerLimits.RUNNING, TEXT, 0, 0);
+            pass(TIMES.retryIntervalNs(), 10);
+        }
+        assertEquals(List.of(), answers);
+
+        pass(10 * TIMES.retryIntervalNs(), 10);
+        assertEquals(List.of(), asked());
+        assertEquals(List.of("1 refused " + Appender.QUERY_FAILED), answers);
+    }
+
+    @Test
+    void aQueryLeavesAMemberThatPausesForASnapshotAtOnce()
+    {
+        core.queries().ask(0, TEXT, 0, 8);
+        final int first = asked().get(0).charAt(0) - '0';
+        core.onMachineStuck(first, MachineMethod.SNAPSHOT);
+        hear(10);
+        assertEquals(List.of((1 - first) + ": ask 0"), asked());
     }
 
     @Test

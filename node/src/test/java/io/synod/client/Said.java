@@ -12,6 +12,7 @@ import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SkipRequest;
 
 /** What a client says to members 0 and 1, in words. Both are up. */
 final class Said implements MemberLinks
@@ -241,6 +242,12 @@ final class Said implements MemberLinks
 
         @Override
         public boolean sendActivateVersions(final long nonce)
+        {
+            return true;
+        }
+
+        @Override
+        public boolean sendSkip(final long nonce, final SkipRequest request)
         {
             return true;
         }

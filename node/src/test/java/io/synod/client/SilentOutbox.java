@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.session.ProducerClaim;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SkipRequest;
 
 /** Takes all requests and does nothing. */
 class SilentOutbox implements RequestOutbox
@@ -142,6 +143,12 @@ class SilentOutbox implements RequestOutbox
 
     @Override
     public boolean sendActivateVersions(final long nonce)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendSkip(final long nonce, final SkipRequest request)
     {
         return true;
     }

@@ -267,8 +267,7 @@ final class ApplierTest
         assertEquals(2, fault.sequence());
         assertInstanceOf(IllegalArgumentException.class, fault.getCause());
         assertTrue(fault.getMessage().contains("cannot read this at command 2. "), fault::getMessage);
-        assertTrue(
-            fault.getMessage().contains("add the line '2' to " + directory.resolve("skipped")), fault::getMessage);
+        assertTrue(fault.getMessage().contains("run 'synod skip 2'"), fault::getMessage);
     }
 
     @Test

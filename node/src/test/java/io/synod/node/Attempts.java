@@ -12,10 +12,12 @@ import io.synod.client.aeron.RawClient;
 import io.synod.client.aeron.RawClient.Line;
 import io.synod.protocol.CommandList;
 import io.synod.session.ProducerClaim;
+import io.synod.transport.MachineStep;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
 import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.client.SkipRequest;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
 
@@ -334,6 +336,13 @@ final class Attempts
         final Line own = ownLine();
         own.send(to -> to.sendTakeSnapshot(1));
         return gets(own, "onSnapshotTaken", 1L);
+    }
+
+    BooleanSupplier skip()
+    {
+        final Line own = ownLine();
+        own.send(to -> to.sendSkip(1, new SkipRequest(0, new MachineStep(false, 1, 1, 1), true)));
+        return gets(own, "onSkipStatus", 1L);
     }
 
     BooleanSupplier activateVersions()

@@ -94,6 +94,7 @@ final class RightsTable
 
         new Row("TakeSnapshot", "a snapshot", ADMINISTER, Attempts::takeSnapshot),
         new Row("ActivateVersions", "an activation", ADMINISTER, Attempts::activateVersions),
+        new Row("Skip", "the skipping of a command", ADMINISTER, Attempts::skip),
         new Row("AskBackup", "a backup", READ_LOG.and(ADMINISTER), Attempts::askBackup),
         new Row("ChangeMember", "a change of members", ADMINISTER, Attempts::changeMember));
 

@@ -22,12 +22,14 @@ import io.synod.session.LogStateCheck;
 import io.synod.session.SavedPositions;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.FrameChecksum;
+import io.synod.transport.MachineStep;
 import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.ReplyEncoder;
 import io.synod.transport.client.RequestAdapter;
 import io.synod.transport.client.RequestEncoder;
+import io.synod.transport.client.SkipRequest;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,6 +70,7 @@ class ClientRequestsFuzzTest extends FuzzTarget
             script(client -> client.sendAskStatus(1)),
             script(client -> client.sendTakeSnapshot(1)),
             script(client -> client.sendActivateVersions(1)),
+            script(client -> client.sendSkip(1, new SkipRequest(0, new MachineStep(false, 1, 1, 1), true))),
             script(client -> client.sendAskBackup(1, 1, 1 << 20)),
             script(client -> client.sendSavePosition(3, "billing", 0)),
             script(client -> client.sendAskStart(4, -1, "billing")),

@@ -17,10 +17,12 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
 import io.synod.session.ProducerClaim;
+import io.synod.transport.MachineStep;
 import io.synod.transport.client.LogNote;
 import io.synod.transport.client.MemberChange;
 import io.synod.transport.client.MemberOrder;
 import io.synod.transport.client.RequestInbox;
+import io.synod.transport.client.SkipRequest;
 import io.synod.transport.keys.Grants;
 import io.synod.transport.keys.Party;
 import io.synod.transport.keys.Party.Right;
@@ -46,6 +48,7 @@ final class RightsCheckTest
             .forEach(name -> NEEDED.put(name, Right.READ));
         Stream.of("onTakeSnapshot", "onAskBackup", "onChangeMember", "onAssignSubscription", "onActivateVersions")
             .forEach(name -> NEEDED.put(name, Right.ADMINISTER));
+        NEEDED.put("onSkip", Right.ADMINISTER);
     }
 
     private static final String ALL = "append,read,administer";
@@ -142,7 +145,7 @@ final class RightsCheckTest
         assertEquals(needing(Right.APPEND), allowed(log, "append", "billing/"));
         assertEquals(List.of("", ""), prefixes);
         assertEquals(needing(Right.READ), allowed(log, "read", "billing/"));
-        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions"),
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions", "onSkip"),
             allowed(log, "administer", "billing/"));
         assertTrue(allowed(log, ALL, "billing/").contains("onAskBackup"));
     }
@@ -178,7 +181,7 @@ final class RightsCheckTest
 
         assertEquals(needing(Right.APPEND), allowed(LogScope.named("invoices/eu"), grants));
         assertEquals(needing(Right.READ), allowed(LogScope.named("orders/eu"), grants));
-        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions"),
+        assertEquals(needing(null, "onTakeSnapshot", "onAssignSubscription", "onActivateVersions", "onSkip"),
             allowed(LogScope.named("tmp/a"), grants));
         assertEquals(needing(Right.READ), allowed(LogScope.DEFAULT, grants));
         assertEquals(needing(Right.APPEND, "onAskMachine"), allowed(LogScope.CATALOG, grants));
@@ -250,6 +253,7 @@ final class RightsCheckTest
             type == long.class ? 1L :
             type == int.class ? 0 :
             type == String.class ? "billing" :
+            type == SkipRequest.class ? new SkipRequest(0, new MachineStep(false, 1, 1, 1), true) :
             type == ProducerClaim.class ? new ProducerClaim("billing", ProducerClaim.Mode.NEXT, 1, 1, 0, 1) :
             type == MemberOrder.class ? new MemberOrder(MemberChange.REMOVE, 1) : (Object)new UnsafeBuffer(new byte[8]))
             .toArray();

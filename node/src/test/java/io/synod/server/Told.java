@@ -23,6 +23,7 @@ import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.ReplyOutbox;
 import io.synod.transport.client.SavedPosition;
+import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
 
@@ -207,6 +208,18 @@ final class Told implements ReplyOutbox
 
     @Override
     public boolean sendSnapshotTaken(final long nonce, final SnapshotAnswer answer)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendSkipStatus(final long nonce, final SkipStatus status)
+    {
+        return true;
+    }
+
+    @Override
+    public boolean sendCommandSkipped(final long sessionId, final long requestId)
     {
         return true;
     }

@@ -27,6 +27,7 @@ import io.synod.tools.logs.LogCommand;
 import io.synod.tools.logs.PartitionCommand;
 import io.synod.tools.members.ActivateCommand;
 import io.synod.tools.members.MemberCommand;
+import io.synod.tools.members.SkipCommand;
 import io.synod.tools.restore.RecoverCommand;
 import io.synod.tools.restore.RestoreCommand;
 import io.synod.tools.snapshots.SnapshotCommand;
@@ -50,8 +51,8 @@ public final class SynodCommand extends CommandGroup
     private static final String LOG_FORMAT = "java.util.logging.SimpleFormatter.format";
     private static final List<String> NAMES = List.of(
         "demo", "node", "append", "call", "tail", "log", "topic", "group", "partition", "status", "doctor", "top",
-        "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "activate", "keys", "xa",
-        "simulate", "etcd", "zookeeper", "bench", "warm-up", "help");
+        "subscriptions", "backup", "restore", "recover", "journal", "snapshot", "member", "activate", "skip", "keys",
+        "xa", "simulate", "etcd", "zookeeper", "bench", "warm-up", "help");
 
     /** Runs a subcommand, and exits with its code. */
     public static void main(final String[] args)
@@ -169,6 +170,7 @@ public final class SynodCommand extends CommandGroup
             case "keys" -> new KeysCommand();
             case "member" -> new MemberCommand();
             case "activate" -> new ActivateCommand();
+            case "skip" -> new SkipCommand();
             case "xa" -> new XaCommand();
             case "simulate" -> new SimulateCommand();
             case "etcd" -> ExternalCommand.of(

@@ -20,6 +20,7 @@ import io.synod.codecs.peer.PromiseDecoder;
 import io.synod.codecs.peer.PulseDecoder;
 import io.synod.codecs.peer.ReAcceptDecoder;
 import io.synod.codecs.peer.ReleasedDecoder;
+import io.synod.codecs.peer.SkippedDecoder;
 import io.synod.codecs.peer.SnapshotPieceDecoder;
 import io.synod.codecs.peer.SnapshotRequestDecoder;
 import io.synod.codecs.peer.StandingHeartbeatDecoder;
@@ -84,6 +85,10 @@ final class PeerFormats
     static final FrameFormat VERSIONS = format()
         .with(VersionPollDecoder.TEMPLATE_ID, VersionPollDecoder.BLOCK_LENGTH)
         .with(VersionReportDecoder.TEMPLATE_ID, VersionReportDecoder.BLOCK_LENGTH);
+
+    /** The messages for {@link SkipChannel}. */
+    static final FrameFormat SKIPS = format()
+        .with(SkippedDecoder.TEMPLATE_ID, SkippedDecoder.BLOCK_LENGTH);
 
     /** The messages for {@link SnapshotAdapter}. */
     static final FrameFormat SNAPSHOTS = format()

@@ -140,6 +140,12 @@ final class DeferredCalls
         }
 
         @Override
+        public void onSkipped(final long requestId)
+        {
+            calls.add((handler, unused) -> handler.onSkipped(requestId));
+        }
+
+        @Override
         public void onResult(
             final long requestId, final long sequence, final DirectBuffer buffer, final int offset, final int length)
         {

@@ -478,6 +478,18 @@ public final class RequestQueue implements AckHandler, AnswerHandler
     }
 
     @Override
+    public void onSkipped(final long requestId)
+    {
+        final Request<?> request = sent.get(requestId);
+        if (request != null && request.outcome.isAnswer())
+        {
+            failSent(requestId, SynodException.unsafeToRetry(Reason.SKIPPED, "the command made the state machine " +
+                "fail, and an operator has skipped it. It has not changed the state: do not send it again until the " +
+                "state machine is fixed", null));
+        }
+    }
+
+    @Override
     public void onUnknown(final long requestId)
     {
         failSent(requestId,

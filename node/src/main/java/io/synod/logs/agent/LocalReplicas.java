@@ -124,11 +124,12 @@ final class LocalReplicas implements Replicas, Salvage
     @Override
     public Local replica(final int id)
     {
-        if (busy.containsKey(id))
+        final NamedReplica log = manager.log(id);
+        // A dropped replica whose state machine blocks at startup would stay busy until it is deleted.
+        if (busy.containsKey(id) && !(log != null && log.isStartupStuck() && imports.isDropped(id)))
         {
             return Local.BUSY;
         }
-        final NamedReplica log = manager.log(id);
         if (log == null)
         {
             return imports.failed(id);

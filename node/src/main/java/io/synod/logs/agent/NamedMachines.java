@@ -86,14 +86,15 @@ final class NamedMachines
         {
             log.keepCommands();
         }
-        final Context context = new Context(log, memberId, logs, replicas);
-        final ReplicatedStateMachine machine = Objects.requireNonNull(
-            kind.allowsTrial() ? createWithSpare(kind, context) : kind.create(context),
-            () -> "the kind '" + name + "' returned no state machine");
         if (builtIn.contains(name))
         {
             log.trustMachine();
         }
+        final Context context = new Context(log, memberId, logs, replicas);
+        final ReplicatedStateMachine machine = Objects.requireNonNull(
+            log.callAtStartup("create of the kind '" + name + "'",
+            () -> kind.allowsTrial() ? createWithSpare(kind, context) : kind.create(context)),
+            () -> "the kind '" + name + "' returned no state machine");
         if (machine.limit() != null)
         {
             final Limited upkeep = new Limited(log, machine.limit());

@@ -3,11 +3,14 @@ package io.synod.member.metrics;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 
 import io.synod.protocol.MembershipDescriptor;
 import io.synod.quorum.Membership;
 import io.synod.transport.client.MemberOrder;
+import io.synod.transport.client.SkipRequest;
+import io.synod.transport.client.SkipStatus;
 
 /** Lets other threads of the node read and change a replica's membership. No method blocks. */
 public final class MemberControl
@@ -29,6 +32,8 @@ public final class MemberControl
     public volatile long stranded;
     /** Frees disk space for the file {@code membership}, if the node has a reserve. May block. */
     public volatile Runnable freeSpace = () -> {};
+    /** Handles requests to skip a step of a state machine. Set only for the main log. */
+    public volatile Function<SkipRequest, SkipStatus> skips = request -> SkipStatus.NO_MACHINE;
     public volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
 
     /** Returns the membership that the replica would restart with; null until it participates. */

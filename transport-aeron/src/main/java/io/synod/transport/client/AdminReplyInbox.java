@@ -72,4 +72,8 @@ public interface AdminReplyInbox
         final int memberId, final long nonce, final long result, final boolean isDecided)
     {
     }
+
+    default void onSkipStatus(final int memberId, final long nonce, final SkipStatus status)
+    {
+    }
 }

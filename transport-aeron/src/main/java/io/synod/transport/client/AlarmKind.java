@@ -84,7 +84,8 @@ public enum AlarmKind
         "has a stuck state machine",
         "it answers no commands or queries; another member leads, unless all of them are stuck",
         "if the call is only slow, the member resumes automatically. Otherwise fix the state machine, and restart " +
-        "the member; 'synod status --dir DIR' has the stack trace"),
+        "the member; 'synod status --dir DIR' has the stack trace. 'synod skip' skips a command that blocks " +
+        "all members"),
 
     /** The digests of this member's state machine and a peer's differ. */
     STATES_DIFFER(

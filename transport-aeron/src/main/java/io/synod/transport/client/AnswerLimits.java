@@ -15,6 +15,8 @@ public final class AnswerLimits
 
     /** The first client schema version that supports results in parts. */
     public static final int PARTS_SINCE_VERSION = 2;
+    /** The first client schema version that supports {@link #SKIPPED} and {@link #RUNNING}. */
+    public static final int SKIPS_SINCE_VERSION = 5;
 
     /** In a query: the state must include everything decided when the query arrives. Only a leader answers. */
     public static final long LATEST = -1;
@@ -27,6 +29,10 @@ public final class AnswerLimits
 
     /** In a result: it was dropped because too many large results were queued for this client, which may retry. */
     public static final long AGAIN = -3;
+    /** In place of a query's result: the state machine is running the query, so the client must not resend it. */
+    public static final long RUNNING = -4;
+    /** In place of a command's sequence, within a member and its snapshots: an operator has skipped the command. */
+    public static final long SKIPPED = -5;
 
     private AnswerLimits()
     {

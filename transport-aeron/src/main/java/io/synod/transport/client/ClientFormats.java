@@ -21,6 +21,7 @@ import io.synod.codecs.client.ChangeMemberDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.CloseSessionDecoder;
 import io.synod.codecs.client.ClusterMembersDecoder;
+import io.synod.codecs.client.CommandSkippedDecoder;
 import io.synod.codecs.client.CommandsDecoder;
 import io.synod.codecs.client.ConnectDecoder;
 import io.synod.codecs.client.CreditDecoder;
@@ -46,6 +47,8 @@ import io.synod.codecs.client.SavePositionDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
+import io.synod.codecs.client.SkipDecoder;
+import io.synod.codecs.client.SkipStatusDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
@@ -77,6 +80,7 @@ final class ClientFormats
         .with(AskBackupDecoder.TEMPLATE_ID, AskBackupDecoder.BLOCK_LENGTH)
         .with(TakeSnapshotDecoder.TEMPLATE_ID, TakeSnapshotDecoder.BLOCK_LENGTH)
         .with(ActivateVersionsDecoder.TEMPLATE_ID, ActivateVersionsDecoder.BLOCK_LENGTH)
+        .with(SkipDecoder.TEMPLATE_ID, SkipDecoder.BLOCK_LENGTH)
         .with(ChangeMemberDecoder.TEMPLATE_ID, ChangeMemberDecoder.BLOCK_LENGTH)
         .with(AskAnswersDecoder.TEMPLATE_ID, AskAnswersDecoder.BLOCK_LENGTH)
         .withBody(AskMachineDecoder.TEMPLATE_ID, AskMachineDecoder.BLOCK_LENGTH)
@@ -98,6 +102,8 @@ final class ClientFormats
         .withBody(AnswerPartDecoder.TEMPLATE_ID, AnswerPartDecoder.BLOCK_LENGTH)
         .with(AnswersLostDecoder.TEMPLATE_ID, AnswersLostDecoder.BLOCK_LENGTH)
         .with(MachineStuckDecoder.TEMPLATE_ID, MachineStuckDecoder.BLOCK_LENGTH)
+        .with(SkipStatusDecoder.TEMPLATE_ID, SkipStatusDecoder.BLOCK_LENGTH)
+        .with(CommandSkippedDecoder.TEMPLATE_ID, CommandSkippedDecoder.BLOCK_LENGTH)
         .withGroup(StatusDecoder.TEMPLATE_ID, StatusDecoder.BLOCK_LENGTH,
             StatusDecoder.MembersDecoder.sbeBlockLength(), MemberStatus.MAX_PEERS)
         .grownAt(StatusDecoder.TEMPLATE_ID, StatusDecoder.releaseSinceVersion(), StatusDecoder.releaseEncodingOffset())

@@ -10,6 +10,7 @@ import io.synod.codecs.client.AnswerPartDecoder;
 import io.synod.codecs.client.AnswersLostDecoder;
 import io.synod.codecs.client.ClientHeaderDecoder;
 import io.synod.codecs.client.ClusterMembersDecoder;
+import io.synod.codecs.client.CommandSkippedDecoder;
 import io.synod.codecs.client.ExpectedDecoder;
 import io.synod.codecs.client.KeyStatusDecoder;
 import io.synod.codecs.client.LinkStatusDecoder;
@@ -26,6 +27,7 @@ import io.synod.codecs.client.ResultDecoder;
 import io.synod.codecs.client.SavedPositionDecoder;
 import io.synod.codecs.client.SessionClosedDecoder;
 import io.synod.codecs.client.SessionOpenedDecoder;
+import io.synod.codecs.client.SkipStatusDecoder;
 import io.synod.codecs.client.SnapshotTakenDecoder;
 import io.synod.codecs.client.StartFoundDecoder;
 import io.synod.codecs.client.StatusDecoder;
@@ -126,6 +128,8 @@ public final class ReplyAdapter extends CountedFrames
             case AnswerPartDecoder.TEMPLATE_ID -> onAnswerPart(frame, memberId);
             case AnswersLostDecoder.TEMPLATE_ID -> onAnswersLost(frame, memberId);
             case MachineStuckDecoder.TEMPLATE_ID -> onMachineStuck(frame, memberId);
+            case CommandSkippedDecoder.TEMPLATE_ID -> onCommandSkipped(frame, memberId);
+            case SkipStatusDecoder.TEMPLATE_ID -> onSkipStatus(frame, memberId);
             default -> FrameError.UNKNOWN_TEMPLATE;
         };
     }
@@ -274,7 +278,7 @@ public final class ReplyAdapter extends CountedFrames
     private FrameError onMachineAnswer(final FrameLayout frame, final int memberId)
     {
         machineAnswer.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
-        if (machineAnswer.result() < AnswerLimits.AGAIN)
+        if (machineAnswer.result() < AnswerLimits.RUNNING)
         {
             return FrameError.CODE;
         }
@@ -527,5 +531,31 @@ public final class ReplyAdapter extends CountedFrames
             inbox.onAnswersLost(memberId, answersLost.sessionId(), answersLost.throughRequestId());
         }
         return request;
+    }
+
+    private FrameError onCommandSkipped(final FrameLayout frame, final int memberId)
+    {
+        final CommandSkippedDecoder skipped =
+            new CommandSkippedDecoder().wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final FrameError request = ClientRules.checkRequest(skipped.sessionId(), skipped.requestId());
+        if (request == FrameError.NONE)
+        {
+            inbox.onCommandSkipped(memberId, skipped.sessionId(), skipped.requestId());
+        }
+        return request;
+    }
+
+    private FrameError onSkipStatus(final FrameLayout frame, final int memberId)
+    {
+        final SkipStatusDecoder skip =
+            new SkipStatusDecoder().wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final SkipState[] states = SkipState.values();
+        if (skip.state() < 0 || skip.state() >= states.length || skip.slot() < 0 || skip.timeNs() < 0)
+        {
+            return FrameError.RANGE;
+        }
+        inbox.admin().onSkipStatus(
+            memberId, skip.nonce(), new SkipStatus(states[skip.state()], skip.slot(), skip.timeNs(), skip.voters()));
+        return FrameError.NONE;
     }
 }

@@ -11,6 +11,7 @@ import io.synod.codecs.client.AlarmEncoder;
 import io.synod.codecs.client.AnswerPartEncoder;
 import io.synod.codecs.client.AnswersLostEncoder;
 import io.synod.codecs.client.ClusterMembersEncoder;
+import io.synod.codecs.client.CommandSkippedEncoder;
 import io.synod.codecs.client.ExpectedEncoder;
 import io.synod.codecs.client.KeyStatusEncoder;
 import io.synod.codecs.client.LinkStatusEncoder;
@@ -25,6 +26,7 @@ import io.synod.codecs.client.ResultEncoder;
 import io.synod.codecs.client.SavedPositionEncoder;
 import io.synod.codecs.client.SessionClosedEncoder;
 import io.synod.codecs.client.SessionOpenedEncoder;
+import io.synod.codecs.client.SkipStatusEncoder;
 import io.synod.codecs.client.SnapshotTakenEncoder;
 import io.synod.codecs.client.StartFoundEncoder;
 import io.synod.codecs.client.StatusEncoder;
@@ -231,6 +233,27 @@ public final class ReplyEncoder implements ReplyOutbox
             .sessionId(sessionId)
             .throughRequestId(throughRequest);
         return head.send(AnswersLostEncoder.TEMPLATE_ID, AnswersLostEncoder.BLOCK_LENGTH, answersLost.limit());
+    }
+
+    @Override
+    public boolean sendCommandSkipped(final long sessionId, final long requestId)
+    {
+        final CommandSkippedEncoder skipped = new CommandSkippedEncoder().wrap(buffer, ClientHead.BLOCK)
+            .sessionId(sessionId)
+            .requestId(requestId);
+        return head.send(CommandSkippedEncoder.TEMPLATE_ID, CommandSkippedEncoder.BLOCK_LENGTH, skipped.limit());
+    }
+
+    @Override
+    public boolean sendSkipStatus(final long nonce, final SkipStatus skip)
+    {
+        final SkipStatusEncoder encoder = new SkipStatusEncoder().wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .slot(skip.slot())
+            .timeNs(skip.timeNs())
+            .voters(skip.voters())
+            .state(skip.state().ordinal());
+        return head.send(SkipStatusEncoder.TEMPLATE_ID, SkipStatusEncoder.BLOCK_LENGTH, encoder.limit());
     }
 
     @Override

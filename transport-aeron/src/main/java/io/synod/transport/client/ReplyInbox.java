@@ -81,4 +81,8 @@ public interface ReplyInbox
     default void onClusterMembers(final int memberId, final ClusterMembers members)
     {
     }
+
+    default void onCommandSkipped(final int memberId, final long sessionId, final long requestId)
+    {
+    }
 }

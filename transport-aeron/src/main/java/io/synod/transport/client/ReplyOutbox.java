@@ -92,6 +92,11 @@ public interface ReplyOutbox
     /** Reports that the state machine is stuck. This holds for the next {@link #sendMemberState} only. */
     boolean sendMachineStuck(MachineMethod method);
 
+    /** Takes the place of a result. The client must support schema version {@link AnswerLimits#SKIPS_SINCE_VERSION}. */
+    boolean sendCommandSkipped(long sessionId, long requestId);
+
+    boolean sendSkipStatus(long nonce, SkipStatus status);
+
     /** Reports where a subscription starts, or that the member is still searching. */
     boolean sendStartFound(long nonce, StartFound found);
 

@@ -25,6 +25,7 @@ import io.synod.codecs.client.KeepAliveEncoder;
 import io.synod.codecs.client.OpenProducerEncoder;
 import io.synod.codecs.client.OpenSessionEncoder;
 import io.synod.codecs.client.SavePositionEncoder;
+import io.synod.codecs.client.SkipEncoder;
 import io.synod.codecs.client.SubscribeEncoder;
 import io.synod.codecs.client.TakeSnapshotEncoder;
 import io.synod.codecs.client.UnsubscribeEncoder;
@@ -257,6 +258,20 @@ public final class RequestEncoder implements RequestOutbox
         activate.wrap(buffer, ClientHead.BLOCK)
             .nonce(nonce);
         return head.send(ActivateVersionsEncoder.TEMPLATE_ID, ActivateVersionsEncoder.BLOCK_LENGTH, activate.limit());
+    }
+
+    @Override
+    public boolean sendSkip(final long nonce, final SkipRequest request)
+    {
+        final SkipEncoder skip = new SkipEncoder().wrap(buffer, ClientHead.BLOCK)
+            .nonce(nonce)
+            .id(request.step().id())
+            .slot(request.step().slot())
+            .timeNs(request.step().timeNs())
+            .isTimer(request.step().isTimer() ? 1 : 0)
+            .logId(request.logId())
+            .isOrder(request.isOrder() ? 1 : 0);
+        return head.send(SkipEncoder.TEMPLATE_ID, SkipEncoder.BLOCK_LENGTH, skip.limit());
     }
 
     @Override

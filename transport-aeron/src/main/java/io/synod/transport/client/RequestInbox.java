@@ -76,6 +76,8 @@ public interface RequestInbox
 
     void onActivateVersions(long connectionId, long nonce);
 
+    void onSkip(long connectionId, long nonce, SkipRequest request);
+
     void onAskBackup(long connectionId, long backupId, long leastSlot, long bytesPerSecond);
 
     void onSavePosition(long connectionId, long nonce, String name, long nextSequence);

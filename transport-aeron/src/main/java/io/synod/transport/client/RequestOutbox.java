@@ -77,6 +77,9 @@ public interface RequestOutbox
      */
     boolean sendActivateVersions(long nonce);
 
+    /** Asks about a failed command or timer, or orders it to be skipped. Members before 1.0.0 drop this request. */
+    boolean sendSkip(long nonce, SkipRequest request);
+
     /**
      * Asks for a backup of the member's log.
      *

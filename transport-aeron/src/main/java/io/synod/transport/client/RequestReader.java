@@ -18,6 +18,7 @@ import io.synod.codecs.client.KeepAliveDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
 import io.synod.codecs.client.OpenSessionDecoder;
 import io.synod.codecs.client.SavePositionDecoder;
+import io.synod.codecs.client.SkipDecoder;
 import io.synod.codecs.client.SubscribeDecoder;
 import io.synod.codecs.client.TakeSnapshotDecoder;
 import io.synod.codecs.client.UnsubscribeDecoder;
@@ -28,6 +29,7 @@ import io.synod.session.ProducerClaim;
 import io.synod.transport.FieldRules;
 import io.synod.transport.FrameError;
 import io.synod.transport.FrameLayout;
+import io.synod.transport.MachineStep;
 
 /**
  * Reads the request in a frame that has passed {@link ClientFrameCheck}. Checks each field, and then calls the inbox
@@ -80,6 +82,7 @@ final class RequestReader
             case AskStatusDecoder.TEMPLATE_ID -> onAskStatus(frame, connectionId);
             case AskBackupDecoder.TEMPLATE_ID -> onAskBackup(frame, connectionId);
             case TakeSnapshotDecoder.TEMPLATE_ID -> onTakeSnapshot(frame, connectionId);
+            case SkipDecoder.TEMPLATE_ID -> onSkip(frame, connectionId);
             case ActivateVersionsDecoder.TEMPLATE_ID -> onActivateVersions(frame, connectionId);
             case ChangeMemberDecoder.TEMPLATE_ID -> onChangeMember(frame, connectionId);
             case SavePositionDecoder.TEMPLATE_ID -> onSavePosition(frame, connectionId);
@@ -300,6 +303,19 @@ final class RequestReader
     {
         activate.wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
         inbox.onActivateVersions(connectionId, activate.nonce());
+        return FrameError.NONE;
+    }
+
+    private FrameError onSkip(final FrameLayout frame, final long connectionId)
+    {
+        final SkipDecoder skip =
+            new SkipDecoder().wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
+        final MachineStep step = MachineStep.of(skip.isTimer(), skip.id(), skip.slot(), skip.timeNs());
+        if (step == null || skip.logId() < 0 || skip.isOrder() >>> 1 != 0)
+        {
+            return FrameError.RANGE;
+        }
+        inbox.onSkip(connectionId, skip.nonce(), new SkipRequest(skip.logId(), step, skip.isOrder() == 1));
         return FrameError.NONE;
     }
 

@@ -6,6 +6,7 @@ import org.agrona.DirectBuffer;
 import io.synod.codecs.client.ActivateVersionsDecoder;
 import io.synod.codecs.client.CreditDecoder;
 import io.synod.codecs.client.OpenProducerDecoder;
+import io.synod.codecs.client.SkipDecoder;
 import io.synod.transport.FrameError;
 
 /** Both sides of a link as one: a frame goes to the adapter of the stream that its template id flows on. */
@@ -38,6 +39,7 @@ final class Adapters
             return commands.onFrame(buffer, offset, length) && commands.count(FrameError.NONE) > accepted;
         }
         final boolean isLaterRequest = templateId == ActivateVersionsDecoder.TEMPLATE_ID ||
+            templateId == SkipDecoder.TEMPLATE_ID ||
             templateId >= CreditDecoder.TEMPLATE_ID && templateId <= OpenProducerDecoder.TEMPLATE_ID;
         if (templateId >= FIRST_ANSWER && !isLaterRequest)
         {

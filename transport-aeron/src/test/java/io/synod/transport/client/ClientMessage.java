@@ -16,6 +16,7 @@ import io.synod.protocol.Proposal;
 import io.synod.session.ProducerClaim;
 import io.synod.session.ProducerState;
 import io.synod.session.RecentSequences;
+import io.synod.transport.MachineStep;
 
 /** One of each message between a client and member 2; some in more than one shape. Golden files bear these names. */
 enum ClientMessage
@@ -38,6 +39,7 @@ enum ClientMessage
     ASK_STATUS,
     TAKE_SNAPSHOT,
     ACTIVATE_VERSIONS,
+    SKIP,
     CHANGE_MEMBER,
     SAVE_POSITION,
     ASSIGN_SUBSCRIPTION,
@@ -73,6 +75,8 @@ enum ClientMessage
     ALARM,
     SNAPSHOT_TAKEN,
     SNAPSHOT_TAKEN_NOT,
+    SKIP_STATUS,
+    COMMAND_SKIPPED,
     SAVED_POSITION,
     SAVED_POSITION_NOT,
     START_FOUND,
@@ -167,6 +171,9 @@ enum ClientMessage
                 NONCE, new ProducerClaim("billing", ProducerClaim.Mode.RESUME, 3, -77, 40, 1L << 49));
             case PRODUCER_OPENED -> to.answers().sendProducerOpened(NONCE, SESSION, 3, producer());
             case PRODUCER_OPENED_NOT -> to.answers().sendProducerOpened(NONCE, Proposal.STALE_EPOCH, 4, null);
+            case SKIP -> to.requests().sendSkip(NONCE, new SkipRequest(3, new MachineStep(true, -5, 9, 77), true));
+            case SKIP_STATUS -> to.answers().sendSkipStatus(NONCE, new SkipStatus(SkipState.FAILED, 9, 77, 7));
+            case COMMAND_SKIPPED -> to.answers().sendCommandSkipped(SESSION, 42);
             case COMMANDS -> to.commands().sendCommands(3, batch(), 0, batch().length());
             case COMMANDS_REST -> to.commands().sendCommands(3, batch(), 24, 40);
             case FEED_STATE -> to.commands().sendFeedState(3, 1003, Refusals.TRUNCATED);

@@ -362,7 +362,7 @@ final class RangeInboxes implements Inboxes
         final int length)
     {
         from(memberId);
-        that(result >= -3);
+        that(result >= -4);
         isPiece(buffer, offset, length);
     }
 
@@ -452,6 +452,28 @@ final class RangeInboxes implements Inboxes
     public void onActivateVersions(final long connectionId, final long nonce)
     {
         from(connectionId);
+    }
+
+    @Override
+    public void onSkip(final long connectionId, final long nonce, final SkipRequest request)
+    {
+        from(connectionId);
+        that(request.logId() >= 0 && request.step().slot() >= 0);
+    }
+
+    @Override
+    public void onSkipStatus(final int memberId, final long nonce, final SkipStatus status)
+    {
+        from(memberId);
+        that(status.slot() >= 0 && status.timeNs() >= 0);
+    }
+
+    @Override
+    public void onCommandSkipped(final int memberId, final long sessionId, final long requestId)
+    {
+        from(memberId);
+        isId(sessionId);
+        isId(requestId);
     }
 
     @Override
