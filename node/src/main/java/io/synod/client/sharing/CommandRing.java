@@ -10,6 +10,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
+import io.synod.protocol.Verify;
 
 /**
  * The most recent commands of a log. One thread at a time adds commands, overwriting the oldest, and never waits for a
@@ -151,6 +152,7 @@ final class CommandRing
         }
         if (isLarge(into.length))
         {
+            Verify.that(kept != null && kept.sequence == sequence, "a retained large command has its bytes");
             into.bytes.putBytes(0, kept.bytes);
             return true;
         }

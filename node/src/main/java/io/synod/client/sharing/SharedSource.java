@@ -9,6 +9,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.CommandHandler;
+import io.synod.protocol.Verify;
 
 /**
  * A {@link CommandSource} and the subscriptions that read it. At first it has one reader, and delivers directly to its
@@ -51,6 +52,7 @@ final class SharedSource implements CommandHandler
     /** Makes the source deliver to a ring. Its only reader calls this, between two polls. */
     void share(final RingBudget budget)
     {
+        Verify.that(ring == null, "a source is shared once");
         final CommandRing allocated = budget.allocate(source.nextSequence());
         notifiesArrivals = source.onArrival(this::wakeAll);
         ring = allocated;
@@ -98,6 +100,8 @@ final class SharedSource implements CommandHandler
             direct.onCommand(sequence, timeNs, sessionId, buffer, offset, length);
             return;
         }
+        // The ring stores no sequences, so a gap would give every later command a wrong one.
+        Verify.that(sequence == recent.end(), "a source continues its ring", sequence, recent.end());
         filledBytes += recent.add(timeNs, sessionId, buffer, offset, length);
         if (filledBytes >= recent.capacity() / 4)
         {

@@ -10,6 +10,7 @@ import io.synod.failure.Reason;
 import io.synod.handle.Closing;
 import io.synod.handle.Handle;
 import io.synod.handle.WaitingSubscription;
+import io.synod.protocol.Verify;
 import io.synod.support.Causes;
 
 /**
@@ -78,6 +79,9 @@ final class SharingSubscription extends WaitingSubscription
 
     private int pollDirectly(final SharedSource current, final int limit)
     {
+        final long next = current.source.nextSequence();
+        final long position = reader.position.getPlain();
+        Verify.that(next == position, "an unshared source is where its reader is", next, position);
         try
         {
             return current.source.poll(limit);
@@ -171,6 +175,9 @@ final class SharingSubscription extends WaitingSubscription
     private void moveTo(final SharedSource next)
     {
         final SharedSource left = shared;
+        final long before = left.source.formation();
+        final long after = next.source.formation();
+        Verify.that(before == after || before == 0 || after == 0, "a reader stays with its cluster", before, after);
         shared = next;
         sources.leave(left, reader);
     }

@@ -81,7 +81,7 @@ final class FakeLog implements CommandSource.Opener
     {
         private final long ownFormation;
         private final CommandHandler handler;
-        private final AtomicLong next;
+        final AtomicLong next;
         private volatile Runnable onArrival = () -> {};
         private boolean isPaused;
 

@@ -22,6 +22,7 @@ import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.protocol.InvariantViolation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -432,5 +433,25 @@ class SharedSourcesTest
         {
             reader.get(60, TimeUnit.SECONDS);
         }
+    }
+
+    @Test
+    void aSourceThatSkipsACommandFailsAllItsReaders()
+    {
+        final List<Checked> all = sharing(2);
+        log.open.get(0).next.incrementAndGet();
+        log.append(2);
+
+        all.forEach(each -> assertThrows(InvariantViolation.class, each::drain));
+    }
+
+    @Test
+    void anUnsharedSourceThatMovesBetweenPollsFailsItsReader()
+    {
+        final Checked only = new Checked(1);
+        log.open.get(0).next.incrementAndGet();
+        log.append(2);
+
+        assertThrows(InvariantViolation.class, only::drain);
     }
 }
