@@ -183,7 +183,7 @@ final class NamedSubscriptionTest
     @Test
     void ofTwoWithOneNameEachGetsAllAndTheNextGoesOnBehindTheFurther() throws Exception
     {
-        try (TestCluster cluster = new TestCluster(directory, 3, null))
+        try (TestCluster cluster = new TestCluster(directory, 3, null); LoggedLines logged = new LoggedLines())
         {
             append(cluster.node(0), 100, 8);
             final List<Long> slow = new ArrayList<>();
@@ -204,6 +204,7 @@ final class NamedSubscriptionTest
             assertEquals(range(1, 20), slow);
             assertEquals(range(1, 60), read);
             assertEquals(range(61, 100), readThrough(cluster.node(2), 100));
+            assertEquals(1, logged.count("to command 61, so it will not resume at command 21"));
         }
     }
 

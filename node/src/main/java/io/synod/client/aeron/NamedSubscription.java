@@ -41,6 +41,7 @@ public final class NamedSubscription extends WaitingSubscription
     private final ClientConnection connection;
     private final ClientCore core;
     private final PositionSaver position;
+    private final RivalWatch rivals;
     private final ClientTimes times;
     private final String name;
     private final long fromSequence;
@@ -82,6 +83,8 @@ public final class NamedSubscription extends WaitingSubscription
         this.fault = fault;
         core = ClientCore.withoutCommands(connection.links(), times, connection.seed());
         position = new PositionSaver(core);
+        rivals = new RivalWatch(name, System.nanoTime(),
+            warning -> System.getLogger("io.synod").log(System.Logger.Level.WARNING, warning));
         connection.receiveWith(core, null);
         position.save(name, fromSequence);
         connection.pollInBackgroundWith(use, this::pollInBackground);
@@ -116,6 +119,10 @@ public final class NamedSubscription extends WaitingSubscription
                 // Delay reading until the next poll, so that the caller can check nextSequence() first.
                 open();
             }
+            else
+            {
+                rivals.check(position.savedSequence(), commands.nextSequence(), nowNs);
+            }
             final int delivered = isOpening ? 0 : read(limit);
             if (delivered == 0 && core.members().wasReplaced())
             {
@@ -123,7 +130,7 @@ public final class NamedSubscription extends WaitingSubscription
             }
             if (!isOpening && !position.isWaiting() && isSaveDue(nowNs))
             {
-                save(nowNs);
+                probeOrSave(nowNs);
             }
             return delivered;
         }
@@ -148,7 +155,7 @@ public final class NamedSubscription extends WaitingSubscription
         }
         else if (position.refusal() == 0 && !position.isWaiting() && isSaveDue(nowNs))
         {
-            save(nowNs);
+            probeOrSave(nowNs);
         }
         return workCount;
     }
@@ -210,6 +217,7 @@ public final class NamedSubscription extends WaitingSubscription
     /** Returns the exception for a refusal, and makes the next poll ask the leader again. */
     private SynodException refused(final Reason reason, final String message)
     {
+        rivals.onOwnPosition(nextSequence());
         position.save(name, nextSequence());
         return new SynodException(reason, message);
     }
@@ -219,6 +227,7 @@ public final class NamedSubscription extends WaitingSubscription
         if (position.savedSequence() != 0)
         {
             hasDeliveredNothing = position.savedSequence() == FIRST;
+            rivals.onOwnPosition(position.savedSequence());
             commands = reader.apply(position.savedSequence());
         }
         else if (!position.isWaiting())
@@ -264,9 +273,22 @@ public final class NamedSubscription extends WaitingSubscription
             (position.savedSequence() == FIRST || nowNs - savedNs >= SAVE_INTERVAL_NS);
     }
 
+    private void probeOrSave(final long nowNs)
+    {
+        if (position.savedSequence() > FIRST && rivals.takeProbe(nowNs))
+        {
+            position.save(name, position.savedSequence());
+        }
+        else
+        {
+            save(nowNs);
+        }
+    }
+
     private void save(final long nowNs)
     {
         savedNs = nowNs;
+        rivals.onOwnPosition(commands.nextSequence());
         position.save(name, commands.nextSequence());
     }
 
@@ -360,6 +382,10 @@ public final class NamedSubscription extends WaitingSubscription
         {
             core.onTime(System.nanoTime());
             idle.idle(connection.workWhileClosing() + connection.pollReplies() + core.work());
+        }
+        if (commands != null)
+        {
+            rivals.onClose(position.savedSequence(), commands.nextSequence());
         }
     }
 }
