@@ -7,9 +7,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,7 @@ import io.synod.processes.FreePorts;
 import io.synod.testkit.PrometheusRules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /** The alerts and the dashboard ask for what members tell. */
@@ -62,6 +65,19 @@ final class MonitoringTest
     {
         assertEquals(find("(?<=alert: )\\w+", Files.readString(ALERTS)),
             find("(?<=alertname=\")\\w+", Files.readString(TESTS)));
+    }
+
+    @Test
+    void everyAlertLinksToASectionOfTheManual() throws Exception
+    {
+        for (final String alert : find("(?s)- alert: .*?(?=- alert: |\\z)", Files.readString(ALERTS)))
+        {
+            final Matcher link = Pattern.compile("runbook: \"?(docs/\\S+)#([\\w-]+)").matcher(alert);
+            assertTrue(link.find(), "add a runbook to " + alert);
+            assertTrue(find("(?m)^#+ .*", Files.readString(SourceTree.root().resolve(link.group(1)))).stream()
+                .map(title -> title.toLowerCase(Locale.ROOT).replaceAll("^#+ |[^\\w -]", "").replace(' ', '-'))
+                .anyMatch(link.group(2)::equals), "there is no section for " + link.group());
+        }
     }
 
     @Test
