@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 import io.synod.journal.ScanInput;
@@ -44,6 +45,7 @@ public final class SnapshotStore implements AutoCloseable
     private boolean isClosed;
     private StorageFault fault;
     private volatile long addedLength;
+    volatile BooleanSupplier mayHaveFiles = () -> true;
     private volatile boolean hasFiles;
     private volatile LongConsumer spaceFreer = length ->
     {
@@ -687,5 +689,11 @@ public final class SnapshotStore implements AutoCloseable
     public synchronized void close()
     {
         isClosed = true;
+    }
+
+    /** Makes snapshots with attached files fail while a member could not receive them. */
+    public void allowFilesIf(final BooleanSupplier condition)
+    {
+        mayHaveFiles = condition;
     }
 }

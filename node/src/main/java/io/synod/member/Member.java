@@ -45,6 +45,7 @@ import io.synod.member.membership.MembershipFile;
 import io.synod.member.membership.StartupPhase;
 import io.synod.member.metrics.MemberMetrics;
 import io.synod.member.metrics.Metric;
+import io.synod.member.peers.FeatureLevel;
 import io.synod.member.storage.JournalEntries;
 import io.synod.member.storage.MemberSnapshots;
 import io.synod.member.storage.OpenFiles;
@@ -105,6 +106,7 @@ public final class Member implements AutoCloseable
         // Tell the syncer how much disk space to leave free for snapshots. The replica thread updates the amount later,
         // but the syncer thread may create a segment before the first update.
         journal.syncer().leaveFree(snapshots.store.lackingReserve());
+        snapshots.store.allowFilesIf(() -> wiring.gate().records().level().get() >= FeatureLevel.SNAPSHOT_FILES);
         snapshots.store.beforeEachFile(length -> journal.freeSpaceToTruncate(Math.max(length, SHORT_SNAPSHOT_LENGTH)));
     }
 

@@ -15,6 +15,9 @@ public final class FeatureLevel
      */
     public static final int HIGHEST = 5;
 
+    /** Members before this version cannot receive a snapshot with files, and so could never catch up. */
+    public static final int SNAPSHOT_FILES = 5;
+
     private final AtomicInteger level = new AtomicInteger();
     private volatile boolean hasHeardAll;
 
