@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -119,6 +120,11 @@ final class ManualPlacement implements AutoCloseable
     {
         Arrays.stream(nodes).forEach(node -> node.replicaManager().log(id).change(epoch, null));
         return nodes[0].replicaManager().log(id).metrics().control().membership().epoch();
+    }
+
+    OptionalLong localEnd(final int node, final int id)
+    {
+        return nodes[node].replicaManager().log(id).currentEndSequence();
     }
 
     long mainMetric(final int node, final Metric metric)

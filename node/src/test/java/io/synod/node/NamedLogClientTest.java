@@ -326,4 +326,18 @@ final class NamedLogClientTest
 
         read(subscription, resultOf(log.append(command(2, 8))));
     }
+
+    @Test
+    void aReplicaThatNoLongerHearsItsLeaderReportsNoEndForTheLag() throws Exception
+    {
+        final LogRoute route = nodes.create(IDS.incrementAndGet(), ALL);
+        resultOf(open(client, route).append(new byte[8]));
+        final int follower = (Ballot.memberId(nodes.metric(0, route.id(), Metric.LEADER_BALLOT)) + 1) % 3;
+        await("the follower is current", () -> nodes.localEnd(follower, route.id()).orElse(0) == 2);
+
+        nodes.delete((follower + 1) % 3, route.id());
+        nodes.delete((follower + 2) % 3, route.id());
+
+        await("its end is unknown", () -> nodes.localEnd(follower, route.id()).isEmpty());
+    }
 }
