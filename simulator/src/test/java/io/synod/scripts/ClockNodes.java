@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.clock;
+package io.synod.scripts;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.stream.LongStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
 
+import io.synod.clock.ClusterClock;
 import io.synod.memory.MemoryJournal;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.Membership;

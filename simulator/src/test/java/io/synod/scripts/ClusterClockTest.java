@@ -1,26 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.clock;
+package io.synod.scripts;
 
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import io.synod.clock.ClusterClock;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
+import io.synod.simulator.mutant.TestScript;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class ClusterClockTest
+/** The rules of {@code docs/internals/time.md}. */
+public final class ClusterClockTest
 {
     private static final long MS = 1_000_000L;
     private static final long DAY_NS = TimeUnit.DAYS.toNanos(1);
     private static final long MONTH_NS = 30 * DAY_NS;
     /** The error of the readings in these tests. */
     private static final long ERROR_MS = 20;
+
+    /** Runs these tests against a mutant. */
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(ClusterClockTest.class);
+    }
 
     @Test
     void aSingleMemberFollowsItsClock()
