@@ -182,9 +182,16 @@ final class BackupCheck
     private void onHead() throws BackupDamage
     {
         final BackupHead read = BackupFormat.decodeHead(file, part);
-        if (!read.isValid())
+        final int skippedLength = BackupFormat.skippedLength(part);
+        if (!read.isValid() || skippedLength < 0 || skippedLength > BackupFormat.MAX_BODY_LENGTH)
         {
             throw new BackupDamage(file, 0, "the header is invalid: " + read + ". " + ADVICE);
+        }
+        partLength = HEAD_LENGTH + skippedLength;
+        if (filled < partLength)
+        {
+            // This method is called again when the skipped lines have arrived.
+            return;
         }
         checksums = new BlockChecksum(BackupFormat.headChecksum(part));
         digest = BackupFormat.addToDigest(0, BackupFormat.headChecksum(part));
@@ -192,7 +199,7 @@ final class BackupCheck
         snapshot = read.snapshot() == null ? null : new SnapshotCheck(file, read.snapshot());
         slot = read.firstSlot();
         sequences.begin(read);
-        head = read;
+        head = read.with(BackupFormat.decodeSkipped(file, part));
         nextPart();
     }
 

@@ -2,6 +2,7 @@
 package io.synod.backup;
 
 import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32C;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -17,16 +18,17 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
  * its end block (the trailer). All numbers are little-endian. {@code docs/internals/snapshots.md} has the layouts.
  *
  * <pre>
- *   head | snapshot file, as it is | entry | entry | ... | end
+ *   head | skipped lines | snapshot file, as it is | entry | entry | ... | end
  * </pre>
  */
 final class BackupFormat
 {
     /**
-     * The format version. A future format must skip the number 2. That number marks a stream with the backups of
+     * The format version of a backup without {@link SkippedLines}. The number 2 marks a stream with the backups of
      * several logs, which starts with the same magic number.
      */
     static final int FORMAT = 1;
+    static final int FORMAT_WITH_SKIPPED = 3;
 
     static final int HEAD_LENGTH = 128;
     static final int ENTRY_HEAD_LENGTH = 64;
@@ -37,6 +39,8 @@ final class BackupFormat
 
     private static final long HEAD_MAGIC = magic("SYNODBAK");
     private static final long END_MAGIC = magic("SYNODBEN");
+    private static final int SKIPPED_LENGTH_OFFSET = 104;
+    private static final int SKIPPED_CHECKSUM_OFFSET = 108;
     private static final int HEAD_CHECKSUM_OFFSET = HEAD_LENGTH - Integer.BYTES;
 
     /** The offset of the checksum in an entry's header, and in the end block. */
@@ -55,12 +59,16 @@ final class BackupFormat
         return new UnsafeBuffer(eightLetters.getBytes(StandardCharsets.US_ASCII)).getLong(0, LITTLE_ENDIAN);
     }
 
-    /** Writes a head into a buffer, and returns its checksum. */
+    /** Writes a head and its skipped lines into a buffer, and returns its checksum. */
     static int encode(final BackupHead head, final UnsafeBuffer into)
     {
         into.setMemory(0, HEAD_LENGTH, (byte)0);
         into.putLong(0, HEAD_MAGIC, LITTLE_ENDIAN);
-        into.putInt(8, FORMAT, LITTLE_ENDIAN);
+        final byte[] skipped = head.skipped().encode();
+        into.putInt(8, skipped.length == 0 ? FORMAT : FORMAT_WITH_SKIPPED, LITTLE_ENDIAN);
+        into.putInt(SKIPPED_LENGTH_OFFSET, skipped.length, LITTLE_ENDIAN);
+        into.putInt(SKIPPED_CHECKSUM_OFFSET, checksumOfText(skipped), LITTLE_ENDIAN);
+        into.putBytes(HEAD_LENGTH, skipped);
         into.putLong(16, head.clusterId(), LITTLE_ENDIAN);
         into.putLong(24, head.writtenMs(), LITTLE_ENDIAN);
         into.putLong(32, head.firstSlot(), LITTLE_ENDIAN);
@@ -94,10 +102,10 @@ final class BackupFormat
             throw new BackupDamage(file, 0, "is not a backup: specify a file written by 'synod backup'.");
         }
         final int format = head.getInt(8, LITTLE_ENDIAN);
-        if (format > FORMAT)
+        if (format > FORMAT && format != FORMAT_WITH_SKIPPED)
         {
-            throw new BackupDamage(file, 8, "has format " + format + ", but this release reads only up to " + FORMAT +
-                ": use the release that wrote it, or a newer one.");
+            throw new BackupDamage(file, 8, "has format " + format + ", but this release reads only up to " +
+                FORMAT_WITH_SKIPPED + ": use the release that wrote it, or a newer one.");
         }
         if (new BlockChecksum(0).compute(0, head, HEAD_CHECKSUM_OFFSET) != headChecksum(head))
         {
@@ -110,6 +118,32 @@ final class BackupFormat
             snapshotLength, head.getLong(56, LITTLE_ENDIAN), head.getLong(64, LITTLE_ENDIAN));
         return new BackupHead(head.getLong(16, LITTLE_ENDIAN), head.getLong(24, LITTLE_ENDIAN),
             head.getLong(32, LITTLE_ENDIAN), head.getLong(40, LITTLE_ENDIAN), snapshot);
+    }
+
+    /** The length of the skipped lines that follow a head. */
+    static int skippedLength(final DirectBuffer head)
+    {
+        return head.getInt(SKIPPED_LENGTH_OFFSET, LITTLE_ENDIAN);
+    }
+
+    /** Reads the skipped lines from a buffer that begins with their head. */
+    static SkippedLines decodeSkipped(final String file, final DirectBuffer head) throws BackupDamage
+    {
+        final byte[] text = new byte[skippedLength(head)];
+        head.getBytes(HEAD_LENGTH, text);
+        if (checksumOfText(text) != head.getInt(SKIPPED_CHECKSUM_OFFSET, LITTLE_ENDIAN))
+        {
+            throw new BackupDamage(file, HEAD_LENGTH, "the skipped commands have a checksum mismatch. " + ADVICE);
+        }
+        return SkippedLines.decode(text);
+    }
+
+    /** Is 0 for no bytes, as in a head of format 1. */
+    private static int checksumOfText(final byte[] text)
+    {
+        final CRC32C checksum = new CRC32C();
+        checksum.update(text);
+        return (int)checksum.getValue();
     }
 
     static final String ADVICE = "Use another backup.";

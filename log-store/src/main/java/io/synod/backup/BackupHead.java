@@ -15,10 +15,26 @@ import io.synod.snapshot.SnapshotInfo;
  * @param snapshot the included snapshot, whose slot is between {@code firstSlot - 1} and {@code lastSlot}. Null if the
  *     member had no snapshot, in which case it has deleted no old entries, and {@code firstSlot} is 1.
  */
-public record BackupHead(long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot)
+public record BackupHead(
+    long clusterId, long writtenMs, long firstSlot, long lastSlot, SnapshotInfo snapshot, SkippedLines skipped)
 {
     /** The upper limit of slot and sequence numbers. Members apply the same limit to each other's messages. */
     static final long MAX_NUMBER = 1L << 62;
+
+    /** The head of a log in which nothing is skipped. */
+    public BackupHead(
+        final long clusterId, final long writtenMs, final long firstSlot, final long lastSlot,
+        final SnapshotInfo snapshot)
+    {
+        this(clusterId, writtenMs, firstSlot, lastSlot, snapshot, SkippedLines.NONE);
+    }
+
+    /** Adds the lines that a replay of this backup can need. Only a backup without any suits releases before 1.0.0. */
+    public BackupHead with(final SkippedLines lines)
+    {
+        return new BackupHead(clusterId, writtenMs, firstSlot, lastSlot, snapshot,
+            firstSlot > 1 ? lines.after(snapshot.head()) : lines);
+    }
 
     long snapshotLength()
     {

@@ -34,8 +34,8 @@ public final class BackupSource implements AutoCloseable
     private final Entry entry = new Entry();
 
     /** The block that is being copied: the file's head, an entry's header, or the end block. */
-    private final UnsafeBuffer block = new UnsafeBuffer(new byte[HEAD_LENGTH]);
-    private int blockLength = HEAD_LENGTH;
+    private final UnsafeBuffer block;
+    private int blockLength;
     private int blockOffset;
 
     private long offset;
@@ -56,6 +56,8 @@ public final class BackupSource implements AutoCloseable
         this.head = head;
         this.snapshot = snapshot;
         this.log = log;
+        blockLength = HEAD_LENGTH + head.skipped().encode().length;
+        block = new UnsafeBuffer(new byte[blockLength]);
         final int headChecksum = BackupFormat.encode(head, block);
         checksums = new BlockChecksum(headChecksum);
         digest = BackupFormat.addToDigest(0, headChecksum);

@@ -118,6 +118,7 @@ public final class Restore implements BackupCheck.Contents, AutoCloseable
             BackupReader.read(file, restore);
             nextSlot = restore.log.nextSlot();
         }
+        backup.head().skipped().through(Math.min(through, backup.lastSequence())).write(directory);
         rest.write();
         new RestoreMark(originOf(backup, throughSequence), backup.epoch(), nextSlot).finish(directory);
         return backup;

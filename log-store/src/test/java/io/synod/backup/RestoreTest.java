@@ -4,6 +4,7 @@ package io.synod.backup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.LongStream;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -241,5 +242,35 @@ final class RestoreTest
             () -> Restore.restore(file, member(1), config.withSegmentLength(1 << 12), Restore.ALL));
 
         assertTrue(refused.getMessage().contains("segmentLength=4096"), refused.getMessage());
+    }
+
+    @Test
+    void skippedCommandsAreRestoredUnlessTheirSequencesWillBeUsedAgain() throws IOException
+    {
+        Files.writeString(directory.resolve("skipped"), "# why\n 7\n\n8\ntimer 5 at 9");
+        final BackupHead head = new BackupHead(OldLog.CLUSTER_ID, 5, 1, SLOTS, null).with(SkippedLines.read(directory));
+        OldLog.write(new BackupSource(head, null, old::read), directory.resolve("backup"));
+
+        Restore.restore(backup(), member(1), config, 7);
+
+        assertEquals("7\ntimer 5 at 9\n", Files.readString(member(1).resolve("skipped")));
+        final byte[] bytes = Files.readAllBytes(backup());
+        for (int i = 0; i < 2 * BackupFormat.HEAD_LENGTH; i++)
+        {
+            bytes[i] ^= 1;
+            assertThrows(BackupDamage.class, () -> BackupReader.verify(new UnsafeBuffer(bytes)));
+            bytes[i] ^= 1;
+        }
+    }
+
+    @Test
+    void aTruncatedLogNeedsOnlyTheSkipsAfterItsSnapshot() throws IOException
+    {
+        final BackupHead head = BackupReader.verify(backup()).head();
+        final long next = head.snapshot().head().nextSequence();
+        final List<String> lines =
+            List.of("" + (next - 1), "timer 1 at 0", "" + next, "timer 1 at " + head.snapshot().head().timeNs());
+
+        assertEquals(lines.subList(2, 4), head.with(new SkippedLines(lines)).skipped().lines());
     }
 }

@@ -11,6 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
+import io.synod.backup.SkippedLines;
 import io.synod.feed.EntryReader;
 import io.synod.snapshot.SnapshotReader;
 import io.synod.snapshot.SnapshotStore;
@@ -39,8 +40,23 @@ public final class BackupSender implements AutoCloseable
     }
 
     /** The parts of a member that a backup is made of. */
-    public record Parts(SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports)
+    public record Parts(
+        SnapshotStore store, SnapshotMailbox mailbox, EntryReader log, Consumer<Throwable> reports, Skips skips)
     {
+        /** The parts of a member that has no directory. */
+        public Parts(
+            final SnapshotStore store, final SnapshotMailbox mailbox, final EntryReader log,
+            final Consumer<Throwable> reports)
+        {
+            this(store, mailbox, log, reports, () -> SkippedLines.NONE);
+        }
+    }
+
+    /** Reads what the member withholds from its state machine. */
+    @FunctionalInterface
+    public interface Skips
+    {
+        SkippedLines read() throws IOException;
     }
 
     private final Parts parts;
@@ -236,6 +252,7 @@ public final class BackupSender implements AutoCloseable
 
     private BackupSource begin(final long decidedThrough) throws IOException
     {
+        final SkippedLines skipped = parts.skips.read();
         final long firstSlot = pinLog();
         retainFrom(firstSlot);
         SnapshotReader snapshot = openSnapshot(firstSlot, Math.min(decidedThrough, holds.lastSnapshotSlot()));
@@ -251,7 +268,7 @@ public final class BackupSender implements AutoCloseable
         }
         return new BackupSource(
             new BackupHead(clusterId, wallClockMs.getAsLong(), firstSlot, decidedThrough,
-                snapshot == null ? null : snapshot.info()),
+                snapshot == null ? null : snapshot.info()).with(skipped),
             snapshot, parts.log::read);
     }
 

@@ -15,6 +15,7 @@ import io.synod.annotation.Internal;
 import io.synod.backup.BackupHead;
 import io.synod.backup.BackupSource;
 import io.synod.backup.BackupWriter;
+import io.synod.backup.SkippedLines;
 import io.synod.journal.InspectedRecord;
 import io.synod.journal.InspectionHandler;
 import io.synod.journal.JournalDamage;
@@ -334,11 +335,12 @@ public final class Survivor implements AutoCloseable
     /** Like {@link #copy(BackupWriter)}, and adds commands after the last entry. */
     public void copy(final BackupWriter into, final List<byte[]> commands) throws IOException
     {
+        final SkippedLines skipped = SkippedLines.read(directory).through(lastSequence());
         final SnapshotReader snapshot = openSnapshot();
         final ExtendedLog log =
             new ExtendedLog(journal::read, lastSlot, snapshot == null ? null : snapshot.head(), commands);
         final BackupHead head = new BackupHead(files.clusterId(), System.currentTimeMillis(), firstSlot, log.lastSlot(),
-            snapshot == null ? null : snapshot.info());
+            snapshot == null ? null : snapshot.info()).with(skipped);
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
         try (BackupSource source = new BackupSource(head, snapshot, log))
         {

@@ -133,6 +133,7 @@ final class BackupTest
             final int follower = (cluster.leader() + 1) % 3;
             TestCluster.assertDecided(40_000, cluster.node(follower));
             assertEquals(-1, backupTime(cluster.node(follower)));
+            Files.writeString(cluster.node(follower).config().dataDirectory().resolve("skipped"), "1\n900000\n");
             final long startSeconds = System.currentTimeMillis() / 1000;
             backup = backUp(cluster.members(), follower, 4 << 20, () ->
             {
@@ -148,6 +149,7 @@ final class BackupTest
             append(cluster.node(0), 1);
             assertTrue(backup.lastSequence() >= 40_000 && backup.lastSequence() < appended);
             assertTrue(backup.firstSequence() > 1, "the log was cut");
+            assertEquals(List.of("900000"), backup.head().skipped().lines());
             TestCluster.await("the metrics have the backup", () -> backupTime(cluster.node(follower)) >= startSeconds);
             assertTrue(backupTime(cluster.node(follower)) <= System.currentTimeMillis() / 1000.0);
             assertNull(cluster.node(follower).fault());

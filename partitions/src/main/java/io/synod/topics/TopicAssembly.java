@@ -161,7 +161,7 @@ record TopicAssembly(NamedLogs logs, TopicLogs names)
             if (parts.isBeingRestored())
             {
                 throw new SynodException(Reason.REJECTED, "the topic '" + names.topic() + "' is being restored: wait " +
-                    "for 'synod topic restore', or repeat it if it was interrupted");
+                    "for 'synod topic restore' or 'synod log restore', or repeat it if it was interrupted");
             }
             if (parts.template().isEmpty())
             {

@@ -66,6 +66,7 @@ final class RestoreOneLogTest
     private static AtomicAppender appender;
     private static Path keys;
     private static String backup;
+    private static long expiredMs;
     /** The backup of a log with the single command "hello". */
     private static byte[] hello;
 
@@ -83,6 +84,10 @@ final class RestoreOneLogTest
         {
             logs.log("audit").append(bytes(command)).get();
         }
+        logs.create("brief", DEFAULTS.withReplicas(1).withRetentionAge(Duration.ofSeconds(1))
+            .withRetentionBytes(1 << 20)).get();
+        logs.log("brief").append(bytes("old")).get();
+        expiredMs = System.currentTimeMillis() + 1500;
         createStore();
         createTopics();
         backup = directory.resolve("monday").toString();
@@ -239,6 +244,8 @@ final class RestoreOneLogTest
         assertEquals(DEFAULTS, info("plain/0").options());
 
         logs.drop("orders/0").get();
+        logs.create("orders/0.restoring", ImportSource.uploadOptions(DEFAULTS)).get();
+        assertFails(topics.repair("orders"), "synod log restore");
         expect(0, "log restore " + backup + " orders/0", "--to-unread");
         assertEquals(2, topics.open("orders").get().partitions());
         assertEquals(records, expect(0, "tail --log orders/0"));
@@ -340,5 +347,21 @@ final class RestoreOneLogTest
         assertFails(waiting, "waiting");
         assertFails(blocker, "blocker");
         Processes.await("nothing is left", () -> !Files.exists(replica) && !Files.exists(fileOf(2, "restoring")));
+    }
+
+    @Test
+    void recordsPastTheirAgeAreRestoredOnlyOnRequest() throws Exception
+    {
+        Processes.await("the record is past its age", () -> System.currentTimeMillis() > expiredMs);
+
+        expect(2, "log restore " + backup + " brief --as old", "past its retention age", "--retain-all");
+        assertEquals(List.of(), names("old"));
+        expect(0, "log restore " + backup + " brief --as old --allow-expiry");
+        expect(0, "log restore " + backup + " brief --as kept --retain-all");
+
+        final Path data = directory.resolve("expired");
+        final Run run =
+            Processes.synod("restore", backup, "--id", "0", "--members", cluster.members(), "--dir", data.toString());
+        assertTrue(run.exitCode() == 2 && run.err().contains("'brief' has records") && !Files.exists(data), run.err());
     }
 }

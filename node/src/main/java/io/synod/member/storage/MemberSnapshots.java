@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 
 import org.agrona.CloseHelper;
 
+import io.synod.backup.SkippedLines;
 import io.synod.feed.EntryReader;
 import io.synod.journal.Durability;
 import io.synod.journal.MappedJournal;
@@ -68,8 +69,9 @@ public final class MemberSnapshots implements AutoCloseable
     /** Creates the backup sender. It runs on the feeder thread, which may block on the disk. */
     public BackupSender newBackupSender(final EntryReader log, final boolean hasMachine)
     {
-        return new BackupSender(new BackupSender.Parts(store, mailbox, log, reports), hasMachine,
-            config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
+        return new BackupSender(
+            new BackupSender.Parts(store, mailbox, log, reports, () -> SkippedLines.read(config.directory())),
+            hasMachine, config.identity().clusterId(), System::currentTimeMillis, MemberConfig.MAX_PART_LENGTH);
     }
 
     /**

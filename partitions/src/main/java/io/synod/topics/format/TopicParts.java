@@ -16,11 +16,14 @@ import io.synod.LogInfo;
 /** The logs of one topic, as found by a listing of the catalog. It also determines which of its logs are missing. */
 public final class TopicParts
 {
+    private static final String UPLOAD_SUFFIX = ".restoring";
+
     private final TopicLogs names;
     private final Map<String, LogInfo> parts = new HashMap<>();
     /** Partition 0, or else the oldest partition; null if none remains. */
     private final LogInfo template;
-    private final boolean hasUpload;
+    /** The names of the logs that a restore has begun to upload. */
+    private final List<String> uploaded;
 
     /** Ignores the logs that do not belong to the topic. */
     public TopicParts(final TopicLogs names, final List<LogInfo> listed)
@@ -28,7 +31,8 @@ public final class TopicParts
         this.names = names;
         final List<LogInfo> own =
             listed.stream().filter(log -> TopicLogs.owning(log).equals(Optional.of(names))).toList();
-        hasUpload = own.stream().anyMatch(log -> log.name().equals(names.partition(0) + ".restoring"));
+        uploaded = listed.stream().map(LogInfo::name).filter(name -> name.endsWith(UPLOAD_SUFFIX))
+            .map(name -> name.substring(0, name.length() - UPLOAD_SUFFIX.length())).toList();
         template = own.stream().filter(log -> TopicLogs.partitionsOf(log) > 0)
             .min(Comparator.comparing((LogInfo log) -> !log.name().equals(names.partition(0)))
             .thenComparingInt(LogInfo::id)).orElse(null);
@@ -51,10 +55,10 @@ public final class TopicParts
         return names;
     }
 
-    /** Whether {@code synod topic restore} is creating the topic, or was interrupted. */
+    /** Whether a restore is creating the topic or one of its missing logs, or was interrupted. */
     public boolean isBeingRestored()
     {
-        return hasUpload && partition(0).isEmpty();
+        return missing().stream().anyMatch(uploaded::contains);
     }
 
     public boolean isAbsent()

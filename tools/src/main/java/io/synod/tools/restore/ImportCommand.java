@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -26,7 +27,7 @@ import io.synod.tools.cli.Mistakes;
         "can be repeated.",
     "",
     "Exit codes: 0 success; 1 the name is in use, the backup is damaged, or a member cannot restore it; 2 usage " +
-        "error or a missing right; 3 the cluster does not respond."
+        "error, a missing right, or records would expire; 3 the cluster does not respond."
 })
 abstract class ImportCommand extends LogsTool
 {
@@ -44,6 +45,9 @@ abstract class ImportCommand extends LogsTool
     @Option(names = "--rate", paramLabel = "SIZE", converter = BackupCommand.RateOption.class, description = "Limits " +
         "the bytes uploaded per second, for example 500k or 1g. A number without a unit is MiB. Default: 32m.")
     private long rate = 32L << 20;
+
+    @Mixin
+    private ExpiryCheck expiry = new ExpiryCheck();
 
     /** Selects the logs to restore from the backup, and verifies them. */
     abstract List<LogCopy> select(StoredBackup backup) throws IOException;
@@ -63,6 +67,7 @@ abstract class ImportCommand extends LogsTool
             }
             final List<LogCopy> copies = select(backup).stream()
                 .map(copy -> isAllRetained ? copy.with(LogCopy.retainingAll(copy.options())) : copy).toList();
+            copies.forEach(copy -> expiry.checkNamedLog(copy.name(), copy.options(), copy.summary()));
             backup.set().problems().forEach(problem -> printError("warning: in this backup, " + problem));
             final LogImport steps = new LogImport(this, logs, rate);
             steps.checkDisks(copies);

@@ -18,6 +18,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.node.NodeConfig;
+import io.synod.node.NodeSetup;
 import io.synod.tools.backup.BackupMessages;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.RestorePoints;
@@ -46,7 +47,8 @@ import io.synod.tools.cluster.ServerOptions;
         "  runuser -u synod -- synod restore FILE --config /etc/synod/synod.properties",
         "",
         "Exit codes: 0 the directory was restored; 1 the backup is damaged, or a file cannot be read or written; 2 " +
-            "usage error, or the directory is not empty; 5 the backup is incomplete; 127 the disk failed."
+            "usage error, the directory is not empty, or records would expire; 5 the backup is incomplete; 127 the " +
+            "disk failed."
     })
 public final class RestoreCommand extends ToolCommand
 {
@@ -77,6 +79,9 @@ public final class RestoreCommand extends ToolCommand
     @Option(names = "--retain-all", description = "Removes the limits of named logs that have a retention age, which " +
         "would delete old records as soon as the members start. Use it for all members or for none.")
     private boolean isAllRetained;
+
+    @Mixin
+    private ExpiryCheck expiry = new ExpiryCheck();
 
     @Mixin
     private MemberSettings settings = new MemberSettings();
@@ -133,8 +138,10 @@ public final class RestoreCommand extends ToolCommand
             return printError("not restored: " + file + " is incomplete. Use another backup, or add " +
                 "--allow-incomplete to restore what it has", Exit.INCOMPLETE);
         }
-        final NodeConfig config = ServerOptions.ofMember(settings.read(Map.of()), values -> values).member().config();
+        final NodeSetup member = ServerOptions.ofMember(settings.read(Map.of()), values -> values).member();
+        final NodeConfig config = member.config();
         final List<BackupSet.Log> shortened = new RestorePoints(backup).shorten(points);
+        checkExpiry(backup, member);
         if (backup.isSingleLog())
         {
             restoreSingleLog(config, shortened.isEmpty() ? Restore.ALL : shortened.get(0).through());
@@ -151,6 +158,21 @@ public final class RestoreCommand extends ToolCommand
         }
         out().println(READERS);
         return Exit.OK;
+    }
+
+    private void checkExpiry(final StoredBackup backup, final NodeSetup member) throws IOException
+    {
+        for (final BackupSet.Log log : backup.set().logs())
+        {
+            if (log.id() == 0)
+            {
+                expiry.checkMainLog(member.retention(), backup.verify(log));
+            }
+            else if (!isAllRetained)
+            {
+                expiry.checkNamedLog(log.name(), log.options(), backup.verify(log));
+            }
+        }
     }
 
     private void warnOfExpiry(final BackupSet set)
