@@ -355,6 +355,8 @@
         <field name="supported" id="3" type="int32" description="The newest version that the member's code supports; up to 65535"/>
         <field name="active" id="4" type="int32" description="As far as the member has applied the log; up to 65535"/>
         <field name="isAutomatic" id="5" type="int32" description="1 if the member allows an activation without an operator"/>
+        <field name="stored" id="7" type="int32" sinceVersion="5" description="The oldest version of a service that a snapshot may need, or 0"/>
+        <field name="detailHash" id="8" type="int64" sinceVersion="5" description="Of the full description; any value"/>
         <data name="names" id="6" type="body" description="ASCII: the state machine's name, a space and the log's; each may be empty"/>
     </sbe:message>
 

@@ -4,6 +4,7 @@ package io.synod;
 import java.util.function.LongConsumer;
 
 import io.synod.annotation.Internal;
+import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceState;
 
 /**
@@ -72,6 +73,13 @@ public interface Versioned
     /** Returns the same object on every call if this is a service, and otherwise null. */
     @Internal
     default ServiceState serviceState()
+    {
+        return null;
+    }
+
+    /** Returns null unless this is a service. */
+    @Internal
+    default ServiceBuild serviceBuild()
     {
         return null;
     }

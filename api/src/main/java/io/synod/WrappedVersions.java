@@ -3,6 +3,7 @@ package io.synod;
 
 import java.util.function.LongConsumer;
 
+import io.synod.support.ServiceBuild;
 import io.synod.support.ServiceState;
 
 /** The versions of a state machine that runs inside another one, which acts before and after each activation. */
@@ -30,6 +31,12 @@ final class WrappedVersions implements Versioned
     public byte[] schema()
     {
         return inner.schema();
+    }
+
+    @Override
+    public ServiceBuild serviceBuild()
+    {
+        return inner.serviceBuild();
     }
 
     @Override

@@ -17,7 +17,8 @@
  * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},
- *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.wrap}
+ *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.serviceBuild},
+ *     {@code Versioned.wrap}
  * </ul>
  * <p>
  * May import: io.synod, annotation, failure, support.

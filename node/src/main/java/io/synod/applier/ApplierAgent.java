@@ -93,6 +93,7 @@ public final class ApplierAgent implements Agent
         answers = new AnswerCache(answersPerSession);
         applier = new Applier(reader, machine, outbox, history, skips, answers, calls,
             timerId -> MachineSnapshots.isStartTimer(store, timerId));
+        applier.versions().mayWaitForSnapshot(true);
         mailbox.versions(applier.versions().versioned());
         mailbox.snapshots().services(new ServiceStates(machine, applier.versions()));
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());

@@ -45,13 +45,25 @@ public class VersionReplies implements VersionInbox
     public final void onVersionPoll(final int from, final Poll poll)
     {
         // Under back pressure the answer is dropped, and the leader asks again.
-        channel.sendVersionReport(from, poll,
-            parts.stream().filter(part -> part.key() == poll.key()).findAny().map(this::reportOf).orElse(UNVERSIONED));
+        channel.sendVersionReport(from, poll, parts.stream().filter(part -> part.key() == poll.key()).findAny()
+            .map(part -> reportOf(part, from)).orElse(UNVERSIONED));
     }
 
-    final Report reportOf(final VersionedPart part)
+    /** Whether a member is known to run a release that has only the base schemas of services. */
+    boolean needsBaseSchema(final int member)
     {
-        return new Report(part.supported(), part.schemaHash(), isAutomatic);
+        return false;
+    }
+
+    final Report reportOf(final VersionedPart part, final int leader)
+    {
+        return new Report(part.supported(), hashFor(part, leader), isAutomatic);
+    }
+
+    /** The hash by which this member and another compare their code. */
+    final long hashFor(final VersionedPart part, final int member)
+    {
+        return needsBaseSchema(member) ? part.baseSchemaHash() : part.schemaHash();
     }
 
     @Override

@@ -20,6 +20,8 @@ import io.synod.transport.PeerIdentity;
  */
 public final class VersionRollout extends VersionReplies
 {
+    /** The peer schema of release 1.0.0. */
+    private static final int FULL_SCHEMAS_SINCE = 6;
     private static final long ROUND_NS = 1_000_000_000L;
 
     /** While a new log's first command may be waiting, silent members are asked again at this interval. */
@@ -211,7 +213,7 @@ public final class VersionRollout extends VersionReplies
             final int schemaVersion = schemaVersions.applyAsInt(id);
             if (id == replica.memberId())
             {
-                tally.onReport(id, reportOf(tally.part));
+                tally.onReport(id, reportOf(tally.part, id), hashFor(tally.part, id));
             }
             else if (schemaVersion >= SINCE_VERSION)
             {
@@ -219,7 +221,7 @@ public final class VersionRollout extends VersionReplies
             }
             else if (schemaVersion >= 0)
             {
-                tally.onReport(id, UNVERSIONED);
+                tally.onReport(id, UNVERSIONED, 0);
             }
         }
         return sent;
@@ -234,7 +236,7 @@ public final class VersionRollout extends VersionReplies
         }
         for (final VersionTally tally : tallies)
         {
-            if (tally.part.key() == poll.key() && tally.onReport(from, report))
+            if (tally.part.key() == poll.key() && tally.onReport(from, report, hashFor(tally.part, from)))
             {
                 mailbox.report(new IllegalStateException("version " + report.supported() + " of " + tally.part +
                     " is not activated, because members " + replica.memberId() + " and " + from + " have different " +
@@ -254,9 +256,22 @@ public final class VersionRollout extends VersionReplies
             !tally.anyDiffers(members) && tally.majorityAgrees(view.currentMembership().voters());
     }
 
+    @Override
+    boolean needsBaseSchema(final int member)
+    {
+        final int schemaVersion = schemaVersions.applyAsInt(member);
+        return member != replica.memberId() && schemaVersion >= 0 && schemaVersion < FULL_SCHEMAS_SINCE;
+    }
+
     private int propose(final VersionTally tally)
     {
-        final long result = replica.activateVersion(tally.activation);
+        final long members = view.membership().members();
+        boolean isBase = false;
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            isBase |= needsBaseSchema(id);
+        }
+        final long result = replica.activateVersion(isBase ? tally.part.baseActivation() : tally.activation);
         isWindowFull |= result == Proposal.WINDOW_FULL;
         tally.isProposed = result > 0;
         return tally.isProposed ? 1 : 0;

@@ -49,10 +49,10 @@ final class VersionTally
     }
 
     /** Counts an answer to the current round. Returns true if it newly shows the same version with another schema. */
-    boolean onReport(final int from, final Report report)
+    boolean onReport(final int from, final Report report, final long expectedHash)
     {
         final boolean isSameVersion = report.supported() == part.supported();
-        final boolean agrees = isSameVersion && report.schemaHash() == part.schemaHash();
+        final boolean agrees = isSameVersion && report.schemaHash() == expectedHash;
         final boolean isNews = isSameVersion && !agrees && !MemberSet.contains(differing, from);
         answered = MemberSet.with(answered, from);
         agreeing = agrees ? MemberSet.with(agreeing, from) : MemberSet.without(agreeing, from);

@@ -114,7 +114,13 @@ public final class VersionDiagnosis
         final int newest = newest(machine);
         final long hash = byMachine.get(machine).values().stream().filter(version -> version.supported() == newest)
             .findFirst().orElseThrow().schemaHash();
-        return membersWith(machine, version -> version.supported() == newest && version.schemaHash() != hash);
+        // Once a version is active, builds may differ in whether they still have the code that it has replaced.
+        final Predicate<MachineVersion> hasDetails =
+            version -> version.supported() == newest && version.detailHash() != 0 && newest > active(machine);
+        final long details = byMachine.get(machine).values().stream().filter(hasDetails)
+            .mapToLong(MachineVersion::detailHash).findFirst().orElse(0);
+        return membersWith(machine, version -> version.supported() == newest && version.schemaHash() != hash) |
+            membersWith(machine, hasDetails.and(version -> version.detailHash() != details));
     }
 
     /** Why some version of {@link #pending} cannot be activated; empty if all can. */
@@ -151,7 +157,18 @@ public final class VersionDiagnosis
     {
         final Stream<String> versions = byMachine.keySet().stream().map(machine ->
             nameOf(machine) + ": version " + active(machine) + " is active; deployed: " + deployed(machine));
-        return Stream.concat(versions, notes().stream()).toList();
+        final Stream<String> oldCode = byMachine.keySet().stream().filter(machine -> active(machine) > 1 &&
+            membersWith(machine, version -> version.stored() > 0) != MemberSet.EMPTY).map(this::oldCode);
+        return Stream.concat(Stream.concat(versions, oldCode), notes().stream()).toList();
+    }
+
+    /** Says whether the code of a service's earlier versions may be deleted. A silent member may need it. */
+    private String oldCode(final String machine)
+    {
+        final int active = active(machine);
+        final long needing = members & ~membersWith(machine, version -> version.stored() >= active);
+        return nameOf(machine) + ": the code before version " + active + (needing == MemberSet.EMPTY ?
+            " is no longer needed" : " is still needed by " + StatusFormat.members(needing));
     }
 
     /** Describes what each pending activation is waiting for. These are steps of an upgrade, not problems. */

@@ -176,8 +176,7 @@ public final class Applier
         }
         if (entry.kind() == EntryKind.VERSION)
         {
-            applyVersion();
-            return true;
+            return applyVersion();
         }
         if (entry.kind() != EntryKind.BATCH)
         {
@@ -208,14 +207,20 @@ public final class Applier
         calls.exit();
     }
 
-    private void applyVersion()
+    /** Returns false if the code of the version has been deleted, and a snapshot must take its place. */
+    private boolean applyVersion()
     {
         final DirectBuffer body = entry.buffer();
         final int at = entry.offset();
+        if (versions.checkWaitsAt(VersionDescriptor.key(body, at), VersionDescriptor.version(body, at)))
+        {
+            return false;
+        }
         calls.enter(MachineMethod.ON_UPGRADE);
         versions.activate(VersionDescriptor.key(body, at), VersionDescriptor.version(body, at),
             VersionDescriptor.schema(body, at), timeNs, digests.lastSequence());
         calls.exit();
+        return true;
     }
 
     private void applySession()

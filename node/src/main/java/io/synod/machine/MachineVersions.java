@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machine;
 
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,12 +15,14 @@ import io.synod.protocol.ConfigException;
 
 /**
  * Switches the versions of a state machine, or of each of its parts; see {@code docs/internals/machine-versions.md}.
- * Only the thread that uses the state machine may change this object.
+ * Only the thread that uses the state machine may activate or restore.
  */
 public final class MachineVersions
 {
     private final Map<Long, VersionedPart> byKey = new TreeMap<>();
     private final List<VersionedPart> versioned;
+    private volatile boolean mayWaitForSnapshot;
+    private volatile boolean isWaitingForSnapshot;
 
     /** Throws {@link ConfigException} if a version is out of range. */
     public MachineVersions(final ReplicatedStateMachine machine)
@@ -67,6 +73,45 @@ public final class MachineVersions
         }
     }
 
+    /** Sets whether a peer's snapshot may replace the part of the log whose code has been deleted. */
+    public void mayWaitForSnapshot(final boolean mayWait)
+    {
+        mayWaitForSnapshot = mayWait;
+    }
+
+    /** Whether the applier must wait for a snapshot, instead of failing at this activation. */
+    boolean checkWaitsAt(final long key, final int version)
+    {
+        final VersionedPart part = byKey.get(key);
+        isWaitingForSnapshot = part != null && version > part.active() && part.isCodeDeleted(version);
+        return isWaitingForSnapshot();
+    }
+
+    public boolean isWaitingForSnapshot()
+    {
+        return isWaitingForSnapshot && mayWaitForSnapshot;
+    }
+
+    /** Whether a snapshot may need the code of a service's earlier version. It does not allocate. */
+    public boolean needsOlderCode()
+    {
+        boolean needs = false;
+        for (int i = 0; i < versioned.size(); i++)
+        {
+            final VersionedPart part = versioned.get(i);
+            needs |= part.stored() > 0 && part.stored() < part.active();
+        }
+        return needs;
+    }
+
+    /** Reads the versions at the start of the state machine's section of this member's oldest snapshot. */
+    public void onOldestSnapshot(final InputStream section) throws IOException
+    {
+        final Map<Long, Integer> stored =
+            ApplierState.read(new DataInputStream(new BufferedInputStream(section))).versions();
+        versioned.forEach(part -> part.onOldestSnapshot(stored.getOrDefault(part.key(), 0)));
+    }
+
     /** The active versions above 0, by key. */
     public Map<Long, Integer> active()
     {
@@ -85,6 +130,7 @@ public final class MachineVersions
     /** Switches to the {@link #active} versions of a snapshot. Call this before the state machine restores it. */
     public void restore(final Map<Long, Integer> active)
     {
+        isWaitingForSnapshot = false;
         byKey.forEach((key, part) -> part.restore(active.getOrDefault(key, 0)));
     }
 }

@@ -15,13 +15,20 @@ public final class ServiceStates
     }
 
     private final Part[] parts;
+    private final MachineVersions versions;
 
     public ServiceStates(final ReplicatedStateMachine machine, final MachineVersions versions)
     {
+        this.versions = versions;
         final Map<Long, ServiceState> byKey = new HashMap<>();
         machine.versionParts((code, key) -> byKey.put(key, code == null ? null : code.serviceState()));
         parts = versions.versioned().stream().map(part -> new Part(part, byKey.get(part.key())))
             .filter(part -> part.state != null).toArray(Part[]::new);
+    }
+
+    public MachineVersions versions()
+    {
+        return versions;
     }
 
     /** The sum of the active versions, which rises with each activation; 0 if no service is active. */

@@ -10,6 +10,7 @@ import io.synod.StateMachineFault;
 import io.synod.Versioned;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.VersionDescriptor;
+import io.synod.support.ServiceBuild;
 
 /** One state machine of a log, with the version that its code supports and the active one. Any thread may read it. */
 public final class VersionedPart
@@ -24,7 +25,12 @@ public final class VersionedPart
     private final int supported;
     private final byte[] schema;
     private final long schemaHash;
+    private final long baseSchemaHash;
+
+    /** Null unless the state machine is a service. */
+    private final ServiceBuild build;
     private volatile int active;
+    private volatile int stored;
 
     VersionedPart(final long key, final Versioned code)
     {
@@ -37,12 +43,25 @@ public final class VersionedPart
                 this + " has version " + supported + ": version() must return 0 to " + Versioned.MAX_VERSION);
         }
         schema = supported == 0 ? new byte[0] : code.schema().clone();
+        build = supported == 0 ? null : code.serviceBuild();
+        schemaHash = hashOf(schema);
+        baseSchemaHash = hashOf(baseSchema());
+        stored = build == null ? 0 : 1;
+    }
+
+    private byte[] baseSchema()
+    {
+        return build == null ? schema : build.baseSchema();
+    }
+
+    private static long hashOf(final byte[] schema)
+    {
         long hash = HASH_BASIS;
         for (final byte next : schema)
         {
             hash = (hash ^ (next & 0xff)) * HASH_PRIME;
         }
-        schemaHash = hash;
+        return hash;
     }
 
     public long key()
@@ -74,6 +93,28 @@ public final class VersionedPart
         return schemaHash;
     }
 
+    /** The hash that release 0.3.0 computes for the same code. */
+    public long baseSchemaHash()
+    {
+        return baseSchemaHash;
+    }
+
+    /** No snapshot of this member needs an older version than this one; 0 unless the state machine is a service. */
+    public int stored()
+    {
+        return stored;
+    }
+
+    void onOldestSnapshot(final int version)
+    {
+        stored = build == null ? 0 : Math.max(1, version);
+    }
+
+    boolean isCodeDeleted(final int version)
+    {
+        return build != null && version < build.oldestVersion();
+    }
+
     public boolean isPending()
     {
         return supported > active;
@@ -83,6 +124,12 @@ public final class VersionedPart
     public DirectBuffer activation()
     {
         return VersionDescriptor.encode(key, supported, schema);
+    }
+
+    /** As {@link #activation}, in a form that release 0.3.0 can run. */
+    public DirectBuffer baseActivation()
+    {
+        return VersionDescriptor.encode(key, supported, baseSchema());
     }
 
     /** Throws unless this member's code supports a version. {@code source} names what has that version. */

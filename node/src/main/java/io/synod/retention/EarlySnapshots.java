@@ -6,7 +6,8 @@ import io.synod.replica.Replica;
 /**
  * Takes a snapshot of a service soon after each startup and activation, so that a state that cannot be stored is
  * reported at once, and not when the log has grown by a whole interval. The state of a young log shows little, so
- * another snapshot follows whenever the number of commands has grown tenfold.
+ * another snapshot follows whenever the number of commands has grown tenfold. After an activation, a second one
+ * displaces the last snapshot that needs the old code.
  */
 final class EarlySnapshots extends RetentionPart
 {
@@ -17,6 +18,8 @@ final class EarlySnapshots extends RetentionPart
 
     private final SnapshotTaker taker;
     private final TruncationSnapshot cover;
+    private final StoredVersions stored;
+    private boolean isSecondTaken;
     /** The active versions and the number of commands when the last early snapshot started. */
     private long versions;
     private long commands;
@@ -29,11 +32,13 @@ final class EarlySnapshots extends RetentionPart
         super(parts);
         this.taker = taker;
         this.cover = cover;
+        stored = new StoredVersions(parts);
     }
 
     int work(final long newNowNs)
     {
         nowNs = newNowNs;
+        stored.work();
         if (!isScheduled && isDue())
         {
             isScheduled = true;
@@ -51,6 +56,7 @@ final class EarlySnapshots extends RetentionPart
             return 0;
         }
         isScheduled = false;
+        isSecondTaken = versions == activeVersions;
         versions = activeVersions;
         commands = replica.decidedSequence();
         return 1;
@@ -64,7 +70,9 @@ final class EarlySnapshots extends RetentionPart
             return false;
         }
         final boolean hasGrown = replica.decidedSequence() / GROWTH >= commands && !machine.services().isAnyLarge();
-        return (activeVersions != versions || hasGrown) && replica.decidedThrough() > cover.newestSlot();
+        final boolean isSecondDue = !isSecondTaken && !cover.isAtWork() && stored.isOutdated();
+        return (activeVersions != versions || hasGrown || isSecondDue) &&
+            replica.decidedThrough() > cover.newestSlot();
     }
 
     /** For how long {@link #work} need not be called if nothing arrives. */

@@ -40,6 +40,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private final BooleanSupplier isLogKept;
     private final long baseTimeoutNs;
     private final PieceRing.Handler pieces;
+    private final DeletedCodeWait deletedCode;
     private long seenNeededSlot = -1;
     private long seenOffset;
     private long movedNs;
@@ -72,6 +73,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         view = replica.view();
         wire = parts.wire();
         pieces = wire::sendSnapshotPiece;
+        deletedCode = new DeletedCodeWait(machine);
         this.released = released;
         this.onWanted = onWanted;
         this.isLogKept = isLogKept;
@@ -113,13 +115,16 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         {
             received = mailbox.complete.poll();
         }
+        deletedCode.work(nowNs, received == null ? seenOffset : replica.decidedThrough(),
+            view.currentMembership().peersOf(replica.memberId()) != MemberSet.EMPTY);
         return workCount + (received == null ? fetch(nowNs) : install());
     }
 
     /** Whether this member sends or needs a snapshot, or may need one because a peer is ahead of it. */
     boolean isAtWork()
     {
-        return received != null || !mailbox.toSend.isEmpty() || isCopying() || ahead(neededSlot()) != MemberSet.EMPTY;
+        return received != null || !mailbox.toSend.isEmpty() || isCopying() || deletedCode.isWaiting() ||
+            ahead(neededSlot()) != MemberSet.EMPTY;
     }
 
     /** Installs the received snapshot. A member that is campaigning, or whose journal is full, tries again later. */
@@ -223,7 +228,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** Whether the peer may send log entries instead of a snapshot. A full disk has no space for them. */
     private boolean isLogOfUse(final long needed)
     {
-        return !isCopying() && needed >= log.firstSlotKept() && (!log.isOutOfSpace() || isLogKept.getAsBoolean());
+        return !isCopying() && !deletedCode.isWaiting() && needed >= log.firstSlotKept() &&
+            (!log.isOutOfSpace() || isLogKept.getAsBoolean());
     }
 
     /**
@@ -253,10 +259,10 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         return (isForMachine ? machine.appliedThrough() : replica.decidedThrough()) + 1;
     }
 
-    /** Whether the log no longer has the next entry that the state machine needs. */
+    /** Whether the log no longer has the next entry that the state machine needs, or its code cannot run that. */
     private boolean isMachineCutOff()
     {
-        return machine != null && machine.appliedThrough() + 1 < log.firstSlotKept();
+        return machine != null && (machine.appliedThrough() + 1 < log.firstSlotKept() || deletedCode.isWaiting());
     }
 
     private long ahead(final long neededSlot)

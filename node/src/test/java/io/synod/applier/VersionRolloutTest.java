@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.ReplicatedStateMachine;
 import io.synod.Versioned;
 import io.synod.machine.MachineVersions;
+import io.synod.machine.VersionedPart;
 import io.synod.memory.MemoryRecord;
 import io.synod.protocol.EntryKind;
 import io.synod.protocol.MemberSet;
@@ -24,6 +25,7 @@ import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
 import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
+import io.synod.support.ServiceBuild;
 import io.synod.testkit.DirectCluster;
 import io.synod.transport.MemberIdentity;
 import io.synod.transport.PeerIdentity;
@@ -59,6 +61,18 @@ final class VersionRolloutTest
         public int version()
         {
             return 1;
+        }
+
+        @Override
+        public byte[] schema()
+        {
+            return new byte[100];
+        }
+
+        @Override
+        public ServiceBuild serviceBuild()
+        {
+            return new ServiceBuild(new byte[1], 1, null);
         }
 
         @Override
@@ -117,7 +131,7 @@ final class VersionRolloutTest
 
     private Report agreement()
     {
-        return new Report(1, versions.versioned().get(0).schemaHash(), true);
+        return new Report(1, versions.versioned().get(0).baseSchemaHash(), true);
     }
 
     private void work(final int milliseconds)
@@ -220,6 +234,37 @@ final class VersionRolloutTest
 
         assertEquals(1, activations());
         assertFalse(rollout.checkHoldsCommand());
+    }
+
+    @Test
+    void aMemberOfRelease030GetsTheSchemaThatItKnows()
+    {
+        final VersionedPart part = versions.versioned().get(0);
+        assertEquals(part.baseActivation().capacity(), activatedLength(5, part.baseSchemaHash()));
+        assertEquals(part.baseSchemaHash(), rollout.reportOf(part, peer(2)).schemaHash());
+    }
+
+    @Test
+    void theFullSchemaIsActivatedIfAllMembersKnowIt()
+    {
+        final VersionedPart part = versions.versioned().get(0);
+        assertEquals(part.activation().capacity(), activatedLength(6, part.schemaHash()));
+        assertEquals(part.schemaHash(), rollout.reportOf(part, peer(2)).schemaHash());
+    }
+
+    /** The first peer runs this release, and the arguments describe the second. */
+    private int activatedLength(final int schemaVersion, final long hash)
+    {
+        schemaVersions[peer(1)] = 6;
+        schemaVersions[peer(2)] = schemaVersion;
+        work(1);
+        rollout.onVersionReport(
+            peer(1), polls.get(peer(1)), new Report(1, versions.versioned().get(0).schemaHash(), true));
+        rollout.onVersionReport(peer(2), polls.get(peer(2)), new Report(1, hash, true));
+        work(10);
+        return cluster.journal(leader).records().stream()
+            .filter(record -> record.type() == MemoryRecord.Type.ACCEPT && record.kind() == EntryKind.VERSION)
+            .findFirst().orElseThrow().body().capacity();
     }
 
     @Test

@@ -21,6 +21,7 @@ import io.synod.Versioned;
 import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
+import io.synod.support.ServiceBuild;
 
 /**
  * A state machine that runs a plain Java class. Synod encodes its calls, takes its snapshots and compares its state.
@@ -346,6 +347,23 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     public byte[] schema()
     {
         return code.schema().toBytes();
+    }
+
+    @Internal
+    @Override
+    public ServiceBuild serviceBuild()
+    {
+        return new ServiceBuild(code.schema().inFormat1().toBytes(), code.oldestRunnable(),
+            new Blueprint(code.type.service.type, code.implementation(), code.version));
+    }
+
+    private record Blueprint(Class<?> service, Class<?> implementation, int version) implements ServiceBuild.Blueprint
+    {
+        @Override
+        public Service<?> create()
+        {
+            return new Service<>(service, Constructors.factoryOf(service, implementation)).withVersion(version);
+        }
     }
 
     @Internal

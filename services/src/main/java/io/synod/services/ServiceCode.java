@@ -38,6 +38,11 @@ final class ServiceCode
         type = ServiceClass.of(service, first.getClass(), this::instance);
     }
 
+    Class<?> implementation()
+    {
+        return first.getClass();
+    }
+
     /** Returns an instance to run or to fill. */
     Object instance()
     {
@@ -144,6 +149,7 @@ final class ServiceCode
     {
         return new SynodException(Reason.INVALID_CONFIG, "this member's log or snapshot needs version " + needed +
             " of the service " + type.service.type.getSimpleName() + ", whose code has been deleted: run a build " +
-            "that has it until 'synod status' reports that it is no longer needed. So does a backup of that time");
+            "that has it until 'synod status' reports that it is no longer needed. A backup from that time " +
+            "needs such a build too");
     }
 }

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -38,7 +37,7 @@ class ServicePagesTest
     @TempDir
     private static Path project;
 
-    private static List<String> blocks(final String page, final String language) throws IOException
+    static List<String> blocks(final String page, final String language) throws IOException
     {
         return Pattern.compile("(?ms)^```" + language + "\n(.*?)^```$").matcher(Files.readString(PAGES.resolve(page)))
             .results().map(block -> block.group(1)).toList();
@@ -52,6 +51,7 @@ class ServicePagesTest
         final List<String> sources = new ArrayList<>(blocks("services.md", "java"));
         sources.addAll(blocks("service-events.md", "java"));
         sources.addAll(blocks("service-callers.md", "java"));
+        sources.addAll(blocks("service-state.md", "java"));
         for (final String block : sources)
         {
             final String source = block.startsWith("package ") ? block :
@@ -126,6 +126,13 @@ class ServicePagesTest
             ReflectionSupport.invokeMethod(
                 test.getDeclaredMethod("moneyIsNeitherMadeNorLost"), ReflectionSupport.newInstance(test));
         }
+    }
+
+    @Test
+    void theOrderBookSurvivesARestartAndHasUnderEightyLines() throws IOException
+    {
+        assertPrints("service-state.md", "book.OrderBook");
+        assertTrue(blocks("service-state.md", "java").get(0).lines().count() < 80);
     }
 
     @Test

@@ -2,7 +2,9 @@
 package io.synod.services;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +18,7 @@ import io.synod.services.events.EventQuery;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Services under faults, in virtual time. */
@@ -68,6 +71,26 @@ class SimulatedServicesTest
             })
             .run(Seeds.first(3));
         assertTrue(seen.contains(5L));
+    }
+
+    static final class FirstOfMany implements StateTest.Anything
+    {
+        final List<String> winners = new ArrayList<>();
+
+        @Override
+        public void touch()
+        {
+            winners.add(Map.of("ann", 1, "bob", 2).keySet().iterator().next());
+        }
+    }
+
+    @Test
+    void aDependenceOnTheOrderOfMapOfIsFound()
+    {
+        final Simulation<?> simulation = Simulation.of(() -> Service.of(StateTest.Anything.class, FirstOfMany::new))
+            .clients(1, random -> Service.encode(StateTest.Anything.class, StateTest.Anything::touch)).commands(3);
+        final String failure = assertThrows(AssertionError.class, () -> simulation.run(Seeds.of(1))).getMessage();
+        assertTrue(failure.contains("at the end of seed 1 depends on the order of Set.of, Map.of"), failure);
     }
 
     @Test

@@ -40,6 +40,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
     /** The maximum command length. The log's capacity grows with this limit, so it is kept low to cause truncations. */
     private int longest;
     private Failure failure;
+    private Reference<M> passed;
 
     SeedTrial(
         final long seed,
@@ -95,6 +96,7 @@ final class SeedTrial<M extends ReplicatedStateMachine>
             judge.clock(run::nowNs);
             run.run();
             judge.clients.checkEnd();
+            passed = judge.reference(false);
             return null;
         }
         catch (final LongCommand found)
@@ -117,6 +119,15 @@ final class SeedTrial<M extends ReplicatedStateMachine>
         if (kept.programOf(name.client()) <= 0)
         {
             happened.add(faults.size() + kept.indexOf(name));
+        }
+    }
+
+    /** Passes on the log of a run that has not failed. */
+    void addTo(final OtherJvm otherJvm)
+    {
+        if (failure == null)
+        {
+            otherJvm.add(seed, passed);
         }
     }
 

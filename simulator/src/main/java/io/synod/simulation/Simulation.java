@@ -61,7 +61,8 @@ import io.synod.simulator.MachineSettings;
  * <ul>
  * <li>The state machine is deterministic. Instances that apply the same commands return the same results, set the same
  *     timers, and have the same digests and snapshots. This catches clocks, random numbers and {@code HashMap}
- *     iteration order.
+ *     iteration order. For a service, {@link #run} also repeats the first runs in another JVM, where {@code Set.of} and
+ *     {@code Map.of} have another order.
  * <li>An instance restored from a snapshot behaves like the one that wrote it.
  * <li>The state machine never throws, except from a query. Such a query must throw on all instances.
  * <li>Queries have no side effects.
@@ -378,18 +379,21 @@ public final class Simulation<M extends ReplicatedStateMachine>
         }
         final int each = commandsOfEach();
         final LongStream ordered = isParallel && lines == null ? seeds.stream().parallel() : seeds.stream();
+        final OtherJvm otherJvm = new OtherJvm();
         final Optional<SeedTrial<M>> failed =
-            ordered.mapToObj(seed -> newTrial(seed, each)).filter(this::fails).findFirst();
+            ordered.mapToObj(seed -> newTrial(seed, each)).filter(trial -> fails(trial, otherJvm)).findFirst();
         if (failed.isPresent())
         {
             throw failed.get().explain(lines);
         }
+        otherJvm.check();
     }
 
-    private boolean fails(final SeedTrial<M> trial)
+    private boolean fails(final SeedTrial<M> trial, final OtherJvm otherJvm)
     {
         final boolean isFailed = trial.fails(lines);
         trial.kindsOfFaults().forEach(kind -> faults.merge(kind, 1, Integer::sum));
+        trial.addTo(otherJvm);
         return isFailed;
     }
 

@@ -213,7 +213,8 @@ public final class MemberMetrics
     public List<MachineVersion> versions(final String log)
     {
         return versions.isEmpty() ? List.of() : versions.stream().map(part -> new MachineVersion(
-            log, part.name(), part.supported(), part.active(), part.schemaHash(), isActivationAutomatic)).toList();
+            log, part.name(), part.supported(), part.active(), part.baseSchemaHash(), isActivationAutomatic,
+            part.schemaHash(), part.stored())).toList();
     }
 
     /** Publishes the versions that the node's named logs have yet to activate. Only for the metrics of log 0. */

@@ -15,7 +15,7 @@ final class VersionMutants
         Mutant.of("A member's answer counts although it has been rolled back since", "U2", TALLY,
             "        agreeing = MemberSet.EMPTY;\n", ""),
         Mutant.of("Different builds with the same version agree", "U2", TALLY,
-            "isSameVersion && report.schemaHash() == part.schemaHash();", "isSameVersion;"),
+            "isSameVersion && report.schemaHash() == expectedHash;", "isSameVersion;"),
         Mutant.of("A leader polls only once", "U3", ROLLOUT,
             "long ROUND_NS = 1_000_000_000L;", "long ROUND_NS = 1_000_000_000_000L;"),
         Mutant.of("An operator's request is ignored", "U3", ROLLOUT,

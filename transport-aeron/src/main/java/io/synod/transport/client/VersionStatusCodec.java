@@ -26,7 +26,9 @@ final class VersionStatusCodec
             .schemaHash(version.schemaHash())
             .supported(version.supported())
             .active(version.active())
-            .isAutomatic(version.isAutomatic() ? 1 : 0);
+            .isAutomatic(version.isAutomatic() ? 1 : 0)
+            .stored(version.stored())
+            .detailHash(version.detailHash());
         return head.sendWithText(
             VersionStatusEncoder.TEMPLATE_ID, VersionStatusEncoder.BLOCK_LENGTH,
             version.machine() + " " + version.log());
@@ -36,7 +38,10 @@ final class VersionStatusCodec
     {
         final VersionStatusDecoder decoder = new VersionStatusDecoder()
             .wrap(frame.buffer(), frame.blockOffset(), frame.blockLength(), frame.version());
-        if (!FieldRules.isMachineVersion(decoder.supported()) || !FieldRules.isMachineVersion(decoder.active()))
+        final boolean hasDetails = frame.version() >= VersionStatusDecoder.storedSinceVersion();
+        final int stored = hasDetails ? decoder.stored() : 0;
+        if (!FieldRules.isMachineVersion(decoder.supported()) || !FieldRules.isMachineVersion(decoder.active()) ||
+            !FieldRules.isMachineVersion(stored))
         {
             return FrameError.RANGE;
         }
@@ -50,7 +55,8 @@ final class VersionStatusCodec
             return FrameError.CODE;
         }
         inbox.onVersionStatus(memberId, decoder.nonce(), new MachineVersion(names.group(2), names.group(1),
-            decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1));
+            decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1,
+            hasDetails ? decoder.detailHash() : 0, stored));
         return FrameError.NONE;
     }
 }

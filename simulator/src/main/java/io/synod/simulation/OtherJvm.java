@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulation;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.net.URI;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.ReplicatedStateMachine;
+import io.synod.Versioned;
+import io.synod.support.ServiceBuild;
+
+/**
+ * Finds a service that depends on the order of {@code Set.of} or {@code Map.of}. All members of a simulation share one
+ * {@link JvmOrder}, so this class replays the logs of the first runs in another JVM.
+ */
+final class OtherJvm
+{
+    private static final System.Logger LOG = System.getLogger(Simulation.class.getName());
+    private static final int MAX_LOGS = 5;
+    private static final int MAX_STEPS = 1000;
+    private static final long TIMEOUT_SECONDS = 300;
+
+    /** A timer if {@code command} is null. */
+    @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+    private record Step(long sequence, long timerId, long timeNs, byte[] command) implements Serializable
+    {
+        static Step of(final Event event)
+        {
+            return new Step(event.sequence(), event.timerId(), event.timeNs(),
+                event.isCommand() ? event.bytes().byteArray() : null);
+        }
+
+        Event event()
+        {
+            return command == null ? Event.ofTimer(timerId, timeNs) :
+                new Event(sequence, 1, 0, timeNs, new UnsafeBuffer(command), false, new CallBuffer(false), null);
+        }
+    }
+
+    /** A hash of something that members must agree on. */
+    private record Check(String what, long hash) implements Serializable
+    {
+    }
+
+    private record Task(ServiceBuild.Blueprint blueprint, Map<Long, List<Step>> logs) implements Serializable
+    {
+        List<Check> replay()
+        {
+            final List<Check> checks = new ArrayList<>();
+            logs.forEach((seed, steps) ->
+            {
+                final MachineInstance<?> instance =
+                    new MachineInstance<>((ReplicatedStateMachine)blueprint.create(), null);
+                final Versioned code = (Versioned)instance.machine;
+                instance.apply(Event.ofActivation(0, code.version(), code.schema(), 1), null, false);
+                checks.add(new Check("its initial state", instance.snapshot().hashCode()));
+                steps.forEach(step -> checks.add(new Check("the outcome of " +
+                    (step.command == null ? "a timer" : Texts.ofBytes(step.command)) + " with seed " + seed,
+                    instance.apply(step.event(), null, false).digest())));
+                checks.add(new Check("its state at the end of seed " + seed, instance.snapshot().hashCode()));
+            });
+            return checks;
+        }
+    }
+
+    private final Map<Long, List<Step>> logs = new TreeMap<>();
+    private ServiceBuild build;
+
+    /** Keeps the log of a run that has passed, if its state machine is a service. */
+    synchronized void add(final long seed, final Reference<?> run)
+    {
+        if (logs.size() < MAX_LOGS && run.machine() instanceof Versioned code && code.serviceBuild() != null)
+        {
+            build = code.serviceBuild();
+            logs.put(seed, IntStream.range(0, Math.min(run.size(), MAX_STEPS)).mapToObj(run::event)
+                .filter(event -> event.activation() == null && !event.isRestored()).map(Step::of).toList());
+        }
+    }
+
+    /** Throws {@link AssertionError} if the order alone makes a difference. Logs a warning if it cannot tell. */
+    synchronized void check()
+    {
+        if (logs.isEmpty())
+        {
+            return;
+        }
+        try
+        {
+            final Task task = new Task(build.blueprint(), logs);
+            final List<Check> expected = task.replay();
+            final String difference = replayElsewhere(task, expected, JvmOrder.current().others());
+            if (difference.isEmpty())
+            {
+                return;
+            }
+            if (replayElsewhere(task, expected, List.of(JvmOrder.current())).isEmpty())
+            {
+                throw new AssertionError("the service is not deterministic: " + difference + " depends on the order " +
+                    "of Set.of, Map.of or their copyOf, which is different in each JVM. Do not iterate over those, " +
+                    "and copy them only into a TreeSet or TreeMap");
+            }
+            onUnchecked(difference + " differs in another JVM in any case. Look for static variables and hash tables");
+        }
+        catch (final IOException | ReflectiveOperationException | RuntimeException ex)
+        {
+            onUnchecked(ex.toString());
+        }
+        catch (final InterruptedException ex)
+        {
+            Thread.currentThread().interrupt();
+            onUnchecked(ex.toString());
+        }
+    }
+
+    private static void onUnchecked(final String why)
+    {
+        LOG.log(System.Logger.Level.WARNING,
+            "the simulation cannot check whether the service depends on the order of Set.of or Map.of: " + why);
+    }
+
+    /** Returns what differs first; empty if nothing does. */
+    private static String replayElsewhere(final Task task, final List<Check> expected, final List<JvmOrder> orders)
+        throws IOException, InterruptedException
+    {
+        final Path file = Files.createTempFile("synod-simulation", null);
+        Process process = null;
+        try
+        {
+            try (ObjectOutputStream out = new ObjectOutputStream(new BufferedOutputStream(Files.newOutputStream(file))))
+            {
+                for (final Object part : List.of(orders, task, expected))
+                {
+                    out.writeObject(part);
+                }
+            }
+            final ProcessBuilder java = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
+                JvmOrder.OPTION, "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED", OtherJvm.class.getName(),
+                file.toString()).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
+            java.environment().put("CLASSPATH", classPathOf(task.blueprint.implementation()));
+            process = java.start();
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0)
+            {
+                throw new IOException("another JVM cannot run it with this class path");
+            }
+            return Files.readString(file);
+        }
+        finally
+        {
+            if (process != null)
+            {
+                process.destroyForcibly();
+            }
+            Files.delete(file);
+        }
+    }
+
+    private static String classPathOf(final Class<?> type)
+    {
+        final Stream<String> ofLoaders = Stream.iterate(type.getClassLoader(), Objects::nonNull, ClassLoader::getParent)
+            .flatMap(loader -> loader instanceof URLClassLoader urls ? Stream.of(urls.getURLs()) : Stream.empty())
+            .map(url -> Path.of(URI.create(url.toString())).toString());
+        return Stream.concat(ofLoaders, Stream.of("java.class.path", "jdk.module.path").map(System::getProperty))
+            .filter(Objects::nonNull).collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Runs in the other JVM. It replaces the task in the file by what differs first. */
+    @SuppressWarnings("unchecked")
+    public static void main(final String[] arguments) throws IOException, ReflectiveOperationException
+    {
+        final Path file = Path.of(arguments[0]);
+        final ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(Files.readAllBytes(file)));
+        final List<JvmOrder> orders = (List<JvmOrder>)in.readObject();
+        // Reading the task may already run the application's static initializers.
+        orders.get(0).impose();
+        final Task task = (Task)in.readObject();
+        final List<Check> expected = (List<Check>)in.readObject();
+        String difference = "";
+        for (int i = 0; i < orders.size() && difference.isEmpty(); i++)
+        {
+            orders.get(i).impose();
+            final int index = Arrays.mismatch(expected.toArray(), task.replay().toArray());
+            difference = index < 0 ? "" : expected.get(index).what;
+        }
+        Files.writeString(file, difference);
+        System.exit(0);
+    }
+}
