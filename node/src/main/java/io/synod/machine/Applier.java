@@ -196,13 +196,20 @@ public final class Applier
         return false;
     }
 
-    /** All due timers count as one call, so that a timer that keeps rescheduling itself is reported as stuck. */
+    /**
+     * Only as many timers as existed before count as progress. So a long burst is not reported as stuck, but a timer
+     * that keeps rescheduling itself is.
+     */
     private void applyTimers()
     {
         calls.enter(MachineMethod.ON_TIMER);
-        while (timers.nextDeadlineNs() <= timeNs)
+        for (long left = timers.size(); timers.nextDeadlineNs() <= timeNs; left--)
         {
             applyTimer(timers.take());
+            if (left > 0)
+            {
+                calls.onProgress();
+            }
         }
         calls.exit();
     }

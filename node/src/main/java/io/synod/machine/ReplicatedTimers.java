@@ -86,6 +86,11 @@ final class ReplicatedTimers implements ReplicatedStateMachine.Timers
         return indexById.containsKey(timerId);
     }
 
+    int size()
+    {
+        return size;
+    }
+
     long nextDeadlineNs()
     {
         return size == 0 ? NEVER : deadlinesNs[0];

@@ -57,6 +57,7 @@ final class ApplierTest
         private long poisonTimer;
         private boolean isShort;
         private boolean isUnreadable;
+        private Runnable inTimer = () -> {};
 
         @Override
         public void onStart(final Timers timers)
@@ -104,6 +105,7 @@ final class ApplierTest
                 throw new IllegalArgumentException("no such timer");
             }
             told.add("timer " + timerId);
+            inTimer.run();
             if (answersPerCommand == 0)
             {
                 kept.reply(ANSWER, 0, 8);
@@ -317,5 +319,22 @@ final class ApplierTest
         final ConfigException refusal = assertThrows(ConfigException.class, () -> SkipList.read(directory));
 
         assertTrue(refusal.getMessage().contains("line 2: 'the last one' must be"), refusal::getMessage);
+    }
+
+    @Test
+    void aBurstOfTimersMakesProgressButATimerThatReschedulesItselfDoesNot()
+    {
+        final List<Long> progress = new ArrayList<>();
+        machine.inTimer = () ->
+        {
+            progress.add(applier.calls().progress());
+            if (progress.size() < 10)
+            {
+                machine.clock.schedule(99, 200);
+            }
+        };
+        applier.work(2, 2);
+        assertEquals(4, progress.subList(0, 4).stream().distinct().count());
+        assertEquals(progress.get(3), progress.get(9));
     }
 }
