@@ -27,7 +27,7 @@ final class KeyedOutcomes
     private static final long MAX_BYTES = 64 << 20;
 
     /** The heap that an outcome takes besides its response. */
-    private static final int OVERHEAD = 192;
+    private static final long OVERHEAD = 192;
 
     /** An error counts with a fixed size, because its message may differ between members. */
     private static final int ERROR_BYTES = 1024;
