@@ -75,7 +75,7 @@ class CompactedClusterTest
             logs.alter(LOG, options -> options.withProperty("topic.config.max.compaction.lag.ms", "100")).get();
             awaitTruncated(0, last);
             awaitTruncated(1, last);
-            final String replaced = new String(latest.values().iterator().next().array(), 1000, 32, ISO_8859_1);
+            final String replaced = ISO_8859_1.decode(latest.values().iterator().next().slice(1000, 32)).toString();
             await(() -> isOnDisk(0, replaced));
 
             // The second cleaning replaces the file of the first, which the older snapshot must then release.
