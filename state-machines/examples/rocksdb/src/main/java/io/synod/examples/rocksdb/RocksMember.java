@@ -2,13 +2,13 @@
 package io.synod.examples.rocksdb;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 
+import io.synod.node.AtExit;
 import io.synod.node.NodeBuilder;
 import io.synod.node.SynodNode;
 
-/** Runs one member with a {@link RocksMachine}, until the standard input ends. */
+/** Runs one member with a {@link RocksMachine}, until the process is terminated. */
 public final class RocksMember
 {
     private RocksMember()
@@ -16,7 +16,7 @@ public final class RocksMember
     }
 
     /** The arguments are the member's id, the member list, a directory, and any options as {@code NAME=VALUE}. */
-    public static void main(final String[] args) throws IOException
+    public static void main(final String[] args) throws IOException, InterruptedException
     {
         final Path home = Path.of(args[2]);
         final NodeBuilder builder = SynodNode.builder(Integer.parseInt(args[0]), args[1], home.resolve("member"));
@@ -26,11 +26,15 @@ public final class RocksMember
             builder.option(option[0], option[1]);
         }
 
-        try (RocksMachine machine = new RocksMachine(home.resolve("rocksdb"));
-            SynodNode node = builder.stateMachine(machine).start())
+        final RocksMachine machine = new RocksMachine(home.resolve("rocksdb"));
+        final SynodNode node = builder.stateMachine(machine).start();
+        node.onFault(() -> Runtime.getRuntime().halt(1));
+        // One action, so that the database is never closed while the node still uses it.
+        AtExit.close(() ->
         {
-            node.onFault(() -> Runtime.getRuntime().halt(1));
-            System.in.transferTo(OutputStream.nullOutputStream());
-        }
+            node.close();
+            machine.close();
+        });
+        Thread.currentThread().join();
     }
 }

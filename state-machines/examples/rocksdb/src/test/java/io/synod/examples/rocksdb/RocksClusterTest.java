@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -309,6 +310,8 @@ class RocksClusterTest
         process.start(IS_MEASURING ?
             JavaProcess.command(jvm, System.getProperty("java.class.path"), RocksMember.class.getName(), all) :
             JavaProcess.small(jvm, RocksMember.class, all));
+        // As under a service manager, the member has no standard input.
+        CloseHelper.close(process.process().getOutputStream());
     }
 
     private void kill(final String name)
