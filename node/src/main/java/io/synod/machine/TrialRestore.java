@@ -2,12 +2,17 @@
 package io.synod.machine;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.LongUnaryOperator;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateMachineFault;
@@ -24,12 +29,15 @@ public final class TrialRestore
      * A snapshot is tried only if the free heap is this many times its length. The trial needs the snapshot's bytes
      * and a second copy of the state, whose objects take more space than the bytes.
      */
-    private static final int HEAP_FACTOR = 16;
-    private static final int MAX_LENGTH = 1 << 30;
-    private static final String NO_HEAP = "the heap has no space for a second copy of the state";
+    private static final int HEAP_FACTOR = 5;
+    /** The snapshots of the spare instance are compared only up to this length. */
+    private static final int MAX_SPARE_LENGTH = 1 << 30;
+    private static final String NO_HEAP = "the heap has no space for a second copy of the state. Raise -Xmx, or " +
+        "do without the trial: use stateMachine instead of stateMachineFactory, or return false from allowsTrial";
     private static final AnswerSink NO_CLIENTS = (sessionId, requestId, sequence, buffer, offset, length) -> {};
 
-    private final LongSupplier freeHeap;
+    /** Takes the bytes that are needed, and returns those that are free. */
+    private final LongUnaryOperator freeHeap;
     private final Consumer<Throwable> reports;
     /** Runs the spare instance; null if no trial is due. */
     private volatile Applier spare;
@@ -38,9 +46,11 @@ public final class TrialRestore
     private byte[] empty;
     /** Whether the spare instance has ever had a large state, which can only be the files of another instance. */
     private boolean isSpareLarge;
+    private boolean isSpareUsed;
 
     /** {@code machine} is an unused instance of the state machine, or null to make no trial. */
-    TrialRestore(final ReplicatedStateMachine machine, final LongSupplier freeHeap, final Consumer<Throwable> reports)
+    TrialRestore(
+        final ReplicatedStateMachine machine, final LongUnaryOperator freeHeap, final Consumer<Throwable> reports)
     {
         this.freeHeap = freeHeap;
         this.reports = reports;
@@ -63,9 +73,19 @@ public final class TrialRestore
     /** Creates a trial that is limited by this JVM's free heap. */
     public static TrialRestore of(final ReplicatedStateMachine machine, final Consumer<Throwable> reports)
     {
+        return new TrialRestore(machine, TrialRestore::freeHeapFor, reports);
+    }
+
+    /** Garbage must not make a snapshot fail, so it is collected if the heap seems too full. */
+    private static long freeHeapFor(final long neededBytes)
+    {
         final Runtime runtime = Runtime.getRuntime();
-        return new TrialRestore(
-            machine, () -> runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory(), reports);
+        final LongSupplier free = () -> runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
+        if (free.getAsLong() < neededBytes)
+        {
+            runtime.gc();
+        }
+        return free.getAsLong();
     }
 
     /** Returns an object that makes no trial. */
@@ -96,7 +116,7 @@ public final class TrialRestore
     /** Returns a stream that writes to {@code out}, and keeps a copy for {@link #run}. */
     Copy copying(final OutputStream out)
     {
-        return new Copy(out, Math.min(MAX_LENGTH, freeHeap.getAsLong() / HEAP_FACTOR));
+        return new Copy(out, freeHeap);
     }
 
     /**
@@ -106,34 +126,36 @@ public final class TrialRestore
      */
     void run(final Copy snapshot, final StateSample expected) throws IOException
     {
-        if (snapshot.bytes == null)
+        if (snapshot.pieces == null)
         {
-            giveUp(NO_HEAP, expected);
+            throw withoutHeap(expected);
         }
-        else if (failure == null && (!Arrays.equals(empty, snapshotOfSpare()) || isSpareLarge))
+        if (!isSpareUsed && (!Arrays.equals(empty, snapshotOfSpare()) || isSpareLarge))
         {
             // A restore would overwrite the state of the real instance.
-            giveUp("the spare instance has changed, so it seems to share state with the real one", expected);
+            spare = null;
+            reports.accept(new IllegalStateException("the snapshot at slot " + expected.slot() + " is used without a " +
+                "trial restore: the spare instance has changed, so it seems to share state with the real one"));
         }
         else
         {
-            restore(snapshot.bytes, expected);
+            restore(snapshot, expected);
         }
     }
 
-    private void restore(final ByteArrayOutputStream snapshot, final StateSample expected) throws IOException
+    private void restore(final Copy snapshot, final StateSample expected) throws IOException
     {
+        isSpareUsed = true;
         try
         {
-            spare.restore(new ByteArrayInputStream(snapshot.toByteArray()));
+            spare.restore(snapshot.read());
             failure = spare.newSample().agreesWith(expected) ? null :
                 "the restored state has another digest than the original";
         }
         catch (final OutOfMemoryError ex)
         {
             emptySpare();
-            giveUp(NO_HEAP, expected);
-            return;
+            throw withoutHeap(expected);
         }
         catch (final Throwable ex)
         {
@@ -150,16 +172,10 @@ public final class TrialRestore
         spare = null;
     }
 
-    /** Accepts the snapshot without a trial, unless an earlier one has failed. */
-    private void giveUp(final String reason, final StateSample expected) throws IOException
+    private static IOException withoutHeap(final StateSample expected)
     {
-        if (failure != null)
-        {
-            throw discarded(expected, null);
-        }
-        spare = null;
-        reports.accept(new IllegalStateException(
-            "the snapshot at slot " + expected.slot() + " is used without a trial restore: " + reason));
+        return new SnapshotFailure(NO_HEAP, "the snapshot at slot " + expected.slot() + " is discarded, and the log " +
+            "is retained, because a trial restore is impossible: " + NO_HEAP, null);
     }
 
     private byte[] snapshotOfSpare()
@@ -174,8 +190,8 @@ public final class TrialRestore
             {
                 state.writeTo(copy);
             }
-            isSpareLarge |= copy.bytes == null;
-            return state == null || copy.bytes == null ? null : copy.bytes.toByteArray();
+            isSpareLarge |= copy.pieces == null || copy.length > MAX_SPARE_LENGTH;
+            return state == null || isSpareLarge ? null : copy.read().readAllBytes();
         }
         catch (final IOException ex)
         {
@@ -210,18 +226,26 @@ public final class TrialRestore
             cause);
     }
 
-    /** Passes bytes on, and keeps them in memory unless they exceed a limit. */
+    /** Passes bytes on, and keeps them in memory as long as the heap has space for a trial. */
     static final class Copy extends OutputStream
     {
         private final OutputStream out;
-        private final long limit;
-        /** Null once the limit is exceeded. */
-        private ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private final LongUnaryOperator freeHeap;
+        /** Null once the heap has no space. */
+        private List<InputStream> pieces = new ArrayList<>();
+        private long length;
+        /** The length at which the heap is checked again. */
+        private long limit;
 
-        private Copy(final OutputStream out, final long limit)
+        private Copy(final OutputStream out, final LongUnaryOperator freeHeap)
         {
             this.out = out;
-            this.limit = limit;
+            this.freeHeap = freeHeap;
+        }
+
+        private InputStream read()
+        {
+            return new SequenceInputStream(Collections.enumeration(pieces));
         }
 
         @Override
@@ -231,16 +255,18 @@ public final class TrialRestore
         }
 
         @Override
-        public void write(final byte[] array, final int offset, final int length) throws IOException
+        public void write(final byte[] array, final int offset, final int count) throws IOException
         {
-            out.write(array, offset, length);
-            if (bytes != null && (long)bytes.size() + length <= limit)
+            out.write(array, offset, count);
+            length += count;
+            if (pieces != null && length > limit)
             {
-                bytes.write(array, offset, length);
+                limit = freeHeap.applyAsLong(HEAP_FACTOR * length) / HEAP_FACTOR;
+                pieces = length > limit ? null : pieces;
             }
-            else
+            if (pieces != null)
             {
-                bytes = null;
+                pieces.add(new ByteArrayInputStream(Arrays.copyOfRange(array, offset, offset + count)));
             }
         }
 

@@ -69,7 +69,7 @@ final class TrialRestoreTest
     private TrialRestore trialWith(final AtomicLong spareState)
     {
         final TrialRestore trial =
-            new TrialRestore(new Value(spareState), () -> freeHeap, problem -> reports.add(problem.getMessage()));
+            new TrialRestore(new Value(spareState), needed -> freeHeap, problem -> reports.add(problem.getMessage()));
         trial.start();
         realState.set(7);
         return trial;
@@ -117,15 +117,17 @@ final class TrialRestoreTest
     }
 
     @Test
-    void aSnapshotThatDoesNotFitTheHeapIsUsedWithAWarning() throws IOException
+    void aSnapshotThatDoesNotFitTheHeapIsDiscardedUntilItDoes() throws IOException
     {
         final TrialRestore trial = trialWith(new AtomicLong());
         freeHeap = 100;
+        final SnapshotFailure failure = assertThrows(SnapshotFailure.class, () -> writeSnapshot(trial));
+        assertTrue(failure.brief().contains("Raise -Xmx"), failure.brief());
 
+        freeHeap = 1000;
         writeSnapshot(trial);
-
-        assertEquals(List.of("the snapshot at slot 0 is used without a trial restore: the heap has no space for a " +
-            "second copy of the state"), reports);
+        assertFalse(trial.isDue());
+        assertEquals(List.of(), reports);
     }
 
     /** The snapshots of the spare instance have all files inline, so they are too long to be compared. */
@@ -139,7 +141,7 @@ final class TrialRestoreTest
             {
                 return out -> out.write(new byte[(int)freeHeap]);
             }
-        }, () -> freeHeap, problem -> reports.add(problem.getMessage()));
+        }, needed -> freeHeap, problem -> reports.add(problem.getMessage()));
         trial.start();
         writeSnapshot(trial);
 
