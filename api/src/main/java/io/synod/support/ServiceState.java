@@ -6,4 +6,14 @@ public interface ServiceState
 {
     /** Whether reading the whole state may take long enough for clients to notice. Any thread may call this. */
     boolean isLarge();
+
+    /**
+     * Whether to call {@link #hash} after an entry. Members with equal states mostly choose the same entries.
+     *
+     * @param previousNs the replicated time of the entry before it.
+     */
+    boolean isHashDue(long previousNs, long timeNs);
+
+    /** Returns a hash of the whole state. Only some members call this, so it changes nothing that is replicated. */
+    long hash(Runnable onProgress);
 }

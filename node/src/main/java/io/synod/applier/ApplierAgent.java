@@ -96,6 +96,7 @@ public final class ApplierAgent implements Agent
         applier.versions().mayWaitForSnapshot(true);
         mailbox.versions(applier.versions().versioned());
         mailbox.snapshots().services(new ServiceStates(machine, applier.versions()));
+        mailbox.health().hashes = applier.hashes();
         comparison = new StateComparison(applier, history, mailbox, divergences, memberId, clock.nanoTime());
         queries = new MachineQueries(mailbox, applier, new MachineQuery(machine, applier, history), clock);
         snapshots =

@@ -175,6 +175,7 @@ public final class MachineBridge
     {
         links.work(nowNs);
         skips.work(nowNs);
+        watch.checkPause(isMemberReady);
         int workCount = gate.work(nowNs) + rollout.work(nowNs);
         if (!withheld.isEmpty() && mailbox.health().mayAnswer())
         {

@@ -4,6 +4,7 @@ package io.synod.applier;
 import io.synod.machine.Divergence;
 import io.synod.machine.MachineCalls;
 import io.synod.machine.SkipList;
+import io.synod.machine.StateHashes;
 import io.synod.machine.TrialRestore;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.MachineStep;
@@ -27,6 +28,8 @@ public final class MachineHealth
     /** The number of peers that are known to have this state, at or after {@link #caughtUp}. */
     volatile int agreeing;
     volatile Divergence divergence;
+    /** Null until the applier exists. */
+    volatile StateHashes hashes;
     /** Set shortly before the member stops because a majority has another state. */
     volatile boolean isOutvoted;
     /** The query that is running; the nonce is 0 if none is. Other threads see these through {@link #calls}. */
@@ -49,7 +52,8 @@ public final class MachineHealth
     private volatile BadSteps badSteps = new BadSteps(SkipList.empty(), calls, () -> 0);
     private volatile TrialRestore trial = TrialRestore.none();
 
-    boolean mayAnswer()
+    /** Whether the state may reach clients. */
+    public boolean mayAnswer()
     {
         return answeringStateId == stateId && !isOutvoted;
     }

@@ -3,6 +3,7 @@ package io.synod.applier;
 
 import org.agrona.collections.LongLongConsumer;
 
+import io.synod.machine.StateHashes;
 import io.synod.protocol.Heartbeat;
 import io.synod.protocol.MemberSet;
 import io.synod.protocol.Role;
@@ -44,6 +45,8 @@ final class MachineWatch
     /** How long the state machine took to reach the previous goal. */
     private long lastGoalNs;
     private MachineMethod stuckMethod = MachineMethod.NONE;
+    /** Whether the state machine reads a large state, or has yet to catch up after that. */
+    private boolean isPaused;
     private int backoff;
     private long triedNs = Long.MIN_VALUE / 2;
     private int lastTried = MemberSet.NOBODY;
@@ -60,13 +63,34 @@ final class MachineWatch
     /** Whether the state machine keeps up with the log. */
     boolean isReady()
     {
+        if (isPaused)
+        {
+            return false;
+        }
         return Math.max(callNs, Math.max(goalNs, lastGoalNs)) < NOT_READY_NS;
     }
 
-    /** The method that has not returned for seconds; {@link MachineMethod#NONE} if there is none. */
+    /**
+     * The method that has not returned for seconds; {@link MachineMethod#NONE} if there is none. A paused follower is
+     * in {@link MachineMethod#SNAPSHOT} at once, so that its clients send their queries elsewhere.
+     */
     MachineMethod stuckMethod()
     {
-        return stuckMethod;
+        return stuckMethod == MachineMethod.NONE && isPaused && replica.role() != Role.LEADER ?
+            MachineMethod.SNAPSHOT : stuckMethod;
+    }
+
+    /** Decides whether a large state may be hashed now, and notes whether one is being read. */
+    void checkPause(final boolean hasCaughtUp)
+    {
+        final StateHashes hashes = health.hashes;
+        if (hashes != null)
+        {
+            final boolean isFollowing = replica.role() == Role.FOLLOWER && view.isLeaderAlive();
+            hashes.mayPause(hasCaughtUp && (isFollowing || MemberSet.size(health.members) == 1));
+            isPaused = hashes.isHashing() || isPaused && Math.max(goalNs, lastGoalNs) > 0 ||
+                mailbox.snapshots().isBlocked() && mailbox.snapshots().services().isAnyLarge();
+        }
     }
 
     /** {@code waitsForClient} is true if the applier is held up by a client that does not read its replies. */

@@ -136,6 +136,7 @@ public final class Applier
             applied++;
             if (sampler.isDueAfter(entry))
             {
+                sampler.hashIfDue(entry);
                 sample();
             }
             sampler.onApplied(entry);
@@ -473,6 +474,7 @@ public final class Applier
         timers.replaceBy(state.timers());
         answers.replaceBy(state.answers());
         digests.onRestored(state.lastSequence());
+        sampler.hashes.onRestored();
         machineDigest = state.machineDigest();
         skippedDigest = state.skippedDigest();
         timeNs = state.timeNs();
@@ -543,6 +545,11 @@ public final class Applier
     public MachineVersions versions()
     {
         return versions;
+    }
+
+    public StateHashes hashes()
+    {
+        return sampler.hashes;
     }
 
     MachineCalls calls()

@@ -158,11 +158,25 @@ public final class DivergenceDetector
             return;
         }
         peer.onDifference(mine.sequence(), mine.slot());
+        findNeutral(peer, mine, theirs);
         for (int part = 0; part < theirs.count(); part++)
         {
             if (mine.indexOf(theirs.key(part)) >= 0 && !mine.has(theirs.key(part), theirs.digest(part)))
             {
                 onVotes(votesForSample(mine.slot(), theirs.key(part), theirs.digest(part)), mine.sequence());
+            }
+        }
+    }
+
+    private void findNeutral(final PeerState peer, final StateSample mine, final StateSample theirs)
+    {
+        for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
+        {
+            final StateSample third = peers[id].samples.find(mine.slot());
+            if (third != null)
+            {
+                peer.neutral = third.agreesWith(mine) && third.agreesWith(theirs) ?
+                    MemberSet.with(peer.neutral, id) : MemberSet.without(peer.neutral, id);
             }
         }
     }
@@ -236,7 +250,7 @@ public final class DivergenceDetector
         int count = 0;
         for (int id = MemberSet.first(known); id != MemberSet.NOBODY; id = MemberSet.next(known, id))
         {
-            count += peers[id].agreesAfter(differing) ? 1 : 0;
+            count += peers[id].agreesAfter(differing) && !MemberSet.contains(differing.neutral, id) ? 1 : 0;
         }
         return count;
     }

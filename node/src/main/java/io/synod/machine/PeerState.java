@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.machine;
 
+import io.synod.protocol.MemberSet;
+
 /** The digests that one peer has reported, and the result of comparing them with this member's. */
 final class PeerState
 {
@@ -18,6 +20,8 @@ final class PeerState
     long differsFrom = DivergenceDetector.NONE;
     /** The slot of the sample that has shown that difference; {@link DivergenceDetector#NONE} if a command has. */
     long differsAtSlot;
+    /** The peers that back neither side, because their samples lack the parts that differ. */
+    long neutral = MemberSet.EMPTY;
 
     /** The last command after which the states were equal, or {@link DivergenceDetector#NONE}. */
     long agreedSequence = DivergenceDetector.NONE;
@@ -81,6 +85,7 @@ final class PeerState
 
     void forgetComparison()
     {
+        neutral = MemberSet.EMPTY;
         differsFrom = DivergenceDetector.NONE;
         forgetAgreement();
     }

@@ -19,6 +19,7 @@ final class Sampler
     /** After a longer pause between two entries, members have sampled their idle state, so no sample is needed. */
     private static final long MAX_PAUSE_NS = 500_000_000L;
 
+    final StateHashes hashes;
     private final ReplicatedStateMachine machine;
     private final MachineCalls calls;
     private final LongLongConsumer onPart = this::onPart;
@@ -32,13 +33,19 @@ final class Sampler
     {
         this.machine = machine;
         this.calls = calls;
+        hashes = new StateHashes(machine, calls);
     }
 
-    /** Whether to sample after the next entry: if it starts a period, or is the first of a new leader. */
+    /** Whether to sample after the next entry: if it starts a period, is a leader's first, or needs a hash. */
     boolean isDueAfter(final Entry entry)
     {
-        return entry.originBallot() != lastBallot ||
+        return entry.originBallot() != lastBallot || hashes.isDue(lastTimeNs, entry) ||
             entry.timeNs() >> PERIOD_SHIFT != lastTimeNs >> PERIOD_SHIFT && entry.timeNs() - lastTimeNs < MAX_PAUSE_NS;
+    }
+
+    void hashIfDue(final Entry entry)
+    {
+        hashes.hashIfDue(lastTimeNs, entry);
     }
 
     void onApplied(final Entry entry)
@@ -56,6 +63,7 @@ final class Sampler
         calls.enter(MachineMethod.DIGEST);
         machine.digestParts(onPart);
         calls.exit();
+        hashes.forEach(onPart);
         return isChanged;
     }
 

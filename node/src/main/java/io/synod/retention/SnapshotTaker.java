@@ -32,6 +32,8 @@ final class SnapshotTaker extends RetentionPart
     private long verifiedSlot = Slot.NONE;
     private LogState logState;
     private MachineState machineState;
+    /** Null unless a snapshot waits for its turn. */
+    private SnapshotTurn turn;
     private SnapshotJob job;
     private SnapshotOutcome outcome = SnapshotOutcome.NONE;
     private long begunPosition;
@@ -79,6 +81,10 @@ final class SnapshotTaker extends RetentionPart
         {
             return gather();
         }
+        if (turn != null)
+        {
+            return awaitTurn();
+        }
         return isWanted && log.appendedBytes() >= duePosition && (copy() || start()) ? 1 : 0;
     }
 
@@ -89,9 +95,8 @@ final class SnapshotTaker extends RetentionPart
      */
     private boolean copy()
     {
-        final boolean isBetter = machine != null && machine.isBlockedByWriting() && mailbox.failure == null &&
-            replica.role() == Role.LEADER &&
-            !fetch.isCopying() && !store.hasFiles();
+        final boolean isBetter = machine != null && (machine.isBlockedByWriting() || isLarge()) &&
+            mailbox.failure == null && replica.role() == Role.LEADER && !fetch.isCopying() && !store.hasFiles();
         if (isBetter)
         {
             final List<SnapshotInfo> known = store.list();
@@ -148,13 +153,44 @@ final class SnapshotTaker extends RetentionPart
         return machine != null && machine.isUnsupported() ? SnapshotOutcome.UNSUPPORTED : SnapshotOutcome.NONE;
     }
 
-    /** Starts a snapshot now. Returns false if one is in progress, or none is possible now. */
+    /** Starts a snapshot, or the wait for its turn. Returns false if one is in progress, or none is possible now. */
     boolean start()
     {
         if (isAtWork() || machine != null && machine.isUnsupported())
         {
             return false;
         }
+        if (!isLarge())
+        {
+            return begin();
+        }
+        turn = new SnapshotTurn(replica);
+        outcome = SnapshotOutcome.UNDER_WAY;
+        return true;
+    }
+
+    private boolean isLarge()
+    {
+        return machine != null && machine.services().isAnyLarge();
+    }
+
+    private int awaitTurn()
+    {
+        if (!log.isOutOfSpace() && !turn.tryTake())
+        {
+            return 0;
+        }
+        turn = null;
+        if (!begin())
+        {
+            outcome = SnapshotOutcome.NONE;
+            forget();
+        }
+        return 1;
+    }
+
+    private boolean begin()
+    {
         slot = replica.snapshots().start();
         if (slot == Slot.NONE)
         {
@@ -186,7 +222,7 @@ final class SnapshotTaker extends RetentionPart
 
     boolean isAtWork()
     {
-        return slot != Slot.NONE || job != null;
+        return turn != null || slot != Slot.NONE || job != null;
     }
 
     /** Collects the states of the log and the machine, and starts the job once it has both. */

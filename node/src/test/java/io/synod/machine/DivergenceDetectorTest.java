@@ -134,6 +134,18 @@ final class DivergenceDetectorTest
     }
 
     @Test
+    void aPeerThatHasNotHashedTheStateBacksNeitherSide()
+    {
+        own.samples().at(9, 3).put(0, 100);
+        own.samples().at(9, 3).put(5, 500);
+        detector.onSample(0, 7, 9, 3, 0, 100);
+        detector.onSample(1, 7, 9, 3, 0, 100);
+        detector.onSample(1, 7, 9, 3, 5, 501);
+        detector.compareSamples();
+        assertEquals(new Divergence(MemberSet.of(1), 3, false), detector.divergence());
+    }
+
+    @Test
     void aFormerMemberIsForgotten()
     {
         detector.onDigests(0, 3, OF_PEERS, 3);

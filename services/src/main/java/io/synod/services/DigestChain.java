@@ -4,26 +4,25 @@ package io.synod.services;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.util.zip.CRC32C;
-
-import io.synod.ReplicatedStateMachine;
 
 /**
  * The digest of a service: a hash of all its responses, events and timers so far. A difference in the state that none
- * of those has shown is found by hashing the whole state now and then.
+ * of those has shown is found by hashing the whole state now and then; see {@link WholeState}.
  */
 final class DigestChain
 {
     /** The state is hashed after this many bytes of commands for each of its own bytes, which bounds the cost. */
     private static final int COMMAND_BYTES_PER_STATE_BYTE = 32;
     private static final int MIN_COMMAND_BYTES = 64 << 10;
-    private static final int COMMAND_OVERHEAD = 64;
+    /** In format 2, so that a growing state is soon known to be large. */
+    private static final int MAX_COMMAND_BYTES = 4 << 20;
+    static final int COMMAND_OVERHEAD = 64;
 
     private final CRC32C checksum = new CRC32C();
     private long value;
     private long commandBytes;
-    private long stateBytes;
+    private volatile long stateBytes;
 
     long value()
     {
@@ -54,34 +53,19 @@ final class DigestChain
         return product ^ product >>> 29;
     }
 
-    /** Counts a command, and returns whether {@link #addState} is due. */
-    boolean onCommand(final int length)
+    /** Counts a command, and returns whether a hash of the state is due. */
+    boolean onCommand(final int length, final boolean isFormat2)
     {
         commandBytes += length + COMMAND_OVERHEAD;
-        return commandBytes >= Math.max(MIN_COMMAND_BYTES, COMMAND_BYTES_PER_STATE_BYTE * stateBytes);
+        return commandBytes >= Math.max(MIN_COMMAND_BYTES, COMMAND_BYTES_PER_STATE_BYTE * stateBytes) ||
+            isFormat2 && commandBytes >= MAX_COMMAND_BYTES;
     }
 
-    void addState(final ReplicatedStateMachine.Snapshot state) throws IOException
+    /** Called after each attempt to hash the state, with the length that it has reached. */
+    void onHashed(final long length)
     {
         commandBytes = 0;
-        checksum.reset();
-        stateBytes = 0;
-        state.writeTo(new OutputStream()
-        {
-            @Override
-            public void write(final int next)
-            {
-                write(new byte[] {(byte)next}, 0, 1);
-            }
-
-            @Override
-            public void write(final byte[] bytes, final int offset, final int count)
-            {
-                checksum.update(bytes, offset, count);
-                stateBytes += count;
-            }
-        });
-        add(checksum.getValue());
+        stateBytes = length;
     }
 
     void writeTo(final DataOutputStream out) throws IOException

@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import io.synod.Caller;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.services.events.Blocks;
 import io.synod.services.events.EventBuffer;
 import io.synod.services.events.EventQuery;
 import io.synod.services.json.JsonOutput;
@@ -35,6 +36,7 @@ final class ReplicatedContext implements ServiceContext
     final EventBuffer events = new EventBuffer(DEFAULT_EVENT_BYTES);
     final NamedTimers timers = new NamedTimers(0);
     final KeyedOutcomes outcomes = new KeyedOutcomes();
+    final Brake brake = new Brake();
     final Presences presences;
 
     /** The active version, and its encoding. While the version is 0, the encoding is that of this code. */
@@ -244,6 +246,7 @@ final class ReplicatedContext implements ServiceContext
         if (isFormat2())
         {
             outcomes.writeTo(out);
+            brake.writeTo(out);
         }
     }
 
@@ -259,5 +262,6 @@ final class ReplicatedContext implements ServiceContext
         {
             outcomes.restore(in);
         }
+        brake.restore(isFormat2() ? Blocks.read(in) : new byte[0]);
     }
 }

@@ -111,6 +111,12 @@ final class RequestRunner
     {
         try
         {
+            if (isCommand && context.isFormat2() && context.brake.obey(request, length))
+            {
+                error = null;
+                begin(sequence).writeEndObject();
+                return output.end();
+            }
             if (!Envelope.isOne(request, length) || !context.isFormat2())
             {
                 return execute(state, decode(request, length, isCommand, null), sequence, timeNs);
@@ -176,6 +182,10 @@ final class RequestRunner
                 "same version, and check its version with synod status");
         }
         final RequestReader.Call call = context.encoding.requests.read(bytes, length);
+        if (isCommand)
+        {
+            context.brake.check(call.method());
+        }
         if (call.checksCaller())
         {
             if (caller == null && CallerStamps.isWithheld(bytes, length))

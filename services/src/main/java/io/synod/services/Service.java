@@ -22,6 +22,7 @@ import io.synod.annotation.Internal;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
 import io.synod.support.ServiceBuild;
+import io.synod.support.ServiceState;
 
 /**
  * A state machine that runs a plain Java class. Synod encodes its calls, takes its snapshots and compares its state.
@@ -45,8 +46,6 @@ import io.synod.support.ServiceBuild;
  */
 public final class Service<S> implements ReplicatedStateMachine, Versioned
 {
-    /** A rough ratio between the heap that objects take and the length of their JSON. */
-    private static final int HEAP_PER_STATE_BYTE = 4;
 
     private final ReplicatedContext context = new ReplicatedContext(this::onPresenceEnded);
     private final Failures failures = new Failures();
@@ -55,6 +54,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     private final ServiceRights rights;
     private final ServiceCode code;
     private final LiveState state;
+    private final ServiceHeap heap = new ServiceHeap(context.brake);
+    private final WholeState whole;
     private boolean isStarted;
     private long activatedNs;
 
@@ -63,7 +64,8 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         code = new ServiceCode(Objects.requireNonNull(service, "service must not be null"), factory, context);
         state = new LiveState(code, context, failures);
         stamps = new CallerStamps(code.type.schema, context::isFormat1);
-        rights = new ServiceRights(stamps);
+        rights = new ServiceRights(stamps, heap);
+        whole = new WholeState(state, context, failures, heap);
     }
 
     /**
@@ -185,6 +187,34 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         return this;
     }
 
+    /**
+     * Rejects commands with {@link Reason#LIMIT_REACHED} while the state takes more heap than this. By default there is
+     * no limit. Members estimate the size only now and then, so leave a margin: a quarter of the heap is a good limit.
+     * Queries and timers are not affected.
+     *
+     * @param allowedMethods the names of the commands that still run, such as those that delete data.
+     * @return this.
+     */
+    public Service<S> withHeapLimit(final long bytes, final String... allowedMethods)
+    {
+        checkNotStarted();
+        if (bytes < 1 || code.type.state == null)
+        {
+            throw new IllegalArgumentException(bytes < 1 ? "bytes=" + bytes + " must be at least 1" :
+                "Synod cannot measure a ManualState: check its size in its commands");
+        }
+        final Class<?> service = code.type.service.type;
+        for (final String name : allowedMethods)
+        {
+            if (Stream.of(service.getMethods()).noneMatch(method -> method.getName().equals(name)))
+            {
+                throw new IllegalArgumentException(service.getSimpleName() + " has no method '" + name + "'");
+            }
+        }
+        heap.limit(bytes, List.of(allowedMethods));
+        return this;
+    }
+
     private void checkNotStarted()
     {
         if (isStarted)
@@ -244,18 +274,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         {
             throw new UncheckedIOException(ex);
         }
-        if (!state.isManual() && context.version > 0 && context.digest.onCommand(command.length()))
-        {
-            try
-            {
-                context.digest.addState(out -> context.encoding.state.write(state.instance(), out));
-            }
-            catch (final IOException ex)
-            {
-                failures.add("encoding its state", ex);
-            }
-        }
-        rights.heapBytes(context.heapBytes() + HEAP_PER_STATE_BYTE * context.digest.stateBytes());
+        whole.onCommand(command.length(), command.timeNs());
     }
 
     @Override
@@ -425,6 +444,13 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
     {
         ServiceSnapshot.restoreContext(new DataInputStream(in), context, code::encodingOf);
         state.restore(in);
+    }
+
+    @Override
+    @Internal
+    public ServiceState serviceState()
+    {
+        return whole;
     }
 
     @Override

@@ -25,10 +25,11 @@ final class ServiceRights implements StateLimit
     private static final int MAX_PARSED_LENGTH = 8 << 10;
 
     private final CallerStamps stamps;
-    private volatile long heapBytes;
+    private final ServiceHeap heap;
 
-    ServiceRights(final CallerStamps stamps)
+    ServiceRights(final CallerStamps stamps, final ServiceHeap heap)
     {
+        this.heap = heap;
         this.stamps = stamps;
     }
 
@@ -58,9 +59,9 @@ final class ServiceRights implements StateLimit
         final int length,
         final Consumer<String> refusals)
     {
-        if (CallerStamps.isStamped(request, offset, length))
+        if (CallerStamps.isStamped(request, offset, length) || Brake.isOrder(request, offset, length))
         {
-            refusals.accept("its request to a service names a caller, which only members may do");
+            refusals.accept("its request to a service names a caller or a limit, which only members may do");
             return new UnsafeBuffer(DENIED);
         }
         final DirectBuffer stamped = stamps.stamp(caller, request, offset, length);
@@ -102,25 +103,28 @@ final class ServiceRights implements StateLimit
         }
     }
 
-    /** Publishes an estimate, so that a store on the same member leaves that much heap to the service. */
-    void heapBytes(final long bytes)
-    {
-        if (heapBytes >> 16 != bytes >> 16)
-        {
-            heapBytes = bytes;
-        }
-    }
-
     @Override
     public long heapBytes()
     {
-        return heapBytes;
+        return heap.usedBytes();
+    }
+
+    @Override
+    public void onOthersHeap(final long bytes)
+    {
+        heap.othersBytes = bytes;
+    }
+
+    @Override
+    public void onOtherLogsHeap(final long bytes)
+    {
+        heap.otherLogsBytes = bytes;
     }
 
     @Override
     public void onStart(final int memberId, final long availableBytes)
     {
-        // A service limits its own state.
+        heap.availableBytes = availableBytes;
     }
 
     @Override
@@ -132,12 +136,12 @@ final class ServiceRights implements StateLimit
     @Override
     public byte[] ownCommand()
     {
-        return null;
+        return heap.takeOrder();
     }
 
     @Override
     public String alarm()
     {
-        return null;
+        return heap.alarm();
     }
 }

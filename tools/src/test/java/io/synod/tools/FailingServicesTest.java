@@ -187,6 +187,24 @@ final class FailingServicesTest
     }
 
     @Test
+    void anEarlySnapshotThatFailsFailsDoctorUntilOneSucceeds()
+    {
+        try (LocalCluster cluster = start(1, sums(amount -> {})))
+        {
+            final SynodClient client = cluster.newClient();
+            final List<Counter> counters = List.of(counterOf(client), counterOf(createNamed(cluster, client)));
+            counters.forEach(counter -> counter.add(-1));
+            awaitOutput(cluster, "doctor", "^1 ", "(?m)member 0 .*snapshots.*: Sum.sum is negative",
+                "log named: alarm.*Sum.sum is negative");
+            assertTrue(cluster.node(0).metrics().contains("synod_alarm{kind=\"snapshot_unrestorable\"} 1"));
+
+            // The next snapshot is due when the log has ten times as many commands.
+            IntStream.range(0, 9).forEach(i -> counters.forEach(counter -> counter.add(1)));
+            awaitOutput(cluster, "doctor", "^0 ");
+        }
+    }
+
+    @Test
     void oneCommandSkipsAnErrorOnMembersThatHaveStoppedOrAreDown() throws Exception
     {
         // If two members stopped at once, the third might never learn that the command was decided.

@@ -7,6 +7,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 import io.synod.bench.load.RunFailure;
+import io.synod.bench.services.LargeStateCommand;
 import io.synod.bench.services.ServicesCommand;
 import io.synod.protocol.ConfigException;
 
@@ -20,7 +21,7 @@ import io.synod.protocol.ConfigException;
         NetworkCommand.class, ZooKeeperCommand.class, ManyNodesCommand.class, CompareCommand.class,
         ListenerCommand.class, LogsCommand.class, LoadCommands.Topic.class, TransactionsCommand.class,
         KafkaCommand.class, KafkaTransactionsCommand.class, CompactionCommand.class, ServicesCommand.class,
-        JmhCommand.class },
+        LargeStateCommand.class, JmhCommand.class },
     description = "Benchmarks whole clusters, with a separate process for each member and client. Runs alternate " +
         "with other systems for comparison.")
 public final class BenchCommand implements Runnable

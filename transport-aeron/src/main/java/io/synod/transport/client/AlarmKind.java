@@ -45,7 +45,8 @@ public enum AlarmKind
     /** The state machine is rejecting commands that would make its state outgrow the heap. */
     STATE_FULL(
         "has no heap for more state",
-        "while it is the leader, commands that grow the state are rejected; reads and deletes still work",
+        "while it is the leader, a store rejects commands that grow it, but not reads and deletes; a service without " +
+        "a limit grows until its snapshots fail",
         "delete data that is no longer needed, or restart all members with a larger -Xmx"),
 
     /** The process is close to its limit of open files and sockets. */

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.retention;
+
+import io.synod.protocol.Heartbeat;
+import io.synod.protocol.MemberSet;
+import io.synod.protocol.Role;
+import io.synod.replica.Replica;
+import io.synod.replica.ReplicaView;
+
+/**
+ * Lets one voter at a time pause for the snapshot of a large state, and makes a leader hand over first. A paused member
+ * reports that it is not ready to lead. That report takes a heartbeat to arrive, so each voter may begin only in the
+ * first half of its own second. Nothing but latency depends on these rules.
+ */
+final class SnapshotTurn
+{
+    private static final long TURN_NS = 1_000_000_000L;
+    /** A peer may stay unready for other reasons, and the log must still be truncated. */
+    static final long MAX_WAIT_NS = 120_000_000_000L;
+
+    private final Replica replica;
+    private final ReplicaView view;
+    private final long sinceNs;
+    private long handedOverTurn = -1;
+
+    /** Begins to wait. */
+    SnapshotTurn(final Replica replica)
+    {
+        this.replica = replica;
+        view = replica.view();
+        sinceNs = replica.timeNs();
+    }
+
+    /** Returns whether the snapshot may start now. Call this until it may. */
+    boolean tryTake()
+    {
+        final long voters = view.currentMembership().voters();
+        final long peers = MemberSet.without(voters, replica.memberId());
+        int best = MemberSet.NOBODY;
+        boolean areAllReady = true;
+        for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
+        {
+            if (view.isHeard(peer))
+            {
+                areAllReady &= view.priorityOf(peer) != Heartbeat.NOT_READY;
+                best = best == MemberSet.NOBODY || view.priorityOf(peer) < view.priorityOf(best) ? peer : best;
+            }
+        }
+        if (best == MemberSet.NOBODY || peers == voters || replica.timeNs() - sinceNs >= MAX_WAIT_NS)
+        {
+            return true;
+        }
+
+        final long turn = replica.timeNs() / TURN_NS;
+        final int rank = MemberSet.size(voters & MemberSet.of(replica.memberId()) - 1);
+        if (!areAllReady || turn % MemberSet.size(voters) != rank || replica.timeNs() % TURN_NS >= TURN_NS / 2)
+        {
+            return false;
+        }
+        if (replica.role() == Role.LEADER && turn != handedOverTurn)
+        {
+            handedOverTurn = turn;
+            replica.handOver(best);
+        }
+        return replica.role() == Role.FOLLOWER && view.isLeaderAlive();
+    }
+}
