@@ -15,6 +15,9 @@ public interface LocalMember
 
     LocalCatalog catalog();
 
+    /** Whether clients may see the main log's state. After a restart or a restore, peers must first confirm it. */
+    boolean isStateConfirmed();
+
     /** Returns the current values of the {@code clients.*} options. */
     RateLimits clientLimits();
 

@@ -60,6 +60,12 @@ final class NodeMember implements LocalMember
     }
 
     @Override
+    public boolean isStateConfirmed()
+    {
+        return process.isStateConfirmed();
+    }
+
+    @Override
     public LocalCatalog catalog()
     {
         return catalog;

@@ -502,6 +502,12 @@ public final class NodeProcess implements AutoCloseable
         return mailbox == null ? List.of() : mailbox.tables().get();
     }
 
+    /** See {@link io.synod.spi.LocalMember#isStateConfirmed}. */
+    public boolean isStateConfirmed()
+    {
+        return mailbox == null || mailbox.health().mayAnswer();
+    }
+
     /** The method in which the main log's state machine is stuck; {@link MachineMethod#NONE} if it is not. */
     public MachineMethod stuckMethod()
     {

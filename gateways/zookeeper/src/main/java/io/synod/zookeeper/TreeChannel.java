@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -44,6 +46,7 @@ final class TreeChannel implements TreeFollower
 
     /** This many queued steps wake the connection thread, because each retains an old version of the tree. */
     private static final int MAX_UNSEEN = 64;
+    private static final long RECHECK_MS = 10;
     /**
      * The limit on undecided commands. At 4,096 of them, submitting to the log would block. The margin is for the few
      * commands that ignore this limit.
@@ -67,12 +70,22 @@ final class TreeChannel implements TreeFollower
     private int pending;
     private int pendingBytes;
     private TreeView view;
+    private BooleanSupplier isConfirmed = () -> true;
 
     TreeChannel(final OrderedLog log, final Executor loop, final Listener listener)
     {
         this.log = log;
         this.loop = loop;
         this.listener = listener;
+    }
+
+    /**
+     * Holds back the steps of this gateway's commands while the local tree may differ from the other members'. Every
+     * connection begins with such a command, so no client sees that tree. Call this before the first step.
+     */
+    void holdUntil(final BooleanSupplier isTreeConfirmed)
+    {
+        isConfirmed = isTreeConfirmed;
     }
 
     /** The tree after the last step that was seen here; null before the first one. */
@@ -185,8 +198,12 @@ final class TreeChannel implements TreeFollower
     /** Whether a local client may be waiting for this step. Other steps can wait until the next response is due. */
     private boolean isAwaited(final Optional<Applied> step)
     {
-        return isWatching || step.isEmpty() || step.get().session() != null ||
-            step.get().origin() != null && step.get().origin().sender() == sender;
+        return isWatching || step.isEmpty() || step.get().session() != null || isOwn(step.get());
+    }
+
+    private boolean isOwn(final Applied step)
+    {
+        return step.origin() != null && step.origin().sender() == sender;
     }
 
     /** Sets whether there are any watches. If so, every step wakes the connection thread. */
@@ -229,8 +246,14 @@ final class TreeChannel implements TreeFollower
      */
     void catchUp()
     {
-        for (Optional<Applied> next = steps.poll(); next != null; next = steps.poll())
+        for (Optional<Applied> next = steps.peek(); next != null; next = steps.peek())
         {
+            if (next.isPresent() && isOwn(next.get()) && !isConfirmed.getAsBoolean())
+            {
+                workLater();
+                return;
+            }
+            steps.remove();
             if (next.isPresent())
             {
                 onStep(next.get());
@@ -242,11 +265,19 @@ final class TreeChannel implements TreeFollower
         }
     }
 
+    private void workLater()
+    {
+        if (isWakeUpPending.compareAndSet(false, true))
+        {
+            CompletableFuture.delayedExecutor(RECHECK_MS, TimeUnit.MILLISECONDS, this::execute).execute(this::work);
+        }
+    }
+
     private void onStep(final Applied step)
     {
         view = step.view();
         listener.onStep(step);
-        if (step.origin() != null && step.origin().sender() == sender)
+        if (isOwn(step))
         {
             final Consumer<Applied> waiter = waiters.remove(step.origin().number());
             if (waiter != null)

@@ -86,6 +86,7 @@ public final class ZooKeeperGateway implements AutoCloseable
             });
         unfollow = () -> tree.follow(null);
         ownLog = log;
+        clients.treeChannel.holdUntil(node.localMember()::isStateConfirmed);
         tree.follow(clients.treeChannel);
     }
 

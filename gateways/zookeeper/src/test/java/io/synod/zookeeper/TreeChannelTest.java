@@ -5,7 +5,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.junit.jupiter.api.Test;
 
@@ -152,5 +156,33 @@ class TreeChannelTest
         assertEquals(List.of("second null"), seen);
         channel.onReplaced();
         assertEquals(List.of("second null", "first null"), seen);
+    }
+
+    @Test
+    void anOwnStepWaitsUntilPeersHaveConfirmedTheTree() throws InterruptedException
+    {
+        final BlockingQueue<Runnable> loop = new LinkedBlockingQueue<>();
+        final AtomicBoolean isConfirmed = new AtomicBoolean();
+        final TreeChannel held = new TreeChannel(new SilentLog(), loop::add, new NoListener()
+        {
+            @Override
+            public void onStep(final Applied step)
+            {
+                seen.add("step");
+            }
+        });
+        held.holdUntil(isConfirmed::get);
+        held.onApplied(stepOf(new TreeRequest.Origin(1, 1)));
+        held.send(origin ->
+        {
+            held.onApplied(stepOf(origin));
+            return new byte[0];
+        }, step -> seen.add("own"));
+        loop.remove().run();
+        assertEquals(List.of("step"), seen, "a replay is not queued up");
+
+        isConfirmed.set(true);
+        loop.poll(1, TimeUnit.MINUTES).run();
+        assertEquals(List.of("step", "step", "own"), seen);
     }
 }
