@@ -25,6 +25,7 @@ final class Said implements MemberLinks
     /** Nobody takes anything. */
     boolean isBackPressured;
     int connects;
+    int creditWindow;
     int maxWholeLength = 1376;
     boolean isDelivered;
     private final RequestOutbox[] outboxes = { new Outbox(0), new Outbox(1) };
@@ -41,6 +42,12 @@ final class Said implements MemberLinks
     public int[] memberIds()
     {
         return MEMBERS;
+    }
+
+    @Override
+    public int creditWindow()
+    {
+        return creditWindow;
     }
 
     @Override

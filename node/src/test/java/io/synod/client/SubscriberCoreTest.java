@@ -2,7 +2,9 @@
 package io.synod.client;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +101,38 @@ final class SubscriberCoreTest
         assertTrue(core.onCommands(0, 1, whole(FIRST)));
 
         assertEquals(List.of(1L, 2L), read);
+    }
+
+    @Test
+    void waitsLongerWhileASharedStreamDelaysItsCommands()
+    {
+        said.creditWindow = 1;
+        final long timeoutNs = ClientTimes.defaults().memberTimeoutNs();
+        final MemberState ahead = new MemberState().leader(256, false).limits(1, 64, 4).log(2, 2, false);
+        // The commands of an attempt take five timeouts. Attempts alternate between the members.
+        final int delay = 5;
+        final Map<Integer, Integer> attemptsByArrival = new HashMap<>(Map.of(delay, 1));
+        for (int step = 1; step < 100 && read.isEmpty(); step++)
+        {
+            nowNs += timeoutNs;
+            core.onTime(nowNs, ALL);
+            core.onMemberState(0, ahead);
+            core.onMemberState(1, ahead);
+            final Integer attempt = attemptsByArrival.get(step);
+            if (attempt != null)
+            {
+                core.onCommands((attempt - 1) % 2, attempt, whole(FIRST));
+            }
+            core.work();
+            if (said.take().stream().anyMatch(word -> word.contains(": subscribe")))
+            {
+                attemptsByArrival.put(step + delay, attemptsByArrival.size() + 1);
+            }
+        }
+        assertEquals(List.of(1L, 2L), read);
+
+        pass(timeoutNs, ALL);
+        assertFalse(core.isServed(), "once it has caught up, it leaves a silent member after one timeout");
     }
 
     @Test
