@@ -40,6 +40,12 @@
         </dependency>
         <dependency>
             <groupId>io.synod</groupId>
+            <artifactId>synod-simulator</artifactId>
+            <type>test-jar</type>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>io.synod</groupId>
             <artifactId>synod-paxos-core</artifactId>
             <type>test-jar</type>
             <scope>test</scope>

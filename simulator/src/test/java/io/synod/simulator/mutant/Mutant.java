@@ -25,7 +25,7 @@ record Mutant(String name, String rule, List<Edit> edits)
     static final Path ROOT = findRoot();
 
     private static final List<String> MODULES = List.of("api", "paxos-core", "node", "state-machines", "partitions",
-        "gateways/zookeeper", "gateways/kafka", "transport-aeron", "tools", "log-store");
+        "gateways/zookeeper", "gateways/kafka", "transport-aeron", "tools", "log-store", "services");
 
     /** A replacement of text in a file, whose path is relative to {@code io/synod} in its module. */
     record Edit(String source, String original, String replacement)
