@@ -80,11 +80,22 @@ public final class MachineVersions
     }
 
     /** Whether the applier must wait for a snapshot, instead of failing at this activation. */
-    boolean checkWaitsAt(final long key, final int version)
+    public boolean checkWaitsAt(final long key, final int version)
     {
         final VersionedPart part = byKey.get(key);
         isWaitingForSnapshot = part != null && version > part.active() && part.isCodeDeleted(version);
         return isWaitingForSnapshot();
+    }
+
+    /** Whether the log ahead may activate a version whose code has been deleted. It does not allocate. */
+    public boolean mayMeetDeletedCode()
+    {
+        boolean mayMeet = false;
+        for (int i = 0; i < versioned.size(); i++)
+        {
+            mayMeet |= versioned.get(i).isCodeDeleted(versioned.get(i).active() + 1);
+        }
+        return mayMeet;
     }
 
     public boolean isWaitingForSnapshot()

@@ -26,6 +26,13 @@ final class DeletedCodeWait
         return machine != null && machine.services().versions().isWaitingForSnapshot();
     }
 
+    /** Whether the applier waits, or may soon. The replica must not sleep then, because nothing would wake it. */
+    boolean isPossible(final long decidedThrough)
+    {
+        return machine != null && machine.services().versions().mayMeetDeletedCode() &&
+            machine.appliedThrough() < decidedThrough;
+    }
+
     /** {@code progress} changes while a snapshot is on its way. */
     void work(final long nowNs, final long progress, final boolean hasPeers)
     {

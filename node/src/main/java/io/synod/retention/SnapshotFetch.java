@@ -123,8 +123,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** Whether this member sends or needs a snapshot, or may need one because a peer is ahead of it. */
     boolean isAtWork()
     {
-        return received != null || !mailbox.toSend.isEmpty() || isCopying() || deletedCode.isWaiting() ||
-            ahead(neededSlot()) != MemberSet.EMPTY;
+        return received != null || !mailbox.toSend.isEmpty() || isCopying() ||
+            deletedCode.isPossible(replica.decidedThrough()) || ahead(neededSlot()) != MemberSet.EMPTY;
     }
 
     /** Installs the received snapshot. A member that is campaigning, or whose journal is full, tries again later. */
