@@ -16,6 +16,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.core.json.PackageVersion;
 import com.fasterxml.jackson.databind.BeanDescription;
 import com.fasterxml.jackson.databind.DeserializationConfig;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -45,6 +46,8 @@ public final class Mappers
 {
     /** The deepest nesting of arrays and objects in a request. */
     public static final int MAX_DEPTH = 64;
+
+    private static final int OLDEST_JACKSON_MINOR = 16;
 
     /** What a mapper is for. */
     enum Use
@@ -137,6 +140,11 @@ public final class Mappers
 
     private static JsonFactory factory(final Use use)
     {
+        if (PackageVersion.VERSION.getMinorVersion() < OLDEST_JACKSON_MINOR)
+        {
+            throw new IllegalStateException("services need Jackson 2." + OLDEST_JACKSON_MINOR +
+                " or later, but the class path has " + PackageVersion.VERSION + ": upgrade it");
+        }
         final StreamReadConstraints.Builder limits = StreamReadConstraints.builder()
             .maxStringLength(Integer.MAX_VALUE).maxNameLength(Integer.MAX_VALUE);
         return JsonFactory.builder()

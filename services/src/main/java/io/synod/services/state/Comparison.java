@@ -67,7 +67,8 @@ final class Comparison
     private enum Scope
     {
         STATE("A constructor must not change what it gets, and onLoaded must change only transient fields"),
-        FORMAT_1("This version still has the encoding of release 0.3.0: raise it, or make the field transient"),
+        FORMAT_1("This version still has the encoding of release 0.3.0: make the field transient, or raise the " +
+            "version. That resets a field that an annotation hides, and keeps it from then on"),
         CUSTOM_ENCODING("Its custom encoding must keep every field that is not transient"),
         COLLECTION("A restore takes a comparator or a view from the field's initializer, and creates objects with " +
             "the constructor without parameters: use a separate class or field for each order");
@@ -274,6 +275,11 @@ final class Comparison
 
     private void compareContainers(final Container kind, final Object live, final Object restored)
     {
+        if (scope == Scope.CUSTOM_ENCODING && kind.isUnordered(live) && live.equals(restored))
+        {
+            // Its keys may have classes that cannot be sorted.
+            return;
+        }
         if ((isFormat1 || scope == Scope.CUSTOM_ENCODING) && CollectionKind.isImmutable(live))
         {
             // JSON keeps only the contents of these.

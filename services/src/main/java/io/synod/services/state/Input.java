@@ -11,6 +11,7 @@ import java.util.List;
 /** Reads what {@link Output} writes. It allocates only in proportion to the bytes that have arrived. */
 final class Input
 {
+    /** The hash of a large state ends after a chunk, so the members must agree on this. */
     static final int CHUNK_LENGTH = 16 << 10;
     static final int ITEMS_PER_PADDING = 256;
 
