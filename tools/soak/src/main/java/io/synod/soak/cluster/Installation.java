@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  */
 public final class Installation
 {
-    private static final String SMALL_JVM = "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
+    private static final String SMALL_JVM =
+        "-Xmx256m -Xmn16m -XX:+UseSerialGC -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1";
 
     private final Path home;
     private final String version;
