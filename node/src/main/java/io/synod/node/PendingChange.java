@@ -19,8 +19,8 @@ final class PendingChange
     private static final long ANSWER_NS = TimeUnit.MILLISECONDS.toNanos(700);
     private static final long PAUSE_MS = 100;
 
-    /** How long to wait for a new member's join request to reach the leader. */
-    private static final long APPLICANT_NS = TimeUnit.SECONDS.toNanos(3);
+    /** How long to wait for a new member's join request. A script may have launched its JVM only a moment ago. */
+    private static final long APPLICANT_NS = TimeUnit.SECONDS.toNanos(20);
 
     /** How long a leadership transfer may take before the leader is asked again. */
     private static final long HAND_OVER_NS = TimeUnit.SECONDS.toNanos(3);

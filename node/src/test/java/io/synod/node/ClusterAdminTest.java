@@ -58,7 +58,7 @@ final class ClusterAdminTest
             assertEquals(1L << next, leader.learners());
 
             assertEquals(MemberChangeResult.NO_CHANGE, admin.change(MemberChange.PROMOTE, 9, TIMEOUT));
-            assertEquals(MemberChangeResult.NO_APPLICANT, admin.change(MemberChange.ADMIT, 9, TIMEOUT));
+            assertEquals(MemberChangeResult.NO_APPLICANT, admin.change(MemberChange.ADMIT, 9, Duration.ofSeconds(3)));
         }
     }
 

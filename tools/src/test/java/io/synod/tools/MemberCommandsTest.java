@@ -108,7 +108,7 @@ final class MemberCommandsTest
         members[1].destroyForcibly();
         processes.awaitExit(members[1], "first1");
         Processes.awaitOutput(1, "no process is asking to join as member 1: start it with --join and an empty --dir",
-            "member", "replace", "1", "--members", all());
+            "member", "replace", "1", "--members", all(), "--timeout", "3s");
 
         final Process wiped = startNode(1, "wiped");
         assertEquals(2, processes.awaitExit(wiped, "wiped1"), processes.log("wiped1"));
