@@ -46,14 +46,15 @@ final class SnapshotTurn
                 best = best == MemberSet.NOBODY || view.priorityOf(peer) < view.priorityOf(best) ? peer : best;
             }
         }
-        if (best == MemberSet.NOBODY || peers == voters || replica.timeNs() - sinceNs >= MAX_WAIT_NS)
+        if (peers == MemberSet.EMPTY || peers == voters || replica.timeNs() - sinceNs >= MAX_WAIT_NS)
         {
             return true;
         }
 
         final long turn = replica.timeNs() / TURN_NS;
         final int rank = MemberSet.size(voters & MemberSet.of(replica.memberId()) - 1);
-        if (!areAllReady || turn % MemberSet.size(voters) != rank || replica.timeNs() % TURN_NS >= TURN_NS / 2)
+        final boolean isOwnTurn = turn % MemberSet.size(voters) == rank && replica.timeNs() % TURN_NS < TURN_NS / 2;
+        if (best == MemberSet.NOBODY || !areAllReady || !isOwnTurn)
         {
             return false;
         }

@@ -34,6 +34,8 @@ final class WholeState implements ServiceState
     private long commandBytes;
     private long changedNs;
     private double heapPerCommandByte;
+    /** Whether this member has found the state large, possibly before the digest has. */
+    private volatile boolean hasGrownLarge;
 
     WholeState(final LiveState state, final ReplicatedContext context, final Failures failures, final ServiceHeap heap)
     {
@@ -48,7 +50,8 @@ final class WholeState implements ServiceState
         changedNs = commandBytes == 0 ? timeNs : changedNs;
         commandBytes += length + DigestChain.COMMAND_OVERHEAD;
         final boolean isFormat2 = context.isFormat2();
-        if (!state.isManual() && context.version > 0 && !isLarge() && context.digest.onCommand(length, isFormat2))
+        final boolean isInDigest = !state.isManual() && context.version > 0 && !(isFormat2 && isTooLongForDigest());
+        if (isInDigest && context.digest.onCommand(length, isFormat2))
         {
             final StateHash hash = new StateHash(isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE, () -> {});
             if (encode(hash))
@@ -56,6 +59,12 @@ final class WholeState implements ServiceState
                 context.digest.add(hash.value());
             }
             context.digest.onHashed(hash.length());
+        }
+        else if (isInDigest && isFormat2 && !hasGrownLarge && timeNs - changedNs > MIN_PERIOD_NS)
+        {
+            // Timers, or a few short commands, can grow a state long before its next hash is due.
+            final StateHash probe = new StateHash(MAX_SMALL_LENGTH, () -> {});
+            hasGrownLarge = !encode(probe) && probe.isTooLong();
         }
         final long stateBytes = isFormat2 ? heapBytes : HEAP_PER_JSON_BYTE * context.digest.stateBytes();
         // A leader does not measure a large state, and leaves the alarm to its followers.
@@ -99,7 +108,12 @@ final class WholeState implements ServiceState
     @Override
     public boolean isLarge()
     {
-        return context.digest.stateBytes() > MAX_SMALL_LENGTH && context.isFormat2() && !state.isManual();
+        return (hasGrownLarge || isTooLongForDigest()) && context.isFormat2() && !state.isManual();
+    }
+
+    private boolean isTooLongForDigest()
+    {
+        return context.digest.stateBytes() > MAX_SMALL_LENGTH;
     }
 
     @Override

@@ -96,6 +96,18 @@ class LargeStateTest
     }
 
     @Test
+    void aStateThatFewCommandsHaveMadeLargeIsSoonKnownAsSuch()
+    {
+        final Host<State> host = Host.active(service(0));
+        for (int i = 0; i < 2; i++)
+        {
+            host.command("{'resize':[" + MIB + ",'']}");
+            host.pass(Duration.ofSeconds(3));
+        }
+        assertTrue(host.service.serviceState().isLarge());
+    }
+
+    @Test
     void aStateThatApproachesTheHeapRaisesAnAlarmUntilItShrinks()
     {
         final Host<State> host = Host.active(service(0));
