@@ -144,7 +144,8 @@ final class SnapshotTaker extends RetentionPart
     {
         if (isAtWork())
         {
-            return SnapshotOutcome.BUSY;
+            // A snapshot that waits for its turn will include all that is decided now.
+            return turn == null ? SnapshotOutcome.BUSY : SnapshotOutcome.UNDER_WAY;
         }
         if (start())
         {
