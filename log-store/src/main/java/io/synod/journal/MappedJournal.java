@@ -559,6 +559,12 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return slots.faultyCount();
     }
 
+    /** Whether {@link #replay} skips lost records that later ones replace. */
+    public boolean hasGaps()
+    {
+        return !harmlessGaps.isEmpty();
+    }
+
     @Override
     public void replay(final RecordHandler handler)
     {

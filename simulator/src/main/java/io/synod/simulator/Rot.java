@@ -64,7 +64,7 @@ record Rot(BlockStorage storage, int segmentLength, SimRandom random)
 
     /**
      * Corrupts a record that ends at or before {@code durableMark}. Returns true if its header is destroyed, in which
-     * case the member must refuse to start.
+     * case the member must refuse to start, unless later records replace it.
      */
     boolean strike(
         final LongArrayList ends, final MemoryJournal memory, final long durableMark, final boolean isHeader)

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import org.agrona.MutableDirectBuffer;
 
@@ -17,6 +19,7 @@ import io.synod.port.Journal;
 import io.synod.port.JournalRepairs;
 import io.synod.port.RecordHandler;
 import io.synod.protocol.Entry;
+import io.synod.role.Acceptor;
 import io.synod.simulator.check.Violation;
 
 /**
@@ -27,7 +30,7 @@ final class SimJournal implements Journal
 {
     private final int memberId;
     final MappedJournal mapped;
-    private final MemoryJournal memory;
+    private MemoryJournal memory;
     private final CrashPoint crashPoint;
     private final LongUnaryOperator onAppended;
     private final int firstRecord;
@@ -330,6 +333,11 @@ final class SimJournal implements Journal
     @Override
     public void replay(final RecordHandler handler)
     {
+        if (mapped.hasGaps() && handler instanceof Acceptor acceptor)
+        {
+            replayAcrossGaps(acceptor);
+            return;
+        }
         replayed = 0;
         isReplaying = true;
         mapped.replay(new Compared(handler));
@@ -337,6 +345,28 @@ final class SimJournal implements Journal
         Violation.check(replayed == memory.records().size(), "S1",
             "member {} replayed {} records after a restart, but should have replayed {}", memberId, replayed,
             memory.records().size());
+    }
+
+    /** The records cannot be compared one by one, so this compares the result with a replay that lacks none. */
+    private void replayAcrossGaps(final Acceptor acceptor)
+    {
+        final MemoryJournal reference = memory;
+        memory = new MemoryJournal();
+        mapped.replay(acceptor);
+        memory = reference;
+        final Acceptor whole = new Acceptor(memory);
+        memory.dropThrough(mapped.firstSlotKept() - 1);
+        // The gap may have held the mark of a snapshot, whose slots the real journal still has.
+        mapped.dropThrough(memory.firstSlotKept() - 1);
+        Violation.check(stateOf(acceptor).equals(stateOf(whole)), "S1",
+            "member {} has another promise or chain after skipping lost records", memberId);
+        LongStream.rangeClosed(firstSlotKept(), lastSlot()).forEach(slot -> read(slot, found));
+    }
+
+    private static List<Long> stateOf(final Acceptor acceptor)
+    {
+        return List.of(
+            acceptor.promisedBallot(), acceptor.chainBallot(), acceptor.chainFrom(), acceptor.acceptedThrough());
     }
 
     /** Compares each replayed record with the record that was appended, and forwards it to the handler. */
