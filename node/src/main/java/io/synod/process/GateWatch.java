@@ -34,7 +34,8 @@ final class GateWatch implements Runnable, AutoCloseable
         {
             refused = gate.refused();
             alarms.set(AlarmKind.OLD_PEER, refused == MemberSet.EMPTY ? null : "member " + MemberSet.first(refused) +
-                " is below the cluster's feature level " + records.level().get() + "; see docs/reference/releases.md");
+                " is below the cluster's feature level " + records.level().get() +
+                "; to downgrade, see docs/operating/upgrades.md#downgrade");
         }
         if (records.isSaveDue(System.nanoTime()) && isSaving.compareAndSet(false, true))
         {

@@ -310,6 +310,7 @@ public final class NodeProcess implements AutoCloseable
         final MemberConfig memberConfig = config.member();
         KeyFile.readIfNamed(memberConfig.transport().keys());
         HeapCheck.check(memberConfig.replica().limits(), Runtime.getRuntime().maxMemory());
+        PendingMounts.OF_SYSTEM.check(memberConfig.directory(), memberConfig.start());
         StartChecks.checkRights(memberConfig.directory());
         if (!Files.exists(memberConfig.directory()))
         {
@@ -329,10 +330,10 @@ public final class NodeProcess implements AutoCloseable
         {
             // Open the journal first: its lock keeps a second process away from the other files.
             journal = Member.openJournal(memberConfig);
-            StartChecks.checkAddress(memberConfig);
             final ClusterClock clock = newClock(memberConfig.memberId());
-            final NodeRecords records = new NodeRecords(
-                memberConfig.directory(), journal.incarnation().digest(), clock.doubt(), System.nanoTime());
+            final NodeRecords records = new NodeRecords(memberConfig.directory(), journal.incarnation().digest(),
+                journal.life(), clock.doubt(), System.nanoTime());
+            StartChecks.checkAddress(memberConfig);
             file = MetricsFile.create(memberConfig.directory(), memberConfig.memberId());
             final DistinctErrorLog errorLog = new DistinctErrorLog(file.errors(), SystemEpochClock.INSTANCE);
             driver = TransportDriver.launch(memberConfig.transport(), new ClientErrorLimit(errorLog::record));

@@ -34,6 +34,9 @@ final class GateNodes
     private static final long STEP_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int VERSION_OFFSET = 6;
 
+    /** How often each directory has been started, by any release. */
+    final int[] lives = new int[3];
+
     private final Path root;
     private final Node[] nodes = new Node[COUNT];
     private final long[] digests = { 10, 11, 12 };
@@ -60,7 +63,7 @@ final class GateNodes
             this.id = id;
             final MemberIdentity own = new MemberIdentity(1, 0, id);
             final CurrentMembership membership = newMembership();
-            records = new NodeRecords(directory(id), digests[id], doubt, nowNs);
+            records = new NodeRecords(directory(id), digests[id], ++lives[id], doubt, nowNs);
             gate = new PeerGate(records, own, this::offer, peers -> muted = peers);
             gate.connect(membership);
             encoder = new PeerEncoder(new PeerIdentity(own, membership), this::offer);

@@ -249,4 +249,32 @@ public final class PeerGateTest
 
         assertEquals(List.of(throughNs, 2L, 3L), List.of(doubt.throughNs(), doubt.endNs(), doubt.lagNs()));
     }
+
+    @Test
+    void theFirstMemberThatIsUpgradedAfterARollbackOfAllAcceptsItsPeers()
+    {
+        final GateNodes nodes = running();
+        nodes.node(0).records.level().raiseTo(5);
+        nodes.runSeconds(3);
+        nodes.crash(0, 1, 2);
+        IntStream.range(0, 3).forEach(id -> nodes.lives[id]++);
+        nodes.start(1).oldVersion = 4;
+        nodes.start(2).oldVersion = 4;
+
+        assertTakesPart(nodes, 0);
+        assertTakesPart(nodes, 0);
+        assertEquals(0, nodes.node(0).records.level().get());
+    }
+
+    @Test
+    void aMemberThatWasRolledBackAloneLearnsTheLevelAgain()
+    {
+        final GateNodes nodes = running();
+        nodes.node(0).records.level().raiseTo(5);
+        nodes.runSeconds(3);
+        nodes.lives[0]++;
+
+        assertTakesPart(nodes, 0);
+        assertEquals(5, nodes.node(0).records.level().get());
+    }
 }

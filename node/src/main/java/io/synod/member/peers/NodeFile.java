@@ -18,14 +18,14 @@ import io.synod.protocol.MemberSet;
  *   synod-node 1
  *   self 91f0c2ba0e44d601 3c5d2c01f2    this directory's digest and latest mark
  *   starts 17e0a44b1 2e5d2c01f2         see {@link StartHistory}
- *   level 5
+ *   level 5 1c                          the level, and the journal's life in which it was stored
  *   doubt 0 0 0                         see {@link TimeDoubt}
  *   witnesses 0                         the set of members that have seen a later mark
  *   peer 1 03ee5d1f7a90b2c4 3b00c4e1aa  a peer's id, digest and latest mark
  *   crc 5e1f09aa
  * </pre>
  */
-record NodeFile(long digest, StartHistory history, int level, Doubt doubt, long witnesses, List<Peer> peers)
+record NodeFile(long digest, StartHistory history, int level, int life, Doubt doubt, long witnesses, List<Peer> peers)
 {
     private static final String NAME = "node";
     private static final String HEAD = "synod-node 1";
@@ -47,10 +47,11 @@ record NodeFile(long digest, StartHistory history, int level, Doubt doubt, long 
         final List<long[]> lines = text == null ? List.of() : text.stream().map(NodeFile::numbersOf).toList();
         if (lines.isEmpty() || lines.get(0)[0] != digest)
         {
-            return new NodeFile(digest, StartHistory.EMPTY, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of());
+            return new NodeFile(digest, StartHistory.EMPTY, 0, 0, new Doubt(0, 0, 0), MemberSet.EMPTY, List.of());
         }
+        final long[] level = lines.get(2);
         final long[] doubt = lines.get(3);
-        return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)lines.get(2)[0],
+        return new NodeFile(digest, new StartHistory(lines.get(1), lines.get(0)[1]), (int)level[0], (int)level[1],
             new Doubt(doubt[0], doubt[1], doubt[2]), lines.get(4)[0], lines.stream().skip(FIXED_LINES)
             .map(peer -> new Peer((int)peer[0], peer[1], peer[2])).toList());
     }
@@ -66,7 +67,7 @@ record NodeFile(long digest, StartHistory history, int level, Doubt doubt, long 
         final StringBuilder text = new StringBuilder(HEAD).append('\n');
         addLine(text, "self", digest, history.mark());
         addLine(text, "starts", history.starts());
-        addLine(text, "level", level);
+        addLine(text, "level", level, life);
         addLine(text, "doubt", doubt.throughNs, doubt.endNs, doubt.lagNs);
         addLine(text, "witnesses", witnesses);
         peers.forEach(peer -> addLine(text, "peer", peer.id, peer.digest, peer.mark));

@@ -27,6 +27,7 @@ public final class NodeRecords
     final TimeDoubt doubt;
 
     private final Path directory;
+    private final int life;
     private final int startId = new SecureRandom().nextInt();
     private final AtomicLongArray peerDigests = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
     private final AtomicLongArray peerMarks = new AtomicLongArray(PeerIdentity.DIGESTS_LENGTH);
@@ -39,11 +40,15 @@ public final class NodeRecords
     private volatile boolean isFailing;
     private volatile long savedNs;
 
-    /** Reads the directory's file, and adds this start to it. Throws if the directory is known to be outdated. */
-    public NodeRecords(final Path directory, final long digest, final TimeDoubt doubt, final long nowNs)
+    /**
+     * Reads the directory's file, and adds this start to it. Throws if the directory is known to be outdated. {@code
+     * life} is the journal's count of starts, which every release advances.
+     */
+    public NodeRecords(final Path directory, final long digest, final int life, final TimeDoubt doubt, final long nowNs)
     {
         this.directory = directory;
         this.digest = digest;
+        this.life = life;
         this.doubt = doubt;
         saved = NodeFile.read(directory, digest);
         witnesses = saved.witnesses();
@@ -51,7 +56,11 @@ public final class NodeRecords
         {
             throw outdated();
         }
-        level.raiseTo(saved.level());
+        // A start that the file has missed may be an older release's, and the whole cluster may have gone back with it.
+        if (life == saved.life() + 1)
+        {
+            level.raiseTo(saved.level());
+        }
         doubt.merge(saved.doubt().throughNs(), saved.doubt().endNs(), saved.doubt().lagNs());
         saved.peers().forEach(peer -> record(peer.id(), peer.digest(), peer.mark()));
         save(nowNs);
@@ -152,7 +161,7 @@ public final class NodeRecords
         hasChanges = false;
         hasUrgentChanges = false;
         savedNs = nowNs;
-        final NodeFile next = new NodeFile(digest, history, level.get(),
+        final NodeFile next = new NodeFile(digest, history, level.get(), life,
             new NodeFile.Doubt(doubt.throughNs(), doubt.endNs(), doubt.lagNs()), witnesses,
             IntStream.range(0, peerDigests.length()).filter(peer -> digestOf(peer) != 0)
             .mapToObj(peer -> new NodeFile.Peer(peer, digestOf(peer), markOf(peer))).toList());

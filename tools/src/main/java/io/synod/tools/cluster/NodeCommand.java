@@ -73,8 +73,8 @@ public final class NodeCommand extends ToolCommand implements ServiceCommand
 
     @Option(
         names = "--auto-replace",
-        description = "If --dir is empty because its disk was lost, this member rejoins automatically. Do not use " +
-            "it if the disk can be mounted late.")
+        description = "If --dir is empty because its disk was lost, this member rejoins automatically. List a " +
+            "disk that can be mounted late in /etc/fstab.")
     private boolean isAutoReplace;
 
     @Option(

@@ -1,0 +1,77 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.process;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.SplittableRandom;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import io.synod.member.config.StartRules;
+import io.synod.protocol.ConfigException;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+final class PendingMountsTest
+{
+    private static final StartRules AUTO_REPLACE = new StartRules(false, true, false, 0);
+
+    private Path root;
+    private Path data;
+    private String line;
+    private PendingMounts system;
+
+    @BeforeEach
+    void createSystem(@TempDir final Path directory) throws IOException
+    {
+        root = directory.toRealPath();
+        data = Files.createDirectory(root.resolve("my disk")).resolve("data");
+        line = "/dev/sdb\t" + root + "/my\\040disk/ ext4 nofail 0 2\n";
+        system = new PendingMounts(root.resolve("fstab"), root, Files.createFile(root.resolve("mounts")));
+    }
+
+    private void assertRefused(final Path directory)
+    {
+        final Exception refused = assertThrows(ConfigException.class, () -> system.check(directory, AUTO_REPLACE));
+        assertTrue(refused.getMessage().contains("my disk is not mounted"), refused.getMessage());
+    }
+
+    @Test
+    void autoReplaceWaitsUntilTheVolumeIsMounted() throws IOException
+    {
+        Files.writeString(system.fstab(), line);
+        assertRefused(data);
+        assertRefused(Files.createSymbolicLink(root.resolve("link"), data.getParent()).resolve("data"));
+        system.check(data, StartRules.DEFAULT);
+        system.check(root.resolve("my disk 2"), AUTO_REPLACE);
+
+        Files.writeString(system.mounts(), line);
+        system.check(data, AUTO_REPLACE);
+    }
+
+    @Test
+    void aMountUnitCountsUnlessTheMemberHasItsJournal() throws IOException
+    {
+        Files.writeString(root.resolve("disk.mount"), "[Mount]\nWhere=" + data.getParent() + "\n");
+        assertRefused(data);
+
+        Files.createDirectories(data.resolve("journal"));
+        system.check(data, AUTO_REPLACE);
+    }
+
+    @Test
+    void commentsAndArbitraryLinesDeclareNothing() throws IOException
+    {
+        final byte[] noise = new byte[1 << 18];
+        new SplittableRandom(1).nextBytes(noise);
+        Files.writeString(system.fstab(), " #" + line + "/dev/sda / ext4\n/swap none swap\n");
+        Files.write(system.fstab(), noise, StandardOpenOption.APPEND);
+
+        system.check(data, AUTO_REPLACE);
+    }
+}
