@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 import io.synod.Consistency;
 import io.synod.protocol.MemberSet;
@@ -97,11 +98,11 @@ public final class CatalogAgent
     }
 
     /** Returns the state machine for a replica of the catalog that this node is opening. For any thread. */
-    public CatalogMachine newMachine()
+    public CatalogMachine newMachine(final Predicate<String> hasReader)
     {
         final Catalog empty = new Catalog();
         local = empty;
-        return new CatalogMachine(empty, wake);
+        return new CatalogMachine(empty, wake, hasReader);
     }
 
     /** Returns this node's copy of the catalog, which may be out of date. For any thread. */

@@ -109,6 +109,18 @@ public final class CatalogClient
         return await(new Request.Find(LogNames.check(name), true), name, answer -> answer.entries().get(0));
     }
 
+    /** A log, and whether a member has said that its subscribers need the reader of its machine kind. */
+    public record Found(CatalogEntry entry, boolean needsReader)
+    {
+    }
+
+    /** Like {@link #awaitCreation}, for a log that is to be opened. */
+    public CompletableFuture<Found> lookUp(final String name)
+    {
+        return await(new Request.Find(LogNames.check(name), true), name,
+            answer -> new Found(answer.entries().get(0), CatalogMachine.NEEDS_READER.equals(answer.text())));
+    }
+
     /**
      * Repeats a query about a log while {@link Request#isEarly} is true of the answer. Stops if the caller completes
      * the returned future.

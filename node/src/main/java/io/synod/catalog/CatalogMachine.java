@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -18,13 +19,27 @@ public final class CatalogMachine implements ReplicatedStateMachine
     /** The most entries in one page of a listing. With the longest names and options, a page takes 300 KiB. */
     static final int PAGE_LENGTH = 128;
 
+    /** The text of the answer to a lookup, if the log's kind has a {@link io.synod.MachineKind#reader}. */
+    static final String NEEDS_READER = "reader";
+
     private final Catalog catalog;
     private final Runnable onChange;
     private final StateLimit rights;
+    private final Predicate<String> hasReader;
 
-    /** {@code onChange} is called on the applier's thread after each change of the catalog, and must not block. */
+    /** Creates a machine that knows no machine kinds. */
     public CatalogMachine(final Catalog catalog, final Runnable onChange)
     {
+        this(catalog, onChange, kind -> false);
+    }
+
+    /**
+     * {@code onChange} is called on the applier's thread after each change of the catalog, and must not block. {@code
+     * hasReader} tests the name of a machine kind. Only queries use it, so members may differ.
+     */
+    CatalogMachine(final Catalog catalog, final Runnable onChange, final Predicate<String> hasReader)
+    {
+        this.hasReader = hasReader;
         this.catalog = catalog;
         this.onChange = onChange;
         rights = new CatalogRights(catalog::onClusterVersion);
@@ -61,7 +76,8 @@ public final class CatalogMachine implements ReplicatedStateMachine
         {
             final CatalogEntry entry = catalog.find(find.name());
             final String failure = catalog.failureOf(find.name());
-            return entry != null ? answer(Status.OK, "", List.of(entry)) :
+            final boolean needsReader = entry != null && entry.options().machine().filter(hasReader).isPresent();
+            return entry != null ? answer(Status.OK, needsReader ? NEEDS_READER : "", List.of(entry)) :
                 failure != null ? answer(Status.FAILED, failure, List.of()) : answer(Status.MISSING, "", List.of());
         }
         if (request instanceof Request.Await await)

@@ -17,13 +17,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.MachineContext;
 import io.synod.MachineKind;
 import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
+import io.synod.Start;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** How a node treats a named log according to its kind, which it knows by no name. */
@@ -43,6 +48,21 @@ final class MachineKindsTest
         public ReplicatedStateMachine create(final MachineContext context)
         {
             return new Stateless();
+        }
+    }
+
+    private record ReadKind(String name) implements MachineKind
+    {
+        @Override
+        public ReplicatedStateMachine create(final MachineContext context)
+        {
+            return new Stateless();
+        }
+
+        @Override
+        public CommandHandler reader(final OrderedLog log, final CommandHandler handler)
+        {
+            return handler;
         }
     }
 
@@ -67,7 +87,7 @@ final class MachineKindsTest
         }
     }
 
-    private SynodNode start(final Kind first, final Kind second)
+    private SynodNode start(final Kind first, final MachineKind second)
     {
         return SynodNode.builder(0, TestCluster.membersOn(TestCluster.freePorts(1)), directory)
             .option("durability", "WRITTEN").option("segmentLength", "4m").namedLogs().machineKind(first)
@@ -144,5 +164,20 @@ final class MachineKindsTest
         warnings.removeIf(text -> !text.contains("MachineKind"));
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("'unlisted'"), warnings::toString);
+    }
+
+    @Test
+    void aSubscriberNeedsOnlyAKindThatHasAReader()
+    {
+        try (SynodNode node = start(new Kind("bare", true), new ReadKind("wrapped")))
+        {
+            final CommandHandler handler = (sequence, timeNs, sessionId, buffer, offset, length) -> {};
+            create(node, "bare").subscribe(Start.beginning(), handler).close();
+            final OrderedLog wrapped = create(node, "wrapped");
+
+            assertEquals(1, wrapped.appendAsync(COMMAND).join());
+            assertEquals(Reason.UNSUPPORTED,
+                assertThrows(SynodException.class, () -> wrapped.subscribe(Start.beginning(), handler)).reason());
+        }
     }
 }

@@ -251,4 +251,18 @@ final class NamedLogsTest
             };
         }
     }
+
+    @Test
+    void theCreatorOfALogWithTooFewReplicasIsWarned()
+    {
+        start(3, true);
+        try (LoggedLines logged = new LoggedLines())
+        {
+            get(client.logs().create("whole", DEFAULTS));
+            nodes[2].close();
+            get(client.logs().create("degraded", DEFAULTS));
+
+            assertEquals(1, logged.count("has only 2 of 3 replicas"));
+        }
+    }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -27,6 +28,7 @@ import io.synod.catalog.CatalogLink;
 import io.synod.catalog.LogNames;
 import io.synod.client.aeron.LogRoute;
 import io.synod.failure.Reason;
+import io.synod.protocol.MemberSet;
 import io.synod.support.Causes;
 
 /** Implements {@link NamedLogs} for one client or node, and caches the logs that it has opened. */
@@ -36,6 +38,8 @@ public final class ClusterLogs implements NamedLogs
 
     private final CatalogConnection connection;
     private final LogConnector connector;
+    private final long nodes;
+    private final AtomicBoolean wasDegraded = new AtomicBoolean();
     private final CatalogClient catalog;
     private final Function<NamedLogAccess, OrderedLog> views;
     private final Map<String, CachedLog> cache = new ConcurrentHashMap<>();
@@ -47,6 +51,7 @@ public final class ClusterLogs implements NamedLogs
     public ClusterLogs(final LogConnector connector, final long nodes, final Function<NamedLogAccess, OrderedLog> views)
     {
         this.connector = connector;
+        this.nodes = nodes;
         this.views = views;
         connection = new CatalogConnection(connector, nodes);
         catalog = new CatalogClient(connection, () -> Tokens.RANDOM.nextLong());
@@ -109,7 +114,7 @@ public final class ClusterLogs implements NamedLogs
         {
             return cached;
         }
-        final CompletableFuture<CatalogEntry> lookup = catalog.awaitCreation(name);
+        final CompletableFuture<CatalogClient.Found> lookup = catalog.lookUp(name);
         try
         {
             return open(lookup.get(LOOKUP_TIMEOUT_S, TimeUnit.SECONDS));
@@ -139,7 +144,7 @@ public final class ClusterLogs implements NamedLogs
     {
         final OrderedLog cached = cached(name);
         return cached != null ?
-            CompletableFuture.completedFuture(cached) : catalog.awaitCreation(name).thenApply(this::open);
+            CompletableFuture.completedFuture(cached) : catalog.lookUp(name).thenApply(this::open);
     }
 
     private OrderedLog cached(final String name)
@@ -152,24 +157,25 @@ public final class ClusterLogs implements NamedLogs
         return log == null || log.route.hasFailed() || connector.isClosed() ? null : log.log;
     }
 
-    private OrderedLog open(final CatalogEntry entry)
+    private OrderedLog open(final CatalogClient.Found found)
     {
+        final CatalogEntry entry = found.entry();
         // Replace a cached log whose route has failed, which means that its cluster was replaced. (A dropped log's
         // route fails too, but such a log is no longer in the cache.)
         return cache.compute(entry.name(), (name, old) ->
-            old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(entry) : old).log;
+            old == null || old.route.hasFailed() || old.forgetIfBefore(entry.id()) ? new CachedLog(found) : old).log;
     }
 
     @Override
     public CompletableFuture<LogInfo> create(final String name, final LogOptions options)
     {
-        return catalog.create(name, options, false).thenApply(this::seen);
+        return catalog.create(name, options, false).thenApply(this::created);
     }
 
     @Override
     public CompletableFuture<LogInfo> createIfAbsent(final String name, final LogOptions options)
     {
-        return catalog.create(name, options, true).thenApply(this::seen);
+        return catalog.create(name, options, true).thenApply(this::created);
     }
 
     @Override
@@ -249,6 +255,20 @@ public final class ClusterLogs implements NamedLogs
         return new LogDescriber(connector, connection).describeAll(prefix);
     }
 
+    /** Warns of the first log that a member's absence leaves with too few replicas. A topic may have a thousand. */
+    private LogInfo created(final CatalogEntry entry)
+    {
+        final int replicas = MemberSet.size(entry.nodes());
+        final boolean isDegraded = replicas < Math.min(entry.options().replicas(), MemberSet.size(nodes));
+        if (!wasDegraded.getAndSet(isDegraded) && isDegraded)
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "the log '" + entry.name() + "' has only " +
+                replicas + " of " + entry.options().replicas() + " replicas, and tolerates fewer failures until more " +
+                "members are available: run 'synod doctor'");
+        }
+        return seen(entry);
+    }
+
     private LogInfo seen(final CatalogEntry entry)
     {
         forgetBefore(entry.name(), entry.id());
@@ -267,10 +287,13 @@ public final class ClusterLogs implements NamedLogs
         private final OrderedLog log;
         private final long catalogFormation = connection.formation();
 
-        CachedLog(final CatalogEntry entry)
+        CachedLog(final CatalogClient.Found found)
         {
+            final CatalogEntry entry = found.entry();
             route = new RouteTracker(catalog, entry, gone -> forgetBefore(gone.name(), gone.id() + 1)).route;
-            log = open(route, entry.options());
+            final NamedLogAccess access = connector.open(route, entry.options(), LogConnector.LINGER_NS);
+            access.needsReader = found.needsReader();
+            log = views.apply(access);
         }
 
         boolean forgetIfBefore(final int id)

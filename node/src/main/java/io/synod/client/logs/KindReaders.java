@@ -33,10 +33,11 @@ final class KindReaders
 
     /**
      * Wraps a handler in the reader of the log's machine kind. {@code kind} is null for a log without a state machine.
-     * If an application's kind is not on the class path, the handler is returned unchanged, with one warning per kind:
-     * only the kind knows whether it has a reader.
+     * If the kind is not on the class path, and is not known to have a reader, the handler is returned unchanged. That
+     * logs one warning per kind, because members before 1.0.0 do not say whether a kind has one.
      */
-    static CommandHandler of(final String kind, final OrderedLog log, final CommandHandler handler)
+    static CommandHandler of(
+        final String kind, final boolean needsReader, final OrderedLog log, final CommandHandler handler)
     {
         Objects.requireNonNull(handler, "handler must not be null");
         final MachineKind found = kind == null ? null : FOUND.computeIfAbsent(kind, KindReaders::find);
@@ -45,6 +46,12 @@ final class KindReaders
             throw new SynodException(Reason.UNSUPPORTED, "the " + log + " is the target of an atomic appender, and " +
                 "its subscribers need the MachineKind '" + kind + "' to remove envelopes and duplicates: add " +
                 "its artifact, and merge META-INF/services if you build a single jar");
+        }
+        if (found == null && needsReader)
+        {
+            throw new SynodException(Reason.UNSUPPORTED, "subscribers of the " + log + " need the reader of its " +
+                "MachineKind '" + kind + "', which converts the stored commands: add the kind to the class path as a " +
+                "service provider, and merge META-INF/services if you build a single jar");
         }
         if (found == null && kind != null && REPORTED.add(kind))
         {

@@ -22,6 +22,9 @@ import io.synod.transport.keys.Party.Right;
  */
 public final class NamedLogAccess extends LogAccess
 {
+    /** Whether a member has said that the kind of the state machine has a reader. */
+    volatile boolean needsReader;
+
     private final LogRoute route;
     private final LogFutures futures;
     /** The kind of the log's state machine; null if the log has none. */
@@ -121,7 +124,7 @@ public final class NamedLogAccess extends LogAccess
     @Override
     CommandHandler readerOf(final OrderedLog log, final CommandHandler handler)
     {
-        return KindReaders.of(machine, log, handler);
+        return KindReaders.of(machine, needsReader, log, handler);
     }
 
     /** Waits until the log has a leader. This opens no session, so it writes nothing to the log and needs no right. */

@@ -16,9 +16,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.synod.CommandHandler;
 import io.synod.LogOptions;
 import io.synod.MachineKind;
 import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.ReplicatedStateMachine;
 import io.synod.StateLimit;
 import io.synod.logs.LogPlan;
@@ -66,6 +68,27 @@ final class NamedMachines
     {
         return plan.options().machine().stream().flatMap(name -> Stream.of(kinds.get(name), providers.get(name)))
             .filter(Objects::nonNull).anyMatch(trait);
+    }
+
+    /** Whether a kind overrides {@link MachineKind#reader}, so that subscribers need it. */
+    boolean hasReader(final String name)
+    {
+        return Stream.of(kinds.get(name), providers.get(name)).filter(Objects::nonNull)
+            .anyMatch(NamedMachines::overridesReader);
+    }
+
+    private static boolean overridesReader(final MachineKind kind)
+    {
+        try
+        {
+            return kind.getClass().getMethod("reader", OrderedLog.class, CommandHandler.class)
+                .getDeclaringClass() != MachineKind.class;
+        }
+        catch (final NoSuchMethodException | LinkageError ex)
+        {
+            // Another method of the kind names a missing class. Assume the worse case.
+            return true;
+        }
     }
 
     /** Returns null for a log without a state machine. */

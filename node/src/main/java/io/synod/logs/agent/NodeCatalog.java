@@ -63,7 +63,8 @@ public final class NodeCatalog implements AutoCloseable
     {
         manager.nodes().control().removeOnlyIf(agent::mayRemove);
         imports.deleteIncomplete();
-        manager.start(log -> log.plan().id() == Catalog.ID ? agent.newMachine() : machines.create(log));
+        manager.start(log ->
+            log.plan().id() == Catalog.ID ? agent.newMachine(machines::hasReader) : machines.create(log));
         check = new ReplicaCheck(memberId, replicas);
         thread.start();
     }
