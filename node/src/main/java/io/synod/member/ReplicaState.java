@@ -453,7 +453,7 @@ final class ReplicaState
             // Unlike the metric, this names the leader even if it is silent.
             status.leaderBallot = replica.leaderBallot();
             status.faultySlots = journal.faultyCount();
-            status.isSealed = metrics.control().isSealed && view.acceptedThrough() <= replica.decidedThrough();
+            status.isSealed = metrics.control().isSealInEffect(view.acceptedThrough(), replica.decidedThrough());
             status.hasHole = view.hasHole();
             final long members = current.get().members();
             for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
@@ -567,12 +567,11 @@ final class ReplicaState
         public boolean checkHoldsCommand()
         {
             final MemberControl control = metrics.control();
-            if (control.mayBeObsolete && heard() == current.get().members())
+            if (control.mayBeObsolete)
             {
-                // A recovery continues the log with one of the replicas, which the others then no longer hear.
-                control.mayBeObsolete = false;
+                control.onHeard(heard(), current.get().members());
             }
-            return replica.role() == Role.LEADER && (control.isSealed || control.mayBeObsolete) ||
+            return replica.role() == Role.LEADER && control.holdsCommands() ||
                 bridge != null && bridge.rollout().checkHoldsCommand();
         }
 

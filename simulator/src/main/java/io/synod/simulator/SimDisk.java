@@ -52,6 +52,7 @@ final class SimDisk extends SimPart
     private boolean isFull;
     private long fullUntilNs;
     private long capacity = Long.MAX_VALUE;
+    private long addedLength;
     private boolean isLost;
     private boolean mayRefuse;
     private int syncingRecords;
@@ -198,7 +199,7 @@ final class SimDisk extends SimPart
         return journal;
     }
 
-    /** Whether a record header was destroyed, so that the member must refuse to start. */
+    /** Whether a record header was destroyed, so that the member may refuse to start. */
     boolean isLost()
     {
         return isLost;
@@ -312,9 +313,18 @@ final class SimDisk extends SimPart
         return isForcing;
     }
 
+    /** Enlarges the disk if it is full, and each of its files is needed for a slot after {@code decidedThrough}. */
+    void enlargeIfAllIsNeeded(final long decidedThrough)
+    {
+        if (mapped.syncer().isOutOfSpace() && !mapped.isTruncatable(decidedThrough, Long.MAX_VALUE))
+        {
+            addedLength += options.disks().size();
+        }
+    }
+
     void share(final long othersLength)
     {
-        capacity = options.disks().size() - othersLength;
+        capacity = options.disks().size() + addedLength - othersLength;
         if (!isFull)
         {
             storage.capacity(capacity);

@@ -64,6 +64,20 @@ public final class SimRun
         return run(options, isKept, lines, cluster -> {});
     }
 
+    /** Runs with an operator who, once the faults have ended, enlarges the full disks that truncation cannot free. */
+    public static SimReport runWithSpareSpace(final SimOptions options)
+    {
+        return run(options, number -> true, null,
+            cluster -> cluster.events.after(options.safetyNs(), () -> enlargeDisks(cluster)));
+    }
+
+    private static void enlargeDisks(final SimCluster cluster)
+    {
+        cluster.members.stream().filter(SimMember::isAlive)
+            .forEach(member -> member.disk.enlargeIfAllIsNeeded(member.replica().decidedThrough()));
+        cluster.events.after(cluster.options.timing().leaderTimeoutNs(), () -> enlargeDisks(cluster));
+    }
+
     static SimReport runWithKeys(final long seed)
     {
         return run(SimOptions.draw(seed), number -> true, null, cluster -> cluster.network.useKeys());

@@ -4,6 +4,7 @@ package io.synod.simulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.synod.simulator.mutant.ElectionsOnFullDisks;
 import io.synod.simulator.mutant.FullDisks;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -28,5 +29,13 @@ final class FullDisksTest
             truncations += report.truncations();
         }
         assertTrue(truncations > SEEDS, "truncations: " + truncations);
+    }
+
+    /** In the first seed, ballots that decide nothing fill all disks. In the second, they fill a lagging voter's. */
+    @Test
+    void aClusterWhoseDisksHoldOnlyUndecidedSlotsResumesWithMoreSpace()
+    {
+        assertNull(ElectionsOnFullDisks.run(24).failure());
+        assertNull(ElectionsOnFullDisks.run(164).failure());
     }
 }

@@ -36,6 +36,27 @@ public final class MemberControl
     public volatile Function<SkipRequest, SkipStatus> skips = request -> SkipStatus.NO_MACHINE;
     public volatile int givenPriority = MembershipDescriptor.OWN_PRIORITY;
 
+    /** Notes which members the replica hears. A recovery continues with one that the others then no longer hear. */
+    public void onHeard(final long heard, final long members)
+    {
+        if (heard == members)
+        {
+            mayBeObsolete = false;
+        }
+    }
+
+    /** Whether the replica must propose no commands if it leads. */
+    public boolean holdsCommands()
+    {
+        return isSealed || mayBeObsolete;
+    }
+
+    /** Whether the replica is sealed, and has no command that could still be decided. */
+    public boolean isSealInEffect(final long acceptedThrough, final long decidedThrough)
+    {
+        return isSealed && acceptedThrough <= decidedThrough;
+    }
+
     /** Returns the membership that the replica would restart with; null until it participates. */
     public Membership membership()
     {

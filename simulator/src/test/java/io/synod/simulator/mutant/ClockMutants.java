@@ -54,6 +54,17 @@ final class ClockMutants
         "return main.currentMembership().voters();",
         "return main.currentMembership().get().members();"));
 
+    /** Mistakes in the delay of expiry. For {@code ClusterClockTest}. */
+    static final List<Mutant> OF_DOUBTS = List.of(
+        Mutant.of("Commands with a time in doubt expire without a delay", "E1", CLOCK,
+            " - doubt.delayOf(oldestNs)", ""),
+        Mutant.of("An unchecked time raises no doubt", "E1", CLOCK,
+            "else if (hasUsedUncheckedTime)", "else if (false)"),
+        Mutant.of("The end of a doubt measures no lag", "E1", "clock/TimeDoubt.java",
+            "lagNs = Math.max(lagNs, timeNs - throughNs);", ""),
+        Mutant.of("Commands from after a doubt expire late too", "T5", "clock/TimeDoubt.java",
+            "return entryTimeNs > ", "return entryTimeNs > 0 ? lagNs : entryTimeNs > "));
+
     private ClockMutants()
     {
     }

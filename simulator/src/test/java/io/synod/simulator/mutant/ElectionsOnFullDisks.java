@@ -6,8 +6,8 @@ import io.synod.simulator.SimReport;
 import io.synod.simulator.SimRun;
 
 /**
- * Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. If
- * a quorum can then store no promise, even the unpatched code makes no progress.
+ * Runs the seeds of {@link FullDisks} with so many campaigns that promises fill the room that is reserved for them. The
+ * records of a few undecided slots can then fill a whole disk. No truncation frees those, so an operator adds space.
  */
 public final class ElectionsOnFullDisks
 {
@@ -21,11 +21,10 @@ public final class ElectionsOnFullDisks
     public static SimReport run(final long seed)
     {
         final SimOptions full = FullDisks.options(seed);
-        return SimRun.run(
+        return SimRun.runWithSpareSpace(
             new SimOptions(seed, full.membership(), full.timing(), full.limits(), full.safetyNs(), full.loss(),
                 full.copies(), full.backPressure(), full.delayNs(), full.heavyTail(), full.diskNs(), full.clients(),
                 full.crashes(), full.linkChanges(), full.otherFaults(), CAMPAIGNS, full.maxClockRate(),
-                full.crashInside(), full.disks(), full.hasTimeServer()),
-            number -> true, null);
+                full.crashInside(), full.disks(), full.hasTimeServer()));
     }
 }

@@ -25,14 +25,11 @@ final class FullDiskMutants
                 "        if (lacking() == 0 || free != SnapshotDiskFull.UNKNOWN && free < wanted)\n",
                 "        if (wanted >= 0)\n"));
 
-    /** Shows only after many elections. */
+    /** For {@code JournalReserveTest}. */
     static final Mutant GREEDY_PROMISES =
         Mutant.of("Promises use up the space for the mark of a snapshot", "11 V2", "journal/JournalTail.java",
             "return ensureSpace(recordLength, reserveLength / SNAPSHOT_PART);",
-            "return ensureSpace(recordLength, 0);")
-            .and("replica/DecidedMarks.java",
-                "isWanted && !journal.isNearlyFull()",
-                "isWanted");
+            "return ensureSpace(recordLength, 0);");
 
     private FullDiskMutants()
     {

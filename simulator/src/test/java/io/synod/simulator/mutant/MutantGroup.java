@@ -12,8 +12,6 @@ import java.util.List;
  * @param seeds       the number of seeds that a search tries.
  * @param medianLimit a search must kill most of the mutants within this number of seeds.
  * @param isIsolated  whether each mutant needs its own class loader, because runs start threads.
- * @param mayFailUnpatched whether the simulation exceeds a limit of the product, so that the unpatched code fails some
- *     seeds. A search skips these seeds.
  */
 record MutantGroup(
     Class<?> target,
@@ -21,32 +19,26 @@ record MutantGroup(
     long firstSeed,
     int seeds,
     long medianLimit,
-    boolean isIsolated,
-    boolean mayFailUnpatched)
+    boolean isIsolated)
 {
     static MutantGroup of(final Class<?> target, final List<Mutant> mutants, final int seeds)
     {
-        return new MutantGroup(target, mutants, 1, seeds, Long.MAX_VALUE, false, false);
+        return new MutantGroup(target, mutants, 1, seeds, Long.MAX_VALUE, false);
     }
 
     MutantGroup from(final long seed)
     {
-        return new MutantGroup(target, mutants, seed, seeds, medianLimit, isIsolated, mayFailUnpatched);
+        return new MutantGroup(target, mutants, seed, seeds, medianLimit, isIsolated);
     }
 
     MutantGroup median(final int limit)
     {
-        return new MutantGroup(target, mutants, firstSeed, seeds, limit, isIsolated, mayFailUnpatched);
+        return new MutantGroup(target, mutants, firstSeed, seeds, limit, isIsolated);
     }
 
     MutantGroup isolated()
     {
-        return new MutantGroup(target, mutants, firstSeed, seeds, medianLimit, true, mayFailUnpatched);
-    }
-
-    MutantGroup beyondLimits()
-    {
-        return new MutantGroup(target, mutants, firstSeed, seeds, medianLimit, isIsolated, true);
+        return new MutantGroup(target, mutants, firstSeed, seeds, medianLimit, true);
     }
 
     /** The mutant's key in the {@link SeedFile}. */

@@ -46,8 +46,6 @@ class MutantTest
             MutantGroup.of(SimRun.class, Mutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(ShortLogs.class, RetentionMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(FullDisks.class, FullDiskMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
-            MutantGroup.of(ElectionsOnFullDisks.class, List.of(FullDiskMutants.GREEDY_PROMISES), WORST_LIMIT)
-                .median(RARE_MEDIAN_LIMIT).beyondLimits(),
             MutantGroup.of(ChangingMembers.class, MembershipMutants.ALL, WORST_LIMIT).median(MEMBERSHIP_MEDIAN_LIMIT),
             MutantGroup.of(ReadingSeeds.class, ReadMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(SeekingSeeds.class, StartMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),

@@ -101,7 +101,7 @@ final class MutantTrial
     private boolean passesUnpatched(final long seed)
     {
         final Optional<Failure> failure = MutantRunner.runUnpatched(group.target(), seed, 1);
-        if (failure.isPresent() && !group.mayFailUnpatched())
+        if (failure.isPresent())
         {
             problems.add("The unpatched code fails seed " + seed + ": " + failure.get().text());
         }

@@ -9,6 +9,9 @@ import org.junit.jupiter.api.TestFactory;
 
 import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
+import io.synod.scripts.ClusterClockTest;
+import io.synod.scripts.HeldCommandsTest;
+import io.synod.scripts.JournalReserveTest;
 import io.synod.scripts.LostHeaderTest;
 import io.synod.scripts.PeerCursorScript;
 import io.synod.scripts.PeerGateTest;
@@ -42,6 +45,7 @@ final class ScriptedMutantTest
         Mutant.of("An outdated directory may try another peer", MARKS, RECORDS, "save(savedNs);", ""),
         Mutant.of("A replacement inherits its predecessor's mark", MARKS, RECORDS, "peerMarks.set(peer, 0);", ""),
         Mutant.of("A restart forgets the level", LEVEL, RECORDS, "level.raiseTo(saved.level());", ""),
+        Mutant.of("The level outlasts a rollback", LEVEL, RECORDS, "life == saved.life() + 1", "true"),
         Mutant.of("The level does not reach a peer", LEVEL, GATE, "records.level.raiseTo(state.featureLevel);", ""),
         Mutant.of("A member below the level is heard", LEVEL, GATE, "if (isTooOld)", "if (false)"),
         Mutant.of("A member below the level still gets frames", LEVEL, GATE, "mute.accept(muted);", ""),
@@ -69,12 +73,27 @@ final class ScriptedMutantTest
     private static final Mutant FLOODING_FILLS = Mutant.of(
         "A former leader's fills flood the stream", "13, B4", "transport/BulkPacer.java", " && isWaiting)", ")");
 
+    private static final String CONTROL = "member/metrics/MemberControl.java";
+    private static final String SEAL = "live-restore.md, converting";
+
+    private static final List<Mutant> HOLDS = List.of(
+        Mutant.of("A sealed log accepts commands", SEAL, CONTROL, "isSealed || ", ""),
+        Mutant.of("A seal is in effect while commands are undecided", SEAL, CONTROL,
+            " && acceptedThrough <= decidedThrough", ""),
+        Mutant.of("A seal applies to a copy", SEAL, "spi/Seal.java", ".filter(Integer.toString(logId)::equals)", ""),
+        Mutant.of("An unconfirmed replica accepts commands", "C8", CONTROL, " || mayBeObsolete", ""),
+        Mutant.of("A majority of old replicas confirms itself", "C8", CONTROL, "heard == members",
+            "2 * Long.bitCount(heard) > Long.bitCount(members)"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(PeerGateTest.class, GATES, 1), MutantGroup.of(BackfillTest.class, BACKFILLS, 1),
             MutantGroup.of(LostHeaderTest.class, LostHeaderMutants.ALL, 1),
+            MutantGroup.of(HeldCommandsTest.class, HOLDS, 1),
+            MutantGroup.of(ClusterClockTest.class, ClockMutants.OF_DOUBTS, 1),
+            MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
             MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
             MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
     }
