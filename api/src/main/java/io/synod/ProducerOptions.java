@@ -57,7 +57,7 @@ public final class ProducerOptions
 
     /**
      * Sets the {@linkplain LogProducer#lastNumber last number} for a name that is new or has expired. It has no effect
-     * if the log knows the name.
+     * if the log knows the name, unless its last number is 0 and {@link #withEpoch} raises its epoch.
      *
      * @param number from 0 to 2<sup>61</sup>.
      */

@@ -147,7 +147,10 @@ public final class ProducerTable
     {
         final Row row = find(claim.name(), timeNs);
         final ProducerState known = row == null ? null : row.state;
-        final RecentSequences recent = known == null ? new RecentSequences(claim.startAfter()) : known.recent();
+        // A name that has only served to fence earlier epochs has no numbers to continue.
+        final boolean isUnused = known == null ||
+            (known.lastNumber() == 0 && claim.mode() == ProducerClaim.Mode.TAKE_OVER && claim.epoch() > known.epoch());
+        final RecentSequences recent = isUnused ? new RecentSequences(claim.startAfter()) : known.recent();
         return new ProducerState(
             claim.name(),
             known == null || known.owner().isEmpty() ? claimant.name() : known.owner(),

@@ -32,7 +32,12 @@ final class ProducerTableTest
 
     private long open(final String name, final long timeNs)
     {
-        final DirectBuffer state = producers.grant(claim(name, Mode.NEXT, 2, 7), BILLING, timeNs).encode();
+        return open(claim(name, Mode.NEXT, 2, 7), timeNs);
+    }
+
+    private long open(final ProducerClaim claim, final long timeNs)
+    {
+        final DirectBuffer state = producers.grant(claim, BILLING, timeNs).encode();
         final UnsafeBuffer body = new UnsafeBuffer(new byte[BatchDescriptor.OPEN_LENGTH + state.capacity()]);
         body.putBytes(BatchDescriptor.OPEN_LENGTH, state, 0, state.capacity());
         return decide(EntryKind.SESSION_OPEN, body, timeNs);
@@ -63,6 +68,18 @@ final class ProducerTableTest
         assertEquals(0, producers.judge(claim("a", Mode.RESUME, 2, 7), BILLING, 0));
         assertEquals(Proposal.STALE_EPOCH, producers.judge(claim("a", Mode.RESUME, 2, 8), BILLING, 0));
         assertEquals(Proposal.NOT_OWNER, producers.judge(claim("a", Mode.NEXT, 3, 8), new Claimant("other", false), 0));
+    }
+
+    @Test
+    void onlyAHigherChosenEpochSetsTheStartOfANameWithoutNumbers()
+    {
+        close(open(new ProducerClaim("unused", Mode.TAKE_OVER, 2, 7, 0, EXPIRY_NS), 0), 0);
+        close(open(new ProducerClaim("used", Mode.TAKE_OVER, 2, 7, 5, EXPIRY_NS), 0), 0);
+
+        assertEquals(40, producers.grant(claim("unused", Mode.TAKE_OVER, 3, 8), BILLING, 0).lastNumber());
+        assertEquals(0, producers.grant(claim("unused", Mode.TAKE_OVER, 2, 8), BILLING, 0).lastNumber());
+        assertEquals(0, producers.grant(claim("unused", Mode.NEXT, 3, 8), BILLING, 0).lastNumber());
+        assertEquals(5, producers.grant(claim("used", Mode.TAKE_OVER, 3, 8), BILLING, 0).lastNumber());
     }
 
     @Test
