@@ -52,7 +52,7 @@ final class TimeSearch implements AutoCloseable
         final Partition partition = query.partition;
         final TimeLookup lookup = new TimeLookup(indexes.of(partition.log(), query.epoch),
             (from, handler) -> Compaction.isOn(partition.info().options()) ?
-                new CompactedReader(partition.log(), PAGES, from, endSequence, 0, handler) :
+                new CompactedReader(partition.log(), PAGES, from, endSequence, 0, handler).includeUncommitted() :
                 PartitionSubscription.open(partition, leaders.localJournal(partition.info()), from, handler),
             startSequence, endSequence,
             () -> System.nanoTime() - startNs > TIMEOUT_NS || query.isAbandoned.getAsBoolean());
