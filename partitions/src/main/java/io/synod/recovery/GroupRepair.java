@@ -55,11 +55,17 @@ final class GroupRepair
     {
         final Map<String, LogCopy> byName = new HashMap<>();
         copies.forEach(copy -> byName.put(copy.name(), copy));
+        final DeadLetterCheck letters = new DeadLetterCheck();
         for (final LogCopy groups : copies)
         {
-            TopicLogs.withGroupsIn(groups.name(), groups.options()).ifPresent(topic -> read(groups, kinds, report)
-                .ifPresent(stored -> new GroupRepair(groups, stored, report).repairAll(topic, byName, positions)));
+            final Optional<TopicLogs> topic = TopicLogs.withGroupsIn(groups.name(), groups.options());
+            topic.flatMap(found -> read(groups, kinds, report)).ifPresent(stored ->
+            {
+                new GroupRepair(groups, stored, report).repairAll(topic.get(), byName, positions);
+                letters.add(topic.get(), stored);
+            });
         }
+        letters.report(copies, report);
     }
 
     /** Empty if the log cannot be read. */

@@ -39,6 +39,7 @@ import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNames;
 import io.synod.topics.format.KafkaNote;
+import io.synod.topics.format.PartitionErrors;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.TopicLogs;
 import io.synod.topics.format.TransactionTag;
@@ -257,6 +258,27 @@ final class KafkaRepairTest
         recover();
         assertEquals(INPUTS - 5, groupOffset());
         assertEquals("77 -1 0", new String(groups.get(GROUP.kafkaNote(0)).orElseThrow(), StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void aGroupThatHasSurvivedItsDeadLettersIsReported()
+    {
+        Stream.of(GROUP.group(), "other", GROUP.group()).forEach(group -> left.add(deadLetterOf(group)));
+        left.add(current.tag().marker(false, 0));
+        moveGroup(10);
+        groups.commit(Op.put(GROUP.errors(0), PartitionErrors.NONE.plus(5, 2, 0).encode()));
+        assertRecovers(Kind.LETTERS, "has passed 2 dead letters");
+
+        left.lose(2);
+        assertRecovers(Kind.GAP, "lack 1 from partitions [0]");
+    }
+
+    private static byte[] deadLetterOf(final String group)
+    {
+        final List<RecordFormat.Field> headers = new ArrayList<>();
+        Map.of("source", "kafka/x_in", "partition", "0", "group", group).forEach(
+            (name, value) -> headers.add(new RecordFormat.Field("dead-letter." + name, RecordFormat.utf8(value))));
+        return new RecordFormat(null, headers, OptionalLong.empty(), new byte[1]).encode();
     }
 
     /** Runs a transform that has reached a sequence, and whose group has committed another. */

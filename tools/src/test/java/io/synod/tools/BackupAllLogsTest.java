@@ -20,6 +20,7 @@ import io.synod.LogOptions;
 import io.synod.failure.Reason;
 import io.synod.node.SynodClient;
 import io.synod.node.SynodNode;
+import io.synod.store.Store;
 import io.synod.testing.LocalCluster;
 import io.synod.testkit.Steady;
 import io.synod.tools.Processes.Run;
@@ -28,6 +29,8 @@ import io.synod.topics.PartitionException;
 import io.synod.topics.Topic;
 import io.synod.topics.TopicConsumer;
 import io.synod.topics.Topics;
+import io.synod.topics.format.GroupKeys;
+import io.synod.topics.format.PartitionErrors;
 import io.synod.transactions.PartitionedStore;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -130,6 +133,10 @@ final class BackupAllLogsTest
         final Topic topic = Topics.on(client.logs()).create("t", 1).get();
         send(topic, "a", "mistake");
         assertEquals(List.of("a", "mistake"), consume(topic, 2));
+        try (Store groups = Store.on(client.log("t/groups")))
+        {
+            groups.put(new GroupKeys("g").errors(0), PartitionErrors.NONE.plus(0, 2, 0).encode()).get();
+        }
         final LogInfo lone = client.logs()
             .create("lone", LogOptions.defaults().withReplicas(1).withRetentionAge(Duration.ofDays(1))).join();
         client.log("lone").append(new byte[1]).join();
@@ -162,7 +169,8 @@ final class BackupAllLogsTest
             "the catalog has no leader");
         assertHolds(synod(5, restore), "add --allow-incomplete");
         assertFalse(Files.exists(data));
-        assertHolds(synod(0, restore + " --allow-incomplete"), "warning: log 'lone' is missing");
+        assertHolds(synod(0, restore + " --allow-incomplete"), "warning: log 'lone' is missing",
+            "group g of topic t has passed 2 dead letters");
         try (SynodNode node = SynodNode.builder(0, members, data).namedLogs().start())
         {
             assertEquals(Optional.empty(), node.logs().find("lone").join());

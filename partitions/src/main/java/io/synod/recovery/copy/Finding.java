@@ -32,7 +32,9 @@ public record Finding(Kind kind, String subject, String text)
         /** Messages that the target log had lost, but the sender still had, were delivered again. */
         RESENT,
         /** An offset beyond the end of its log was moved back. */
-        OFFSET;
+        OFFSET,
+        /** A consumer group has sent dead letters, and at least as many have survived. */
+        LETTERS;
 
         /** Whether the application's data may be inconsistent. */
         public boolean needsReview()

@@ -76,7 +76,8 @@ final class RecoveryMessages
         final Optional<String> ofTopic = TopicLogs.owning(log).map(names -> log.name().equals(names.groups()) ?
             "the groups of the topic '" + names.topic() + "' may receive records again, because offsets may be lost" :
             "a group of the topic '" + names.topic() + "' that has read lost records stops, and its error names the " +
-            "'synod group reset' command to run. Kafka groups move back by themselves");
+            "'synod group reset' command to run. Kafka groups move back by themselves. If the topic takes dead " +
+            "letters, reset the groups that have sent the lost ones");
         return Stream.concat(ofTopic.stream(), !AtomicAppender.isTarget(log.options()) ? Stream.empty() :
             Stream.of("the atomic appender of " + log.name() + " is not rolled back, and does not deliver the lost " +
             "commands again: their batches remain applied only in part"));

@@ -2,11 +2,13 @@
 package io.synod.tools.restore;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,8 +19,10 @@ import io.synod.backup.BackupDamage;
 import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
+import io.synod.logs.LogDirectories;
 import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
+import io.synod.recovery.DeadLetterCheck;
 import io.synod.tools.backup.BackupMessages;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.RestorePoints;
@@ -28,6 +32,7 @@ import io.synod.tools.cli.Mistakes;
 import io.synod.tools.cli.ToolCommand;
 import io.synod.tools.cluster.MemberSettings;
 import io.synod.tools.cluster.ServerOptions;
+import io.synod.topics.format.TopicLogs;
 
 /** Creates the data directory of a new member from a backup. */
 @Command(
@@ -153,11 +158,30 @@ public final class RestoreCommand extends ToolCommand
                 " of the named logs");
             warnOfExpiry(set);
             shortened.forEach(log -> printError("warning: " + RestorePoints.consequenceOf(log)));
+            if (!set.isComplete() || !shortened.isEmpty())
+            {
+                warnOfDeadLetters(set, new LogDirectories(config.dataDirectory()));
+            }
             BackupMessages.gapsIn(set).forEach(gap -> printError("warning: " + gap));
             out().println("Restore every member with the same --members, and then start them with namedLogs=true.");
         }
         out().println(READERS);
         return Exit.OK;
+    }
+
+    /** Covers the groups that have a replica on this member. */
+    private void warnOfDeadLetters(final BackupSet set, final LogDirectories directories) throws IOException
+    {
+        for (final BackupSet.Log log : set.namedLogs())
+        {
+            final Optional<TopicLogs> topic = TopicLogs.withGroupsIn(log.name(), log.options());
+            final Path replica = directories.of(log.id());
+            if (topic.isPresent() && Files.exists(replica))
+            {
+                final SurvivingCopy groups = new SurvivingCopy(replica, log.id(), log.name(), log.options());
+                DeadLetterCheck.warningsFor(topic.get(), groups).forEach(text -> printError("warning: " + text));
+            }
+        }
     }
 
     private void checkExpiry(final StoredBackup backup, final NodeSetup member) throws IOException
