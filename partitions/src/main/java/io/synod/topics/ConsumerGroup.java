@@ -137,7 +137,7 @@ public final class ConsumerGroup
             steps[index] =
                 epoch == 0 ? put : Txn.of(put, keys.putNote(partitions[index], new KafkaNote(epoch, -1, false)));
         }
-        runIfIdle("reset", steps);
+        runIfIdle("reset", Txn.of(steps), Op.delete(keys.hold()));
     }
 
     /** A group may keep the values that it has read, and then needs the tombstones from its old offset on. */

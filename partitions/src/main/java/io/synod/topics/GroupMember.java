@@ -47,6 +47,9 @@ import io.synod.topics.format.PartitionErrors;
 final class GroupMember
 {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long HOLD_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(500);
+    /** A consumer logs why it waits after every so many attempts. */
+    private static final int HELD_ATTEMPTS_PER_WARNING = 30;
     private static final long WATCHDOG_MS = 250;
     private static final long REPORT_MS = 1000;
     private static final long LAST_COMMIT_S = 5;
@@ -65,6 +68,7 @@ final class GroupMember
     /** Completes with the action that the polling thread runs next; null if no request is in flight. */
     private CompletableFuture<Runnable> request;
     private long notBeforeNs;
+    private int heldAttempts;
     /** The number of partitions that the member divides among the consumers. */
     private int partitionCount;
 
@@ -188,16 +192,37 @@ final class GroupMember
     {
         lease = granted;
         granted.addListener(readers::wake);
-        send(store.commit(Txn.when(Condition.isMissing(keys.kafkaMembers()))
-            .then(Op.put(keys.consumer(granted.id()), name()).withLease(granted))), this::onRegistered);
+        send(store.commit(Txn.when(Condition.isMissing(keys.kafkaMembers()), Condition.isMissing(keys.hold()))
+            .then(Op.put(keys.consumer(granted.id()), name()).withLease(granted))
+            .otherwise(Op.get(keys.kafkaMembers()))), this::onRegistered);
     }
 
     private void onRegistered(final TxnResult result)
     {
         isRebalanceDue = true;
-        if (!result.succeeded())
+        if (result.succeeded())
+        {
+            heldAttempts = 0;
+        }
+        else if (result.results().get(0).key().isPresent())
         {
             onFailure(usedByKafkaClients());
+        }
+        else
+        {
+            onHeld();
+        }
+    }
+
+    private void onHeld()
+    {
+        notBeforeNs = nowNs() + HOLD_RETRY_NS;
+        abandonLease();
+        if (++heldAttempts % HELD_ATTEMPTS_PER_WARNING == 0)
+        {
+            System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic + " waits for " +
+                "a Kafka transaction that has offsets of the group '" + keys.group() + "'. Keep a Kafka gateway " +
+                "running until it has ended. If 'synod doctor' shows no such transaction, reset the group");
         }
     }
 

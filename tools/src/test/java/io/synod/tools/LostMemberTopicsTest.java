@@ -63,6 +63,17 @@ final class LostMemberTopicsTest
             logs.recover("latest/0", replicas.get(1)).get();
             assertEquals(List.of("old", "new"), TopicFixture.read(
                 topics.open("latest").get(), ConsumerOptions.noGroup(), 2).stream().map(TopicRecord::value).toList());
+
+            assertDecisionsAreProtected(logs, members);
         }
+    }
+
+    private static void assertDecisionsAreProtected(final NamedLogs logs, final String members) throws Exception
+    {
+        logs.alter(TransactionKeys.LOG_NAME, TransactionKeys::withDecisions).get();
+        TopicFixture.run(1, "log recover kafka-gateway --yes" + members, "cannot be recovered alone");
+        TopicFixture.run(1, "log drop kafka-gateway" + members, "cannot be dropped alone");
+        TopicFixture.run(0, "log alter kafka-gateway --allow-torn-transactions" + members, "can now be dropped");
+        TopicFixture.run(0, "log drop kafka-gateway" + members);
     }
 }

@@ -24,6 +24,7 @@ import io.synod.support.Names;
  * offsets/GROUP/PARTITION/metadata  a sequence, a space, and the text that a Kafka client has committed with it
  * offsets/GROUP/PARTITION/kafka  the {@link KafkaNote}; valid only if it has the same revision as the offset
  * offsets/GROUP/PARTITION/scan  the offset's token in a compacted partition; valid only with the same revision
+ * offsets/GROUP/hold            empty; makes native consumers wait while a Kafka transaction may change the offsets
  * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
  * live/GROUP/kafka              the {@link KafkaMembers}; leased by their coordinator. Keeps native consumers out
@@ -94,6 +95,11 @@ public record GroupKeys(String group)
     public String positionName(final String log)
     {
         return group + ":" + log;
+    }
+
+    public String hold()
+    {
+        return OFFSETS + group + "/hold";
     }
 
     public String kafkaMembers()

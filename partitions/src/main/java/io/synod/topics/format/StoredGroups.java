@@ -25,6 +25,7 @@ import io.synod.store.Store;
 public final class StoredGroups
 {
     private static final Pattern OFFSET = Pattern.compile(GroupKeys.OFFSETS + "([^/]+)/(0|[1-9][0-9]{0,3})");
+    private static final Pattern HOLD = Pattern.compile(GroupKeys.OFFSETS + "[^/]+/hold");
 
     private final Map<String, KeyValue> stored = new HashMap<>();
     private final Map<GroupKeys, KafkaMembers> kafkaMembers = new HashMap<>();
@@ -79,6 +80,12 @@ public final class StoredGroups
     public List<GroupKeys> groups()
     {
         return offsets().stream().map(Entry::keys).distinct().toList();
+    }
+
+    /** The keys of all {@linkplain GroupKeys#hold holds}. */
+    public List<String> holds()
+    {
+        return stored.keySet().stream().filter(HOLD.asMatchPredicate()).sorted().toList();
     }
 
     /** Whether a group has a consumer that would not notice added partitions. */

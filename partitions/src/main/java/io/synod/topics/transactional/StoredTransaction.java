@@ -12,7 +12,7 @@ import io.synod.topics.format.TransactionTag;
 
 /**
  * What the coordinator stores for one transactional id: its current producer, and its latest transaction. Later
- * releases may append fields, which this release ignores.
+ * releases may append fields after the ranks of the offsets, which this release ignores.
  *
  * @param tag        identifies the latest transaction. Its producer may have been fenced since.
  * @param sinceMs    when that transaction began if it is open, and otherwise when the id was last used.
@@ -62,7 +62,7 @@ public record StoredTransaction(
      * The instance that may use the transactional id.
      *
      * @param formerId    with {@code formerEpoch}, the instance that may ask for the current epoch, because no other
-     * has                    replaced it; -1 for none.
+     *                    has replaced it; -1 for none.
      */
     public record Producer(long id, short epoch, long formerId, short formerEpoch, int timeoutMs)
     {
@@ -88,9 +88,21 @@ public record StoredTransaction(
      *
      * @param clientEpoch the leader epoch that the client has sent.
      * @param leaderEpoch the partition's epoch at that time.
+     * @param rank        exceeds that of the offsets that other open transactions had for the key when it was sent.
      */
-    public record Offset(Key key, long offset, int clientEpoch, int leaderEpoch, String metadata)
+    public record Offset(Key key, long offset, int clientEpoch, int leaderEpoch, String metadata, long rank)
     {
+        public Offset(
+            final Key key, final long offset, final int clientEpoch, final int leaderEpoch, final String metadata)
+        {
+            this(key, offset, clientEpoch, leaderEpoch, metadata, 0);
+        }
+
+        public Offset withRank(final long next)
+        {
+            return new Offset(key, offset, clientEpoch, leaderEpoch, metadata, next);
+        }
+
         /** Whose offset it is. */
         public record Key(String groupId, String topic, int partition)
         {
@@ -130,15 +142,25 @@ public record StoredTransaction(
         return partitions.stream().filter(part -> part.logId == logId).findAny();
     }
 
-    /** Whether this record may replace another: an open transaction keeps its tag and its partitions until it ends. */
+    /** Whether this record may replace another. The coordinator verifies each change with it. */
     public boolean mayFollow(final StoredTransaction previous)
     {
-        if (!previous.state.isOpen())
+        final boolean isEpochKept = producer.id != previous.producer.id || producer.epoch >= previous.producer.epoch;
+        return previous.state.mayBecome(state) && isEpochKept && switch (state)
         {
-            return previous.state.mayBecome(state) && (state != State.ONGOING || tag.number() > previous.tag.number());
-        }
-        return previous.state.mayBecome(state) && tag.equals(previous.tag) &&
-            (!state.isOpen() || partitions.size() >= previous.partitions.size());
+            case ONGOING -> producer.id == tag.producerId() && producer.epoch == tag.epoch() &&
+                (previous.state == State.ONGOING ? continues(previous) : tag.number() > previous.tag.number());
+            case COMMITTING, ABORTING ->
+                tag.equals(previous.tag) && partitions.equals(previous.partitions) && offsets.equals(previous.offsets);
+            case EMPTY, COMMITTED, ABORTED -> tag.equals(previous.tag) && partitions.isEmpty() && offsets.isEmpty();
+        };
+    }
+
+    private boolean continues(final StoredTransaction previous)
+    {
+        final int count = previous.partitions.size();
+        return tag.equals(previous.tag) && partitions.size() >= count &&
+            partitions.subList(0, count).equals(previous.partitions);
     }
 
     /** Whether the record is a commit from before the store's restore, which has replaced its producer id. */
@@ -149,7 +171,7 @@ public record StoredTransaction(
 
     public byte[] encode()
     {
-        return new FieldWriter().writeByte(FORMAT).writeText(id)
+        final FieldWriter fields = new FieldWriter().writeByte(FORMAT).writeText(id)
             .writeLong(producer.id).writeInt(producer.epoch).writeLong(producer.formerId).writeInt(producer.formerEpoch)
             .writeInt(producer.timeoutMs).writeByte(state.ordinal())
             .writeLong(tag.producerId()).writeInt(tag.epoch()).writeLong(tag.number()).writeLong(sinceMs)
@@ -157,7 +179,14 @@ public record StoredTransaction(
             .writeInt(part.logId).writeInt(part.leaderEpoch).writeLong(part.firstSequence))
             .writeAll(offsets, (each, out) -> out.writeText(each.key.groupId).writeText(each.key.topic)
             .writeInt(each.key.partition).writeLong(each.offset).writeInt(each.clientEpoch).writeInt(each.leaderEpoch)
-            .writeText(each.metadata)).toBytes();
+            .writeText(each.metadata));
+        // Release 0.3.0 has no ranks.
+        if (offsets.stream().anyMatch(each -> each.rank != 0))
+        {
+            fields.writeBoolean(true);
+            offsets.forEach(each -> fields.writeLong(each.rank));
+        }
+        return fields.toBytes();
     }
 
     /** Throws {@link MalformedException} for anything that {@link #encode} has not written. */
@@ -165,7 +194,7 @@ public record StoredTransaction(
     {
         final FieldReader in = new FieldReader(bytes);
         FieldReader.require(in.readByte() == FORMAT, "a later release has stored this Kafka transaction: upgrade");
-        return new StoredTransaction(in.readText(),
+        final StoredTransaction read = new StoredTransaction(in.readText(),
             new Producer(in.readLong(), (short)in.readInt(), in.readLong(), (short)in.readInt(), in.readInt()),
             in.readOneOf(List.of(State.values())),
             new TransactionTag(in.readLong(), (short)in.readInt(), in.readLong()), in.readLong(),
@@ -173,5 +202,7 @@ public record StoredTransaction(
                 each -> new Part(each.readText(), each.readInt(), each.readInt(), each.readInt(), each.readLong())),
             in.readAll(each -> new Offset(new Offset.Key(each.readText(), each.readText(), each.readInt()),
             each.readLong(), each.readInt(), each.readInt(), each.readText())));
+        return !in.hasMore() || in.readByte() == 0 ? read :
+            read.with(read.partitions, read.offsets.stream().map(each -> each.withRank(in.readLong())).toList());
     }
 }

@@ -4,6 +4,7 @@ package io.synod.topics.transactional;
 import java.util.regex.Pattern;
 
 import io.synod.LogOptions;
+import io.synod.spi.ReservedProperties;
 
 /**
  * Where the state of Kafka's transactions is, in the store that the gateways share and in the catalog.
@@ -13,7 +14,7 @@ import io.synod.LogOptions;
  * transactions/idle/ID        the same otherwise
  * transactions/commits        empty; written with each decision to commit, so that a backup can detect one
  * transactions/checked/LOG-ID {@link #checkOf}, once the partition has no transaction that the coordinator has lost
- * transactions/repeat/LOG-ID  the sequence from which the partition must be searched once more, for late batches
+ * transactions/repeat/LOG-ID  the sequence from which the partition must be watched for late batches
  * </pre>
  */
 public final class TransactionKeys
@@ -46,6 +47,11 @@ public final class TransactionKeys
     public static LogOptions withTransactions(final LogOptions partition)
     {
         return partition.withProperty(IN_USE, "true");
+    }
+
+    public static LogOptions withDecisions(final LogOptions store)
+    {
+        return store.withProperty(ReservedProperties.DECISIONS, "true");
     }
 
     /**

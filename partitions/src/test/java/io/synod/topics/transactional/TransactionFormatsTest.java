@@ -105,6 +105,42 @@ class TransactionFormatsTest
     }
 
     @Test
+    void ranksFollowTheFieldsThatRelease030Reads()
+    {
+        for (int run = 0; run < RUNS; run++)
+        {
+            final StoredTransaction plain = transaction();
+            final StoredTransaction ranked = plain.with(
+                plain.partitions(), plain.offsets().stream().map(each -> each.withRank(random.nextInt(3))).toList());
+
+            assertEquals(ranked, StoredTransaction.decode(ranked.encode()));
+            assertEquals(plain, StoredTransaction.decode(Arrays.copyOf(ranked.encode(), plain.encode().length)));
+        }
+    }
+
+    @Test
+    void aTransactionChangesOnlyInLegalWays()
+    {
+        final Producer producer = new Producer(7, (short)1, -1, (short)-1, 1000);
+        final Producer older = new Producer(7, (short)0, -1, (short)-1, 1000);
+        final Producer newer = new Producer(7, (short)2, -1, (short)-1, 1000);
+        final StoredTransaction empty = new StoredTransaction(
+            "id", producer, State.EMPTY, new TransactionTag(7, (short)1, 0), 0, List.of(), List.of());
+        final StoredTransaction ongoing = empty.begin(1).with(
+            List.of(new Part("t", 0, 1, 0, 1)), List.of(new Offset(new Offset.Key("g", "t", 0), 1, 0, 0, "")));
+        final StoredTransaction decided = ongoing.with(State.COMMITTING);
+
+        assertTrue(ongoing.mayFollow(empty) && decided.mayFollow(ongoing));
+        assertTrue(decided.close(State.COMMITTED, 2).mayFollow(decided));
+        assertFalse(empty.with(older).mayFollow(empty), "the epoch falls");
+        assertFalse(ongoing.with(newer).mayFollow(ongoing), "a fenced producer's transaction continues");
+        assertFalse(ongoing.with(List.of(new Part("t", 1, 2, 0, 1)), List.of()).mayFollow(ongoing), "a part is lost");
+        assertFalse(ongoing.close(State.COMMITTED, 2).mayFollow(ongoing), "there is no decision");
+        assertFalse(decided.with(State.ABORTING).mayFollow(decided), "the decision changes");
+        assertFalse(decided.with(decided.partitions(), List.of()).mayFollow(decided), "decided offsets change");
+    }
+
+    @Test
     void aDamagedTransactionIsRejectedOrIsAnotherValidOne()
     {
         int rejected = 0;

@@ -3,6 +3,7 @@ package io.synod.tools.restore;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.synod.Consistency;
 import io.synod.LogInfo;
@@ -194,7 +195,8 @@ record TopicImport(LogImport steps, TopicParts original, TopicLogs names)
         {
             tool.await(store.commit(Txn.of(Op.delete(KeyRange.prefix(GroupKeys.LIVE)))));
             final StoredGroups stored = tool.await(StoredGroups.read(store, "", Consistency.LINEARIZABLE));
-            final List<Op> puts = stored.offsets().stream().map(entry -> rewritten(stored, entry)).toList();
+            final List<Op> puts = Stream.concat(stored.holds().stream().map(Op::delete),
+                stored.offsets().stream().map(entry -> rewritten(stored, entry))).toList();
             for (int from = 0; from < puts.size(); from += OFFSETS_PER_COMMIT)
             {
                 tool.await(store.commit(Txn.of(

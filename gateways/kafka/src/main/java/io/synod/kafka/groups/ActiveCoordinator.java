@@ -42,6 +42,7 @@ final class ActiveCoordinator
     private final GroupTable table;
     private final TopicStores stores;
     private final Announcements announcements;
+    private final GroupHolds holds;
     private final List<Future<?>> timers = new ArrayList<>();
 
     ActiveCoordinator(final CoordinatorContext context, final GroupLimits limits, final TransactionMetrics metrics)
@@ -53,9 +54,10 @@ final class ActiveCoordinator
         members = new MemberRequests(term, limits, table, announcements);
         transactions = new TransactionCoordinator(term, new OffsetWrites(stores, term)::onCommitted, metrics);
         transactionRequests = new TransactionRequests(transactions);
-        commits = new OffsetCommits(table, stores, term, transactions);
-        fetches = new OffsetFetches(table, stores, term, transactions);
-        deletions = new Deletions(table, stores, term, transactions);
+        holds = new GroupHolds(stores, transactions.pendingOffsets());
+        commits = new OffsetCommits(table, stores, term, transactions, holds);
+        fetches = new OffsetFetches(table, stores, term, transactions.pendingOffsets());
+        deletions = new Deletions(table, stores, term, transactions.pendingOffsets());
         descriptions = new Descriptions(table, term);
         ready = term.orEnd(
             term.begin().thenCompose(begun -> CompletableFuture.allOf(table.load(), term.orEnd(transactions.load())))
@@ -68,6 +70,13 @@ final class ActiveCoordinator
         {
             final Future<?> unused = announcements.update(group);
         });
+        if (transactions.isInUse())
+        {
+            table.all().forEach(holds::inherit);
+            // Release 0.3.0 has not protected the store.
+            repeatAsync(Duration.ofSeconds(1), transactions::protectStore);
+        }
+        repeatAsync(GroupHolds.RELEASE_INTERVAL, holds::releaseUnneeded);
         repeat(MemberRequests.EXPIRY_INTERVAL, members::expire);
         repeat(Duration.ofSeconds(1), announcements::repair);
         // Check whether another gateway has taken over. Heartbeats write nothing, so they would not reveal that.

@@ -22,11 +22,11 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
-import io.synod.kafka.transactions.TransactionCoordinator;
+import io.synod.kafka.transactions.PendingOffsets;
 import io.synod.store.Op;
 
 /** Serves DeleteGroups and OffsetDelete, and removes dropped topics from the groups that used them. */
-record Deletions(GroupTable table, TopicStores stores, Term term, TransactionCoordinator transactions)
+record Deletions(GroupTable table, TopicStores stores, Term term, PendingOffsets pending)
 {
     CompletableFuture<DeleteGroupsResponseData> deleteGroups(final Request<DeleteGroupsRequestData> request)
     {
@@ -55,7 +55,7 @@ record Deletions(GroupTable table, TopicStores stores, Term term, TransactionCoo
             throw Errors.NON_EMPTY_GROUP.exception();
         }
         table.lock(group);
-        return Futures.attempt(() -> transactions.supersede(key -> key.groupId().equals(id), () -> deleteAll(group)))
+        return Futures.attempt(() -> pending.supersede(key -> key.groupId().equals(id), () -> deleteAll(group)))
             .whenComplete((isDeleted, ex) -> table.unlock(group))
             .thenCompose(isDeleted ->
             isDeleted ? table.delete(group) : CompletableFuture.failedFuture(Errors.NON_EMPTY_GROUP.exception()));
@@ -113,7 +113,7 @@ record Deletions(GroupTable table, TopicStores stores, Term term, TransactionCoo
             final Group group = existing(id);
             final CompletableFuture<Boolean> deleted = known.isEmpty() ||
                 group.roster.stream().anyMatch(each -> each.profile().topics().contains(topic.name())) ?
-                CompletableFuture.completedFuture(false) : transactions.supersede(
+                CompletableFuture.completedFuture(false) : pending.supersede(
                     key -> key.groupId().equals(id) && key.topic().equals(topic.name()) &&
                     known.contains(key.partition()),
                     () -> found.orElseThrow().write(

@@ -15,6 +15,7 @@ import org.apache.kafka.common.message.OffsetCommitResponseData;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponsePartition;
 import org.apache.kafka.common.message.OffsetCommitResponseData.OffsetCommitResponseTopic;
 import org.apache.kafka.common.message.TxnOffsetCommitRequestData;
+import org.apache.kafka.common.message.TxnOffsetCommitRequestData.TxnOffsetCommitRequestTopic;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponsePartition;
 import org.apache.kafka.common.message.TxnOffsetCommitResponseData.TxnOffsetCommitResponseTopic;
@@ -32,7 +33,8 @@ import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.transactional.StoredTransaction.Offset;
 
 /** Serves OffsetCommit, and TxnOffsetCommit, whose offsets take effect when their transaction commits. */
-record OffsetCommits(GroupTable table, TopicStores stores, Term term, TransactionCoordinator transactions)
+record OffsetCommits(
+    GroupTable table, TopicStores stores, Term term, TransactionCoordinator transactions, GroupHolds holds)
 {
     /** The valid offsets of one topic, and their parts of the response. */
     private record Chunk(
@@ -57,18 +59,28 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term, Transactio
             Sender.of(request, data.transactionalId(), data.producerId(), data.producerEpoch(), Integer.MAX_VALUE);
         final OffsetCommitRequestData plain = new OffsetCommitRequestData().setGroupId(data.groupId())
             .setGenerationIdOrMemberEpoch(data.generationIdOrMemberEpoch()).setMemberId(data.memberId())
-            .setGroupInstanceId(data.groupInstanceId()).setTopics(data.topics().stream().map(topic ->
-            new OffsetCommitRequestTopic().setName(topic.name()).setPartitions(topic.partitions().stream().map(each ->
-            new OffsetCommitRequestPartition().setPartitionIndex(each.partitionIndex())
-            .setCommittedOffset(each.committedOffset()).setCommittedLeaderEpoch(each.committedLeaderEpoch())
-            .setCommittedMetadata(each.committedMetadata())).toList())).toList());
-        return commit(GroupAccess.check(request, data.groupId()), plain, sender).thenApply(response ->
-            new TxnOffsetCommitResponseData().setTopics(response.topics().stream().map(topic ->
-            new TxnOffsetCommitResponseTopic().setName(topic.name())
-                .setPartitions(topic.partitions().stream().map(each ->
-            new TxnOffsetCommitResponsePartition().setPartitionIndex(each.partitionIndex())
+            .setGroupInstanceId(data.groupInstanceId())
+            .setTopics(data.topics().stream().map(OffsetCommits::toPlain).toList());
+        return commit(GroupAccess.check(request, data.groupId()), plain, sender)
+            .thenApply(response -> response.topics().stream().map(OffsetCommits::toTransactional).toList())
+            .thenApply(new TxnOffsetCommitResponseData()::setTopics);
+    }
+
+    private static OffsetCommitRequestTopic toPlain(final TxnOffsetCommitRequestTopic topic)
+    {
+        return new OffsetCommitRequestTopic().setName(topic.name()).setPartitions(topic.partitions().stream()
+            .map(each -> new OffsetCommitRequestPartition().setPartitionIndex(each.partitionIndex())
+                .setCommittedOffset(each.committedOffset()).setCommittedLeaderEpoch(each.committedLeaderEpoch())
+                .setCommittedMetadata(each.committedMetadata()))
+            .toList());
+    }
+
+    private static TxnOffsetCommitResponseTopic toTransactional(final OffsetCommitResponseTopic topic)
+    {
+        return new TxnOffsetCommitResponseTopic().setName(topic.name()).setPartitions(topic.partitions().stream()
+            .map(each -> new TxnOffsetCommitResponsePartition().setPartitionIndex(each.partitionIndex())
                 .setErrorCode(each.errorCode()))
-            .toList())).toList()));
+            .toList());
     }
 
     /** {@code sender} is null unless the offsets are for a transaction. */
@@ -195,13 +207,10 @@ record OffsetCommits(GroupTable table, TopicStores stores, Term term, Transactio
         if (sender != null)
         {
             final List<Offset> all = chunks.stream().flatMap(chunk -> chunk.offsets.stream()).toList();
-            // Members keep native consumers out. Without any, an empty write shows whether the commit would be
-            // rejected.
-            return transactions.addOffsets(sender, all).thenCompose(stored -> group.roster.isEmpty() ?
-                writeEach(chunks, chunk -> OffsetWrites.write(chunk.store, group.keys, List.of())) :
-                CompletableFuture.completedFuture(null));
+            return CompletableFuture.allOf(transactions.addOffsets(sender, all),
+                writeEach(chunks, chunk -> holds.hold(group.keys, chunk.topic, chunk.store)));
         }
-        return writeEach(chunks, chunk -> transactions.supersede(
+        return writeEach(chunks, chunk -> transactions.pendingOffsets().supersede(
             chunk.offsets.stream().map(Offset::key).collect(Collectors.toSet())::contains,
             () -> OffsetWrites.write(chunk.store, group.keys, chunk.offsets)));
     }

@@ -30,7 +30,7 @@ import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.kafka.term.Term;
-import io.synod.kafka.transactions.TransactionCoordinator;
+import io.synod.kafka.transactions.PendingOffsets;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.KafkaNote;
@@ -43,7 +43,7 @@ import io.synod.topics.transactional.StoredTransaction.Offset;
  * Serves OffsetFetch. Besides the commits of Kafka clients, it returns offsets that were stored by native consumers, by
  * an offset reset, or when partitions were added.
  */
-record OffsetFetches(GroupTable table, TopicStores stores, Term term, TransactionCoordinator transactions)
+record OffsetFetches(GroupTable table, TopicStores stores, Term term, PendingOffsets pendingOffsets)
 {
     private static final int IN_BATCHES = 8;
     private static final long NO_OFFSET = -1;
@@ -113,7 +113,7 @@ record OffsetFetches(GroupTable table, TopicStores stores, Term term, Transactio
     {
         final GroupAccess access = GroupAccess.check(request, groupId);
         final Set<Offset.Key> pending =
-            request.data().requireStable() ? transactions.pendingOffsets(groupId) : Set.of();
+            request.data().requireStable() ? pendingOffsets.ofGroup(groupId) : Set.of();
         if (topics == null)
         {
             return Futures.all(table.find(groupId).map(Group::topics).orElse(List.of()).stream()

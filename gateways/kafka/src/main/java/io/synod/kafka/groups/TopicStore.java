@@ -87,6 +87,12 @@ final class TopicStore
             .then(steps.toArray(Op[]::new)), bytes);
     }
 
+    /** Like {@link #write}, even if there are native consumers. */
+    CompletableFuture<Boolean> writeAlways(final Op step, final long bytes)
+    {
+        return add(Txn.of(step), bytes);
+    }
+
     /**
      * Reads a group's offsets. Each write that was requested before this call, in this term or a previous one, is
      * either included in the result or will never take effect.

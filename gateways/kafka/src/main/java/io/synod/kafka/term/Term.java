@@ -78,9 +78,21 @@ public final class Term
             .forEach(each -> each.completeExceptionally(Errors.NOT_COORDINATOR.exception()));
     }
 
+    /** Ends the term, whose memory can no longer be trusted, and returns an exception for the caller to throw. */
+    public IllegalStateException onViolation(final String invariant)
+    {
+        context.warn("the Kafka coordinator restarts because of a bug, which you should report: " + invariant);
+        end();
+        return new IllegalStateException(invariant);
+    }
+
     /** Returns a future that completes like the response, or fails when the term ends. */
     public <T> CompletableFuture<T> respond(final CompletableFuture<T> response)
     {
+        if (isOver)
+        {
+            return CompletableFuture.failedFuture(Errors.NOT_COORDINATOR.exception());
+        }
         final CompletableFuture<T> result = new CompletableFuture<>();
         final long number = ++requests;
         open.put(number, result);

@@ -12,10 +12,11 @@ import java.util.function.Supplier;
 
 import org.apache.kafka.common.protocol.Errors;
 
-import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.term.Term;
+import io.synod.kafka.transactions.Fences.Marker;
 import io.synod.kafka.transactions.TransactionTable.Entry;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.StoredTransaction;
@@ -32,14 +33,16 @@ final class Endings
 
     private final Term term;
     private final Function<StoredTransaction, CompletableFuture<Void>> offsets;
+    private final LostTransactions lost;
     private final TransactionMetrics metrics;
 
     Endings(
         final Term term, final Function<StoredTransaction, CompletableFuture<Void>> offsets,
-        final TransactionMetrics metrics)
+        final LostTransactions lost, final TransactionMetrics metrics)
     {
         this.term = term;
         this.offsets = offsets;
+        this.lost = lost;
         this.metrics = metrics;
     }
 
@@ -57,15 +60,21 @@ final class Endings
     {
         final boolean isCommit = ending.state() == State.COMMITTING;
         final byte[] marker = ending.tag().marker(isCommit, ending.partitions().size());
-        final long endedNs = term.nowNs();
+        final List<Marker> markers = new ArrayList<>();
         final List<CompletableFuture<Void>> writes = new ArrayList<>();
-        ending.partitions().forEach(part -> writes.add(
-            persist("a marker to the log '" + part.logName() + "'", () -> mark(part, ending.tag(), marker, endedNs))));
+        ending.partitions().forEach(part -> writes.add(persist("a marker to the log '" + part.logName() + "'",
+            () -> mark(part, ending.tag(), marker).thenAccept(markers::add)
+                .exceptionallyCompose(ex -> failUnlessDropped(part, ex)))));
         if (isCommit && !ending.offsets().isEmpty())
         {
             writes.add(persist("offsets", () -> offsets.apply(ending)));
         }
-        return Futures.all(writes);
+        return Futures.all(writes).thenCompose(written -> watchUnfenced(markers));
+    }
+
+    private CompletableFuture<?> watchUnfenced(final List<Marker> markers)
+    {
+        return Futures.all(markers.stream().filter(marker -> !marker.hasFence()).map(lost::watchAfter).toList());
     }
 
     private CompletableFuture<Void> persist(final String what, final Supplier<CompletableFuture<Void>> write)
@@ -96,24 +105,28 @@ final class Endings
         });
     }
 
-    /** Does nothing if the partition has been dropped. */
-    private CompletableFuture<Void> mark(
-        final Part part, final TransactionTag tag, final byte[] marker, final long endedNs)
+    private CompletableFuture<Marker> mark(final Part part, final TransactionTag tag, final byte[] marker)
     {
-        final NamedLogs logs = term.context.logs();
-        return term.call(() -> logs.logAsync(part.logName())).thenCompose(log -> log.logId() == part.logId() ?
-            Fences.mark(term, log, part.leaderEpoch(), tag, marker, endedNs) :
-            // The node may have cached an earlier log of that name, which a failed request evicts.
-            term.call(log::endSequence).thenCompose(end -> CompletableFuture.<Long>failedFuture(
-            Errors.UNKNOWN_TOPIC_OR_PARTITION.exception())))
-            .thenAccept(sequence -> {})
-            .exceptionallyCompose(ex -> term.call(() -> logs.find(part.logName())).thenAccept(found ->
+        return term.call(() -> term.context.logs().logAsync(part.logName())).thenCompose(
+            log -> log.logId() == part.logId() ? Fences.mark(term, log, part.leaderEpoch(), tag, marker) : evict(log));
+    }
+
+    /** Always fails. The node may have cached an earlier log of that name, which a failed request evicts. */
+    private CompletableFuture<Marker> evict(final OrderedLog log)
+    {
+        return term.call(log::endSequence)
+            .thenCompose(end -> CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION.exception()));
+    }
+
+    private CompletableFuture<Void> failUnlessDropped(final Part part, final Throwable failure)
+    {
+        return term.call(() -> term.context.logs().find(part.logName())).thenAccept(found ->
+        {
+            if (found.isPresent() && found.get().id() == part.logId())
             {
-                if (found.isPresent() && found.get().id() == part.logId())
-                {
-                    throw new CompletionException(ex);
-                }
-            }));
+                throw new CompletionException(failure);
+            }
+        });
     }
 
     private void close(final Entry entry)

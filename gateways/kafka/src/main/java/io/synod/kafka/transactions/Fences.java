@@ -29,6 +29,11 @@ public final class Fences
     /** Far longer than a permit, but short because some applications use a new producer for each transaction. */
     private static final Duration EXPIRY = Duration.ofMinutes(10);
 
+    /** A stored marker. It has no fence if the log had no space for the name, and late batches may then follow it. */
+    record Marker(int logId, long sequence, boolean hasFence)
+    {
+    }
+
     private Fences()
     {
     }
@@ -44,29 +49,29 @@ public final class Fences
         return 2 * tag.number();
     }
 
-    /**
-     * Fences the writers of a transaction in a partition, and then appends its marker.
-     *
-     * @param endedNs the transaction has got no permit since then.
-     */
-    static CompletableFuture<Long> mark(
-        final Term term, final OrderedLog log, final int leaderEpoch, final TransactionTag tag, final byte[] marker,
-        final long endedNs)
+    /** Fences the writers of a transaction in a partition, and then appends its marker. */
+    static CompletableFuture<Marker> mark(
+        final Term term, final OrderedLog log, final int leaderEpoch, final TransactionTag tag, final byte[] marker)
     {
-        final boolean mayHavePermits = term.nowNs() - endedNs < LATE_BATCHES_NS;
+        return fence(term, log, leaderEpoch, tag).thenCompose(hasFence -> term.call(() -> log.appendAsync(marker))
+            .thenApply(sequence -> new Marker(log.logId(), sequence, hasFence)));
+    }
+
+    private static CompletableFuture<Boolean> fence(
+        final Term term, final OrderedLog log, final int leaderEpoch, final TransactionTag tag)
+    {
         final CompletableFuture<LogProducer> opening = Futures.attempt(() -> log.openProducer(
             nameOf(tag, leaderEpoch), ProducerOptions.defaults().withEpoch(writerEpoch(tag) + 1).withExpiry(EXPIRY)));
-        return term.call(() -> opening.thenAccept(LogProducer::close)).exceptionally(ex ->
+        return term.call(() -> opening.thenAccept(LogProducer::close)).thenApply(closed -> true).exceptionally(ex ->
         {
             opening.cancel(false);
             final Reason reason = KafkaErrors.reasonOf(ex);
-            if (reason != Reason.PRODUCER_FENCED && (reason != Reason.LIMIT_REACHED || mayHavePermits))
+            if (reason != Reason.PRODUCER_FENCED && reason != Reason.LIMIT_REACHED)
             {
                 throw new CompletionException(ex);
             }
-            // A later transaction has the name, which fences this one too. Or the log has no space for the name, which
-            // shows that no writer has opened it.
-            return null;
-        }).thenCompose(fenced -> term.call(() -> log.appendAsync(marker)));
+            // If a later transaction has the name, that fences this one too.
+            return reason == Reason.PRODUCER_FENCED;
+        });
     }
 }

@@ -11,15 +11,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.kafka.cluster.History;
-import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.term.Term;
 import io.synod.kafka.transactions.TransactionTable.Entry;
 import io.synod.store.Store;
@@ -55,10 +52,12 @@ public final class TransactionCoordinator
     private final Term term;
     private final TransactionMetrics metrics;
     private final TransactionTable table;
+    private final PendingOffsets pending;
     private final Endings endings;
     private final LostTransactions lost;
     private final Admissions admissions;
     private final Set<TransactionTag> inherited = new HashSet<>();
+    private boolean isProtected;
 
     /** {@code offsets} stores the offsets of a committed transaction. It is called again after a failure. */
     public TransactionCoordinator(
@@ -68,8 +67,10 @@ public final class TransactionCoordinator
         this.term = term;
         this.metrics = metrics;
         table = new TransactionTable(term);
-        endings = new Endings(term, offsets, metrics);
+        pending = new PendingOffsets(table);
         lost = new LostTransactions(term, table, metrics);
+        endings = new Endings(term,
+            committed -> pending.overtake(committed).thenCompose(done -> offsets.apply(committed)), lost, metrics);
         admissions = new Admissions(term, lost);
     }
 
@@ -120,6 +121,10 @@ public final class TransactionCoordinator
         {
             term.context.warn("Kafka producers wait for transactions until all members run release 0.3.0 or later");
             throw Errors.COORDINATOR_LOAD_IN_PROGRESS.exception();
+        }
+        if (table.isEmpty() && !isProtected)
+        {
+            return protectStore().thenCompose(done -> init(sender, timeoutMs));
         }
         return afterEnding(sender, () ->
         {
@@ -280,7 +285,7 @@ public final class TransactionCoordinator
                 return reject(entry.flush(), Errors.INVALID_TXN_STATE);
             }
             final Map<Offset.Key, Offset> all = new LinkedHashMap<>();
-            Stream.concat(ongoing.offsets().stream(), offsets.stream())
+            Stream.concat(ongoing.offsets().stream(), pending.rankLast(entry.id, offsets).stream())
                 .forEach(offset -> all.put(offset.key(), offset));
             return grow(entry, ongoing.with(ongoing.partitions(), List.copyOf(all.values())),
                 Errors.INVALID_COMMIT_OFFSET_SIZE);
@@ -311,7 +316,7 @@ public final class TransactionCoordinator
                 final boolean isRepeated = state == ending || state == (isCommit ? State.COMMITTED : State.ABORTED);
                 return isRepeated ? entry.flush() : reject(entry.flush(), Errors.INVALID_TXN_STATE);
             }
-            if (isCommit && isCommitting(entry.current.offsets()))
+            if (isCommit && pending.isCommitting(entry.current.offsets()))
             {
                 throw Errors.CONCURRENT_TRANSACTIONS.exception();
             }
@@ -326,58 +331,25 @@ public final class TransactionCoordinator
             CompletableFuture.completedFuture(null) : term.sleep(PAUSE_CHECK).thenCompose(due -> afterPause(limitNs));
     }
 
-    /** The offsets of a group that a transaction may still change. */
-    public Set<Offset.Key> pendingOffsets(final String groupId)
+    public PendingOffsets pendingOffsets()
     {
-        return keysOf(table.unfinished()).stream().filter(key -> key.groupId().equals(groupId))
-            .collect(Collectors.toSet());
+        return pending;
     }
 
-    /**
-     * Whether a committed transaction may write one of these offsets again. A later commit must wait, because the next
-     * term would overwrite it.
-     */
-    private boolean isCommitting(final List<Offset> offsets)
+    /** Whether any producer has a transactional id. */
+    public boolean isInUse()
     {
-        final Set<Offset.Key> committing = keysOf(table.unfinished().filter(each -> each.state() == State.COMMITTING));
-        return !committing.isEmpty() && offsets.stream().map(Offset::key).anyMatch(committing::contains);
+        return !table.isEmpty();
     }
 
-    /**
-     * Commits or deletes offsets outside a transaction. As in Kafka, the later request wins, so ongoing transactions
-     * then lose the offsets that they had for these keys.
-     *
-     * @param write completes with whether it has taken effect.
-     */
-    public CompletableFuture<Boolean> supersede(
-        final Predicate<Offset.Key> keys, final Supplier<CompletableFuture<Boolean>> write)
+    /** Keeps operators from dropping the store or recovering it alone, which could tear a transaction. */
+    public CompletableFuture<Void> protectStore()
     {
-        final List<StoredTransaction> earlier =
-            table.unfinished().filter(each -> each.offsets().stream().map(Offset::key).anyMatch(keys)).toList();
-        return write.get().thenCompose(isWritten -> !isWritten ? CompletableFuture.completedFuture(false) :
-            Futures.all(earlier.stream().map(each -> withdraw(each, keys)).toList()).thenApply(withdrawn -> true));
-    }
-
-    /** Removes the offsets that a transaction had before a write. If it may have committed them, the client retries. */
-    private CompletableFuture<Void> withdraw(final StoredTransaction before, final Predicate<Offset.Key> keys)
-    {
-        if (before.state() == State.ABORTING)
-        {
-            return CompletableFuture.completedFuture(null);
-        }
-        final Entry entry = table.find(before.id())
-            .filter(each -> each.current.state() == State.ONGOING && each.current.tag().equals(before.tag()))
-            .orElseThrow(Errors.COORDINATOR_LOAD_IN_PROGRESS::exception);
-        final Set<Offset> superseded =
-            before.offsets().stream().filter(offset -> keys.test(offset.key())).collect(Collectors.toSet());
-        entry.set(entry.current.with(entry.current.partitions(),
-            entry.current.offsets().stream().filter(offset -> !superseded.contains(offset)).toList()));
-        return entry.flush();
-    }
-
-    private static Set<Offset.Key> keysOf(final Stream<StoredTransaction> transactions)
-    {
-        return transactions.flatMap(each -> each.offsets().stream()).map(Offset::key).collect(Collectors.toSet());
+        return isProtected ? CompletableFuture.completedFuture(null) :
+            term.call(() -> term.context.logs().alter(TransactionKeys.LOG_NAME, TransactionKeys::withDecisions))
+                .thenRun(() -> isProtected = true)
+                .exceptionallyCompose(
+                    ex -> CompletableFuture.failedFuture(Errors.COORDINATOR_LOAD_IN_PROGRESS.exception()));
     }
 
     /** Aborts the transactions that can no longer commit, and updates the metrics. */

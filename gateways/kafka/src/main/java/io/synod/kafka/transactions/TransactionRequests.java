@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.RetriableException;
@@ -39,15 +40,14 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Request;
 import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.StoredTransaction.Part;
+import io.synod.topics.transactional.StoredTransaction.State;
 
 /** Translates the requests of transactional producers and of Kafka's tools for a {@link TransactionCoordinator}. */
 public record TransactionRequests(TransactionCoordinator coordinator)
 {
     private static final int INIT_KNOWS_FENCED = 4;
     private static final int OTHERS_KNOW_FENCED = 2;
-    /** Kafka's names of the states, in their order. */
-    private static final List<String> STATES =
-        List.of("Empty", "Ongoing", "PrepareCommit", "PrepareAbort", "CompleteCommit", "CompleteAbort");
+    private static final List<String> STATES = Stream.of(State.values()).map(TransactionRequests::nameOf).toList();
     private static final List<String> UNUSED_STATES = List.of("Dead", "PrepareEpochFence");
 
     public CompletableFuture<InitProducerIdResponseData> init(final Request<InitProducerIdRequestData> request)
@@ -152,7 +152,20 @@ public record TransactionRequests(TransactionCoordinator coordinator)
 
     private static String stateOf(final StoredTransaction transaction)
     {
-        return STATES.get(transaction.state().ordinal());
+        return nameOf(transaction.state());
+    }
+
+    private static String nameOf(final State state)
+    {
+        return switch (state)
+        {
+            case EMPTY -> "Empty";
+            case ONGOING -> "Ongoing";
+            case COMMITTING -> "PrepareCommit";
+            case ABORTING -> "PrepareAbort";
+            case COMMITTED -> "CompleteCommit";
+            case ABORTED -> "CompleteAbort";
+        };
     }
 
     public CompletableFuture<DescribeTransactionsResponseData> describe(

@@ -73,8 +73,8 @@ final class TransactionTable
         {
             if (current != null && (next == null ? current.state().isOpen() : !next.mayFollow(current)))
             {
-                throw new IllegalStateException("a Kafka transaction cannot change from " + current.state() + " " +
-                    current.tag() + " to " + (next == null ? "nothing" : next.state() + " " + next.tag()));
+                throw term.onViolation("a transaction cannot change from " + current.state() + " " + current.tag() +
+                    " to " + (next == null ? "nothing" : next.state() + " " + next.tag()));
             }
             final long bytes = next != null && next.state().isOpen() ? next.encode().length : 0;
             totalOpenBytes += bytes - openBytes;
@@ -164,7 +164,8 @@ final class TransactionTable
             final StoredTransaction stored = StoredTransaction.decode(key.value());
             final Entry entry = new Entry(stored.id());
             entry.stored = stored;
-            entry.current = key.revision() <= restoredAt ? restored.apply(stored) : stored;
+            entry.current = stored;
+            entry.set(key.revision() <= restoredAt ? restored.apply(stored) : stored);
             loaded.add(entry);
         };
         return term.forEach(KeyRange.prefix(TransactionKeys.OPEN), add)

@@ -4,10 +4,12 @@ package io.synod.kafka.groups;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -24,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 /**
  * A partition that is a list of commands, with the producers' rules of docs/internals/producers.md. The simulator's
- * logs have no producers. It rejects a record that follows its transaction's marker.
+ * logs have no producers. It rejects a record that follows its transaction's marker, if there was space for a fence.
  */
 final class ModelPartition
 {
@@ -40,6 +42,7 @@ final class ModelPartition
     private final Map<String, Name> names = new HashMap<>();
     /** Whether the first marker of each transaction is a commit. */
     private final Map<TransactionTag, Boolean> outcomes = new HashMap<>();
+    private final Set<TransactionTag> fenced = new HashSet<>();
     private final Map<TransactionTag, Long> unmarked = new LinkedHashMap<>();
 
     /** What the log knows of a producer's name. */
@@ -104,7 +107,7 @@ final class ModelPartition
         {
             throw new SynodException(Reason.PRODUCER_FENCED, "the name has the epoch " + name.epoch);
         }
-        name.last = name.epoch == 0 ? options.startAfter() : name.last;
+        name.last = name.last == 0 && epoch > name.epoch ? options.startAfter() : name.last;
         name.lastBeforeEpoch = epoch > name.epoch ? name.last : name.lastBeforeEpoch;
         name.epoch = epoch;
         return new Holder(name);
@@ -118,11 +121,15 @@ final class ModelPartition
         final TransactionTag tag = TransactionTag.read(buffer, 0);
         if (isRecord(commands.size()))
         {
-            assertFalse(outcomes.containsKey(tag), () -> "T8: a record of " + tag + " follows its marker");
+            assertFalse(fenced.contains(tag), () -> "T8: a record of " + tag + " follows its marker");
             unmarked.putIfAbsent(tag, (long)commands.size());
         }
         else
         {
+            if (hasSpaceForNames)
+            {
+                fenced.add(tag);
+            }
             outcomes.putIfAbsent(tag, TransactionTag.isCommit(buffer, 0));
             unmarked.remove(tag);
         }
@@ -165,6 +172,7 @@ final class ModelPartition
         commands.clear();
         names.clear();
         outcomes.clear();
+        fenced.clear();
         unmarked.clear();
         kept.forEach(this::add);
         history = new History(history.epochs().cutAt(kept.size(), Instant.EPOCH), false, 0);

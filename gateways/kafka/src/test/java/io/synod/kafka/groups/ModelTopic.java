@@ -34,6 +34,7 @@ final class ModelTopic
     /** How often the gateways' store has been restored. */
     int restores;
     long commitsPausedUntilMs;
+    LogOptions storeOptions = LogOptions.defaults();
 
     static ModelTopic of(final LogsHost host)
     {
@@ -71,6 +72,11 @@ final class ModelTopic
         {
             final ModelPartition partition = partitions.stream()
                 .filter(each -> arguments != null && each.info.name().equals(arguments[0])).findAny().orElse(null);
+            if (method.getName().equals("alter") && GatewayStore.LOG_NAME.equals(arguments[0]))
+            {
+                storeOptions = ((UnaryOperator<LogOptions>)arguments[1]).apply(storeOptions);
+                return CompletableFuture.completedFuture(null);
+            }
             if (partition == null)
             {
                 return method.getName().equals("logAsync") ?

@@ -19,6 +19,8 @@ import io.synod.kafka.term.CoordinatorContext;
 import io.synod.simulation.LogsHost;
 import io.synod.store.Store;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 /** The production coordinator in a simulated process. */
 class SimulatedGateway implements CoordinatorContext
 {
@@ -174,6 +176,7 @@ class SimulatedGateway implements CoordinatorContext
     @Override
     public void warn(final String message)
     {
+        assertFalse(message.contains("because of a bug"), message);
         host.tell(message);
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.LogOptions;
 import io.synod.kafka.cluster.GatewayStore;
 import io.synod.kafka.groups.GroupSeeds.Result;
 import io.synod.kafka.groups.ProducerRequests.Call;
@@ -24,9 +25,11 @@ import io.synod.kafka.protocol.KafkaErrors;
 import io.synod.kafka.protocol.Session;
 import io.synod.kafka.transactions.Permit;
 import io.synod.simulation.LogsHost;
+import io.synod.spi.ReservedProperties;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
 import io.synod.support.Causes;
+import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.StoredTransaction;
 import io.synod.topics.transactional.TransactionKeys;
@@ -55,6 +58,10 @@ public final class TransactionScripts
         Map.entry("abandoned offsets do not enter the next transaction", TransactionScripts::lateOffsets),
         Map.entry("offsets need their group in the transaction", TransactionScripts::offsetsWithoutGroup),
         Map.entry("a later commit or deletion wins over a transaction's offset", TransactionScripts::supersededOffsets),
+        Map.entry("of two transactions, the offset that was sent last wins", TransactionScripts::rivalOffsets),
+        Map.entry("a group is held until its offsets are stored", TransactionScripts::heldGroup),
+        Map.entry("a new term releases a group", TransactionScripts::inheritedHold),
+        Map.entry("the store is protected before it has a decision", TransactionScripts::protectedStore),
         Map.entry("a commit that races a transaction's end is repeated", TransactionScripts::racingOffsets),
         Map.entry("KafkaJS commits at once in a later term", TransactionScripts::clientWithoutRetries),
         Map.entry("a request on a closed connection has no effect", TransactionScripts::closedConnection),
@@ -67,7 +74,7 @@ public final class TransactionScripts
         Map.entry("offsets wait for a commit that may be repeated", TransactionScripts::repeatedOffsets),
         Map.entry("offsets wait until a commit is stored as closed", TransactionScripts::unstoredClose),
         Map.entry("a marker waits for a slow fence", TransactionScripts::slowFence),
-        Map.entry("without space for a fence, a marker waits for the permits", TransactionScripts::noFence),
+        Map.entry("without space for a fence, a late batch is aborted", TransactionScripts::noFence),
         Map.entry("a batch needs its partition and a recent permit", TransactionScripts::permits),
         Map.entry("a backup delays commits for a limited time", TransactionScripts::pause),
         Map.entry("a failover extends a transaction's timeout once", TransactionScripts::failoverGrace),
@@ -162,6 +169,53 @@ public final class TransactionScripts
             sendOffset(15), expect(NONE, () -> ProducerRequests.deleteGroup(INPUT.group())), commit, stableOffset(0));
     }
 
+    private Step rivalOffsets()
+    {
+        oldProducer = ProducerRequests.of("other", TIMEOUT_MS);
+        final Step swap = act(() ->
+        {
+            final ProducerRequests other = oldProducer;
+            oldProducer = producer;
+            producer = other;
+        });
+        final Step commit = steps(expect(NONE, () -> producer.end(true)), sleep(1000));
+        return steps(act(() -> session.software("")), init(), swap, init(),
+            sendOffset(9), swap, sendOffset(5), act(this::failOver), commit, swap, commit, stableOffset(5),
+            sendOffset(11), swap, sendOffset(12), swap, commit, swap, commit, stableOffset(12),
+            sendOffset(13), swap, sendOffset(14), expect(NONE, () -> producer.end(false)), sleep(1000), swap, commit,
+            stableOffset(13));
+    }
+
+    /** No coordinator runs for longer than any lease. */
+    private Step heldGroup()
+    {
+        return steps(init(), sendOffset(5), sleep(3000), isHeld(true), act(() -> gateway.coordinator.close()),
+            sleep(40_000), isHeld(true), act(this::startGateway), sleep(3000), isHeld(true),
+            expect(COORDINATOR_LOAD_IN_PROGRESS, () -> producer.end(true)), expect(NONE, () -> producer.end(true)),
+            sleep(2000), isHeld(false), stableOffset(5));
+    }
+
+    private Step inheritedHold()
+    {
+        return steps(init(), sendOffset(5), expect(NONE, () -> producer.end(false)), sleep(100), isHeld(true),
+            act(this::failOver), sleep(3000), isHeld(false));
+    }
+
+    private Step isHeld(final boolean expected)
+    {
+        final Store groups = Store.on(host.logs().log(TransactionSeeds.INPUT.groups()), host.executor(), host.clock());
+        return () -> groups.get(new GroupKeys(INPUT.group()).hold())
+            .thenAccept(key -> assertEquals(expected, key.isPresent()));
+    }
+
+    /** The second term finds a store that release 0.3.0 has written. */
+    private Step protectedStore()
+    {
+        final Step isProtected = act(() -> assertTrue(ReservedProperties.hasDecisions(topic.storeOptions)));
+        return steps(init(), isProtected, act(() -> topic.storeOptions = LogOptions.defaults()), act(this::failOver),
+            sleep(3000), isProtected);
+    }
+
     private Step racingOffsets()
     {
         final Supplier<Call<?>> plain = () -> ProducerRequests.commitOffset(INPUT, 9, "", -1);
@@ -207,7 +261,7 @@ public final class TransactionScripts
     {
         return steps(init(), add(1), expect(NONE, () -> producer.end(false)), add(0),
             act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), add(1),
-            produce(1, NONE), stop(0, 4000), act(() -> topic.restoreStore(host, noted)), act(this::failOver),
+            produce(1, NONE), stop(0, 40_000), act(() -> topic.restoreStore(host, noted)), act(this::failOver),
             expect(INVALID_PRODUCER_ID_MAPPING, () -> producer.end(true)), sleep(20_000), outcome(1, false));
     }
 
@@ -218,15 +272,15 @@ public final class TransactionScripts
             act(() -> noted = host.lastSequence(GatewayStore.LOG_NAME)), add(1),
             () -> gateway.permit(ID).thenAccept(read -> oldPermit = read), act(() -> topic.restoreStore(host, noted)),
             act(this::failOver), sleep(10_000), () -> check(NONE, append(oldPermit, 1)), act(this::failOver),
-            sleep(160_000), outcome(1, false), () -> store.list(KeyRange.prefix(TransactionKeys.REPEAT))
+            sleep(3000), outcome(1, false), sleep(160_000), () -> store.list(KeyRange.prefix(TransactionKeys.REPEAT))
             .thenAccept(keys -> assertEquals(List.of(), keys)));
     }
 
     /** The transaction has its marker in one partition, and waits for another while the first loses that marker. */
     private Step lostMarker()
     {
-        return steps(init(), add(0), add(1), produce(1, NONE), stop(0, 10_000), expect(NONE, () -> producer.end(true)),
-            sleep(1000), outcome(1, true), act(() -> topic.partitions.get(1).cut(1)), sleep(20_000),
+        return steps(init(), add(0), add(1), produce(1, NONE), stop(0, 168_000), expect(NONE, () -> producer.end(true)),
+            sleep(1000), outcome(1, true), act(() -> topic.partitions.get(1).cut(1)), sleep(175_000),
             act(() -> assertFalse(topic.hasOpenTransaction(), "a transaction hangs")));
     }
 
@@ -271,9 +325,11 @@ public final class TransactionScripts
     private Step noFence()
     {
         final ModelPartition partition = topic.partitions.get(0);
-        return steps(init(), add(0), act(() -> partition.hasSpaceForNames = false),
-            expect(NONE, () -> producer.end(false)), sleep(120_000), act(() -> assertEquals(1, partition.end())),
-            sleep(31_000), add(1));
+        return steps(init(), add(0), () -> gateway.permit(ID).thenAccept(read -> oldPermit = read),
+            act(() -> partition.hasSpaceForNames = false), expect(NONE, () -> producer.end(false)), add(1),
+            act(() -> partition.hasSpaceForNames = true), act(this::failOver), sleep(100_000),
+            () -> check(NONE, append(oldPermit, 0)), sleep(3000), outcome(0, false),
+            act(() -> assertFalse(topic.hasOpenTransaction(), "a transaction hangs")));
     }
 
     private Step permits()

@@ -74,6 +74,7 @@ import io.synod.topics.TopicConsumer;
 import io.synod.topics.Topics;
 import io.synod.topics.compaction.CompactedStatus;
 import io.synod.topics.compaction.Compaction;
+import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.TransactionTag;
 import io.synod.topics.transactional.TransactionKeys;
@@ -304,6 +305,81 @@ class TransactionRequestsTest
                     Reason.PRODUCER_FENCED, KafkaErrors.reasonOf(assertThrows(ExecutionException.class, late::get)));
             }
         }
+    }
+
+    /** The partition does not know the producer, as after ten idle minutes, and first learns of it from a fence. */
+    @Test
+    void aProducerContinuesItsSequenceAfterAnAbortWithoutRecords() throws Exception
+    {
+        init(LONG_MS);
+        sequence = 7;
+        assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(add(0), end(false)));
+        begin("a");
+        sequence--;
+        assertEquals(List.of(Errors.NONE, Errors.NONE), List.of(send("a"), end(true)));
+        assertEquals(List.of("a"), committed());
+    }
+
+    @Test
+    void aNativeConsumerWaitsForTheOffsetsOfAnOpenTransaction() throws Exception
+    {
+        topic.producer(Codec.utf8()).send("key", "processed").get();
+        topic.producer(Codec.utf8()).send("key", "next").get();
+        init(LONG_MS);
+        assertEquals(Errors.NONE, addOffset(1));
+        final OrderedLog groups = cluster.node(0).logs().log(name + "/groups");
+        final List<String> values = new ArrayList<>();
+        try (TopicConsumer consumer =
+            topic.consumer(ConsumerOptions.group(name), Codec.utf8(), record -> values.add(record.value())))
+        {
+            // Each attempt to join takes three commands.
+            final long afterTwoAttempts = groups.endSequence().get() + 6;
+            KafkaCluster.await("the attempts to join",
+                () -> consumer.poll(9, Duration.ofMillis(50)) > 0 || groups.endSequence().get() >= afterTwoAttempts);
+            assertEquals(Errors.NONE, end(true));
+            KafkaCluster.await("a record", () -> consumer.poll(9, Duration.ofMillis(50)) > 0 || !values.isEmpty());
+        }
+        assertEquals(List.of("next"), values);
+    }
+
+    @Test
+    void aResetReleasesAGroupThatNoGatewayWill() throws Exception
+    {
+        try (Store groups = Store.on(cluster.node(0).logs().log(name + "/groups")))
+        {
+            groups.put(new GroupKeys(name).hold(), new byte[0]).get();
+            topic.group(name).reset(Start.beginning());
+            assertTrue(groups.get(new GroupKeys(name).hold()).get().isEmpty());
+        }
+    }
+
+    @Test
+    void theStoreWithTheDecisionsCannotBeDropped() throws Exception
+    {
+        init(LONG_MS);
+        final Future<?> drop = cluster.node(0).logs().drop(TransactionKeys.LOG_NAME);
+        assertTrue(assertThrows(ExecutionException.class, drop::get).getMessage().contains("'synod recover'"));
+    }
+
+    @Test
+    void aSearchByTimeInACompactedTopicDoesNotWaitForATransaction() throws Exception
+    {
+        final String table = name + "-table";
+        final OrderedLog log = Topics.on(cluster.node(0).logs()).create(table, 1, Compaction.on(LogOptions.defaults()))
+            .get().partitionLog(0);
+        log.append(new TransactionTag(7, (short)0, 1).wrap(
+            new RecordFormat(new byte[1], List.of(), OptionalLong.of(1000), new byte[1]).encode())).get();
+        log.append(new RecordFormat(new byte[2], List.of(), OptionalLong.of(2000), new byte[1]).encode()).get();
+
+        assertEquals(List.of(0L, 1L, -1L), List.of(offsetAt(table, 500), offsetAt(table, 1500), offsetAt(table, 2500)));
+    }
+
+    private long offsetAt(final String topicName, final long timestampMs) throws Exception
+    {
+        final ListOffsetsTopic asked = new ListOffsetsTopic().setName(topicName)
+            .setPartitions(List.of(new ListOffsetsPartition().setTimestamp(timestampMs)));
+        final ListOffsetsResponseData response = call(new ListOffsetsRequestData().setTopics(List.of(asked)));
+        return response.topics().get(0).partitions().get(0).offset();
     }
 
     @Test

@@ -17,6 +17,9 @@ class KafkaTransactionMutantTest
 {
     private static final String COORDINATOR = "kafka/transactions/TransactionCoordinator.java";
     private static final String ENDINGS = "kafka/transactions/Endings.java";
+    private static final String PENDING = "kafka/transactions/PendingOffsets.java";
+    private static final String ACTIVE = "kafka/groups/ActiveCoordinator.java";
+    private static final String HOLDS = "kafka/groups/GroupHolds.java";
     private static final String TABLE = "kafka/transactions/TransactionTable.java";
     private static final String FENCES = "kafka/transactions/Fences.java";
     private static final String PERMIT = "kafka/transactions/Permit.java";
@@ -96,11 +99,21 @@ class KafkaTransactionMutantTest
         Mutant.of("A deposed coordinator fences a producer", STEPS, COORDINATOR, "reject(entry.flush(), isKnown",
             "reject(" + DONE + ", isKnown"),
         Mutant.of("A transaction overtakes offsets that may be repeated", STEPS, COORDINATOR,
-            "isCommit && isCommitting(entry.current.offsets())", "false"),
-        Mutant.of("A plain commit overtakes offsets that may be repeated", STEPS, COORDINATOR,
+            "isCommit && pending.isCommitting(entry.current.offsets())", "false"),
+        Mutant.of("A plain commit overtakes offsets that may be repeated", STEPS, PENDING,
             "before.state() == State.ABORTING", "before.state() != State.ONGOING"),
-        Mutant.of("A transaction's offset overwrites a later commit", STEPS, COORDINATOR,
-            "!superseded.contains(offset)", "true"),
+        Mutant.of("A transaction's offset overwrites a later commit", STEPS, PENDING, "superseded::contains",
+            "offset -> false"),
+        Mutant.of("The transaction that commits last wins", STEPS, PENDING, "rival.rank() + 1", "0"),
+        Mutant.of("The transaction that commits first wins", STEPS, PENDING, "offset.rank() <", "offset.rank() !="),
+        Mutant.of("A new term forgets the order of offsets", STEPS, "topics/transactional/StoredTransaction.java",
+            "each.rank != 0", "false"),
+        Mutant.of("A group is not held", STEPS, HOLDS, "Op.put(keys.hold(), new byte[0])", ""),
+        Mutant.of("A group is released before the end", STEPS, HOLDS, "unneeded.remove(", "unneeded.get("),
+        Mutant.of("A new term releases no group", STEPS, ACTIVE, "table.all().forEach(holds::inherit);", ""),
+        Mutant.of("A new store is not protected", RESTORES, COORDINATOR, "table.isEmpty() && !isProtected", "false"),
+        Mutant.of("An upgraded store is not protected", RESTORES, ACTIVE, "transactions::protectStore",
+            "term::confirm"),
         Mutant.of("Offsets need no AddOffsetsToTxn", LATE, COORDINATOR, "isOngoing ? entry.groups : 0", "-1"),
         Mutant.of("A new term asks KafkaJS to retry", LATE, CONNECTION, " && session.namesItsSoftware()", ""),
         Mutant.of("An epoch overflows", STEPS, COORDINATOR, "current.epoch() >= Short.MAX_VALUE - 1", "false"),
@@ -109,8 +122,9 @@ class KafkaTransactionMutantTest
         Mutant.of("A batch needs no AddPartitionsToTxn", STEPS, PERMIT, "found.part(logId)",
             "found.partitions().stream().findAny()"),
         Mutant.of("A permit outlives its fence", LATE, PERMIT, "nowNs - askedNs < Fences.PERMIT.toNanos()", "true"),
-        Mutant.of("A marker waits forever for space for its fence", LATE, FENCES, "|| mayHavePermits", "|| true"),
-        Mutant.of("A marker needs no fence while permits are valid", LATE, FENCES, "|| mayHavePermits", ""),
+        Mutant.of("A marker waits forever for space for its fence", LATE, FENCES, "reason != Reason.LIMIT_REACHED",
+            "true"),
+        Mutant.of("A marker without a fence is not watched", LATE, ENDINGS, "!marker.hasFence()", "false"),
         Mutant.of("A request on a closed connection takes effect", LATE, CONNECTION, "session.closed().isDone()",
             "false"),
         Mutant.of("A new term trusts any connection", LATE, CONNECTION, "if (!isKnown &&", "if (false &&"),
@@ -125,10 +139,10 @@ class KafkaTransactionMutantTest
             "each.part(logId).isPresent()", "true"),
         Mutant.of("A search spares a transaction whose marker was cut", RESTORES, LOST, "part.leaderEpoch() < epoch",
             "false"),
-        Mutant.of("A search is not repeated for late batches", RESTORES, LOST, "repeat == null ||", "true ||"),
-        Mutant.of("A search is repeated while permits are valid", RESTORES, LOST, " + Fences.LATE_BATCHES_NS", ""),
+        Mutant.of("A search is not repeated for late batches", RESTORES, LOST, "watch == null", "true"),
+        Mutant.of("A watch ends while permits are valid", RESTORES, LOST, " + Fences.LATE_BATCHES_NS", ""),
         Mutant.of("A new term forgets to repeat a search", RESTORES, LOST,
-            "repeatLater(logIdOf(key), Long.parseLong(key.text()))", "logIdOf(key)"),
+            "startWatch(logIdOf(key), Long.parseLong(key.text()))", "logIdOf(key)"),
         Mutant.of("A restored commit moves its group back", RESTORES, "kafka/groups/OffsetWrites.java",
             "committed.isRestoredCommit()", "false"),
         Mutant.of("A deposed coordinator aborts what it does not know", RESTORES, LOST, "term.confirm()", DONE),

@@ -4,7 +4,6 @@ package io.synod.soak.rig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,8 +26,6 @@ public final class Checker
 {
     static final String UNEXPLAINED = "no loss explains an error";
 
-    /** After a restore or recovery, the manual lets a Kafka transaction hold its readers back for this long. */
-    private static final Duration HELD_READERS = Duration.ofSeconds(150);
     private static final Pattern RESTORED_BRANCH =
         Pattern.compile("\"branch\":\"([^\"]+)\",\"resource\":\"([^\"]+)\".*\"why\":\"restored\"");
 
@@ -53,9 +50,7 @@ public final class Checker
         rig.await(() -> withStops(ledger.silentSince(startNs)));
         final long dueNs = System.nanoTime();
         rig.await(this::resolveBranches);
-        final boolean mayHoldReaders =
-            rig.conditions().hasTransactions() && ledger.recentLosses().stream().anyMatch(loss -> !loss.isDrop());
-        rig.await(mayHoldReaders ? HELD_READERS : Duration.ZERO, () -> withStops(audit(dueNs)));
+        rig.await(() -> withStops(audit(dueNs)));
         rig.awaitHealthy();
         rig.await(() -> withStops(List.of()));
         rig.requireNoDeaths();

@@ -502,12 +502,7 @@ public final class Rig
     /** Repeats a check until it finds no problem. Fails if that takes too long, or if a process dies. */
     public void await(final Callable<List<String>> check) throws Exception
     {
-        await(Duration.ZERO, check);
-    }
-
-    void await(final Duration extra, final Callable<List<String>> check) throws Exception
-    {
-        final Duration timeout = conditions.patience().plus(extra);
+        final Duration timeout = conditions.patience();
         final long deadlineNs = System.nanoTime() + timeout.toNanos();
         long pauseMs = 500;
         for (List<String> problems = check.call(); !problems.isEmpty(); problems = check.call())
