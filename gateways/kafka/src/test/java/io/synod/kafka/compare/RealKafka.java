@@ -44,12 +44,22 @@ final class RealKafka implements AutoCloseable
             "controlled.shutdown.enable", "false"));
         // The tests' timestamps are from 1970.
         options.put("log.retention.ms", "-1");
+        options.putAll(Map.of(
+            "transaction.state.log.replication.factor", "1",
+            "transaction.state.log.min.isr", "1",
+            "transaction.state.log.num.partitions", "1",
+            "transaction.abort.timed.out.transaction.cleanup.interval.ms", "500",
+            "log.initial.task.delay.ms", "500",
+            "log.retention.check.interval.ms", "500",
+            "log.cleaner.backoff.ms", "500",
+            "log.cleaner.dedupe.buffer.size", "4194304"));
         final Path file = directory.resolve("server.properties");
         try (Writer writer = Files.newBufferedWriter(file))
         {
             options.store(writer, null);
         }
-        final String[] format = {"format", "-t", "c3lub2QtdGVzdHMta2Fma2E", "-c", file.toString()};
+        final String[] format =
+            {"format", "--ignore-formatted", "-t", "c3lub2QtdGVzdHMta2Fma2E", "-c", file.toString()};
         assertEquals(0, StorageTool.execute(
             format, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)));
         server = new KafkaRaftServer(KafkaConfig.fromProps(options, false), Time.SYSTEM);
