@@ -179,7 +179,7 @@ public final class Rig
             "load", conditions.hasLoad()));
         final List<String> options = new ArrayList<>(List.of("-Xmx256m", "-Xmn16m", "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1", "-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr",
-            "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
+            "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-XX:+UseTransparentHugePages"));
         settings.forEach((key, value) -> options.add("-Dsoak." + key + "=" + value));
         // Take Synod's jars from the client version. Keep this module's classes and the third-party libraries.
         final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
@@ -187,11 +187,7 @@ public final class Rig
             .collect(Collectors.joining(File.pathSeparator, version.clientClassPath() + File.pathSeparator, ""));
         final ProcessBuilder builder = JavaProcess.command(options, classPath, Application.class.getName());
         // The application has many more busy threads than a member, and would starve the members on a slow machine.
-        builder.command().addAll(0, List.of("nice", "-n", "5"));
-        if (conditions.isProduction())
-        {
-            Shell.useFineTimers(builder);
-        }
+        builder.command().addAll(0, List.of("nice", "-n", conditions.isProduction() ? "5" : "8"));
         builder.directory(shell.directory().toFile()).redirectError(shell.directory().resolve(name + ".log").toFile());
         final ClientProcess process = applications.start(applications.add(new ClientProcess(name, ledger)), builder);
         process.readReports(shell.directory().resolve(name + ".events"));
