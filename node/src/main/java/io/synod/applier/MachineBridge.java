@@ -175,7 +175,7 @@ public final class MachineBridge
     {
         links.work(nowNs);
         skips.work(nowNs);
-        watch.checkPause(isMemberReady);
+        watch.checkPause(nowNs, isMemberReady);
         int workCount = gate.work(nowNs) + rollout.work(nowNs);
         if (!withheld.isEmpty() && mailbox.health().mayAnswer())
         {

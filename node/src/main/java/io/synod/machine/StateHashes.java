@@ -75,9 +75,11 @@ public final class StateHashes
 
     void hashIfDue(final long previousNs, final Entry entry)
     {
+        // The permission ends during the first hash, and must cover those of the other services too.
+        final boolean may = mayPause;
         for (final Part part : parts)
         {
-            if (mayPause && part.state.isHashDue(previousNs, entry.timeNs()))
+            if (may && part.state.isHashDue(previousNs, entry.timeNs()))
             {
                 isHashing = true;
                 calls.enter(MachineMethod.DIGEST);
