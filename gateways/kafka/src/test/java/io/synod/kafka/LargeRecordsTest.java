@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.logging.Logger;
 
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -237,7 +239,19 @@ class LargeRecordsTest
         log.appendAll(List.of(commandOf("first"), stub, commandOf("next"))).get();
 
         final List<String> expected = List.of(summary(4, "first"), summary(6, "next"));
-        assertEquals(expected, fetch("expired", 4, 2));
+        final Logger logger = Logger.getLogger("io.synod");
+        final List<String> lines = new CopyOnWriteArrayList<>();
+        logger.setFilter(line -> lines.add(String.valueOf(line.getMessage())));
+        try
+        {
+            assertEquals(expected, fetch("expired", 4, 2));
+            KafkaCluster.await("the warning", () ->
+                lines.stream().anyMatch(line -> line.contains("skips the large record at offset 5 of expired/0")));
+        }
+        finally
+        {
+            logger.setFilter(null);
+        }
         assertEquals(expected, consumeNatively(topic, 2));
     }
 

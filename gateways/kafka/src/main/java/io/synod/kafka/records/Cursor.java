@@ -313,7 +313,7 @@ final class Cursor implements CommandHandler, AutoCloseable
 
     private boolean isLoaded()
     {
-        return large == null || large.poll(partition.log(), isCompacted);
+        return large == null || large.poll(partition, isCompacted);
     }
 
     private int pollToStub()

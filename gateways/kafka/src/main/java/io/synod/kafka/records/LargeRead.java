@@ -8,9 +8,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 import io.synod.LogTruncatedException;
-import io.synod.OrderedLog;
 import io.synod.Subscription;
+import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.MemoryBudget;
+import io.synod.support.BackgroundLog;
 import io.synod.topics.format.FragmentReader;
 import io.synod.topics.format.LargeRecord;
 
@@ -38,11 +39,11 @@ final class LargeRead implements AutoCloseable
      *
      * @throws LogTruncatedException if the partition is compacted, and its journal no longer has a fragment.
      */
-    boolean poll(final OrderedLog log, final boolean isCompacted)
+    boolean poll(final Partition partition, final boolean isCompacted)
     {
         if (fragments == null && memory.isAvailable())
         {
-            fragments = new FragmentReader(log, stub, sequence);
+            fragments = new FragmentReader(partition.log(), stub, sequence);
             // The record exists twice: as a command, and in its parts.
             memory.take(2L * stub.length());
         }
@@ -61,6 +62,10 @@ final class LargeRead implements AutoCloseable
             {
                 throw new LogTruncatedException(sequence, Math.max(sequence + 1, ex.firstSequence()));
             }
+            // An error would reset the consumer: to the start, which leads here again, or past all intact records.
+            BackgroundLog.warn("a Kafka consumer skips the large record at offset " + (sequence - 1) + " of " +
+                partition.info().name() + ", whose first part has been deleted. If it needs records of that age, " +
+                "raise the topic's retention");
             isDone = true;
         }
         return isDone;
