@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -202,6 +203,19 @@ class RecordsTest
 
         final Future<?> tooLate = producer.send(new ProducerRecord<>("times", 0, soonMs + 3_600_000, null, "v"));
         assertInstanceOf(InvalidTimestampException.class, failureOf(tooLate));
+    }
+
+    @Test
+    void aTopicCanAllowAnyTimestamp() throws Exception
+    {
+        cluster.admin().createTopics(List.of(new NewTopic("plans", 1, (short)3)
+            .configs(Map.of("message.timestamp.after.max.ms", Long.toString(Long.MAX_VALUE))))).all().get();
+        final long nextDayMs = System.currentTimeMillis() + 86_400_000;
+        Topics.on(cluster.node(0).logs()).open("plans").get().producer(Codec.utf8()).send("k", "native").get();
+        cluster.producer().send(new ProducerRecord<>("plans", 0, nextDayMs, null, "v")).get();
+
+        final TopicPartition partition = new TopicPartition("plans", 0);
+        assertEquals(1, cluster.consumer().offsetsForTimes(Map.of(partition, nextDayMs)).get(partition).offset());
     }
 
     @Test

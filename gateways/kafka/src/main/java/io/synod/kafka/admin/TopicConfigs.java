@@ -163,7 +163,8 @@ final class TopicConfigs
         {
             case CLEANUP_POLICY -> problemOfPolicy(value);
             case MESSAGE_TIMESTAMP_TYPE -> isDefault ? null : "records keep the producer's timestamp";
-            case MESSAGE_TIMESTAMP_AFTER_MAX_MS -> isDefault ? null : "timestamps can be up to an hour ahead";
+            case MESSAGE_TIMESTAMP_AFTER_MAX_MS -> Long.parseLong(value) >= Long.parseLong(config.defaultValue) ? null :
+                "timestamps can always be up to an hour ahead";
             case MESSAGE_TIMESTAMP_BEFORE_MAX_MS, MESSAGE_TIMESTAMP_DIFFERENCE_MAX_MS -> isDefault ? null :
                 "old timestamps are always accepted";
             case REMOTE_STORAGE_ENABLE -> isDefault ? null : "Synod has no tiered storage";

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
@@ -30,8 +29,6 @@ final class BatchParser
 {
     static final int MAX_EXPANDED_LENGTH = StoredBatch.MAX_EXPANDED_LENGTH;
     static final int MAX_RECORDS = 250_000;
-    /** Kafka's default for {@code message.timestamp.after.max.ms}. */
-    static final long MAX_TIMESTAMP_LEAD_MS = TimeUnit.HOURS.toMillis(1);
 
     private static final int FIRST_VERSION_WITH_ZSTD = 7;
     private static final int ATTRIBUTES_OFFSET = 21;
@@ -65,9 +62,9 @@ final class BatchParser
     {
     }
 
-    Batch parse(final BaseRecords sent, final short version, final long nowMs, final boolean mayStoreBatch)
+    Batch parse(final BaseRecords sent, final short version, final long maxTimestampMs, final boolean mayStoreBatch)
     {
-        return parse(sent, version, nowMs, mayStoreBatch, false);
+        return parse(sent, version, maxTimestampMs, mayStoreBatch, false);
     }
 
     /**
@@ -77,7 +74,7 @@ final class BatchParser
      * @param needsKeys     whether the topic is compacted.
      */
     Batch parse(
-        final BaseRecords sent, final short version, final long nowMs, final boolean mayStoreBatch,
+        final BaseRecords sent, final short version, final long maxTimestampMs, final boolean mayStoreBatch,
         final boolean needsKeys)
     {
         try
@@ -87,7 +84,7 @@ final class BatchParser
             final ByteBuffer data = bytes.position(bytes.position() + DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
             final BatchRecords records = new BatchRecords(Decompression.expand(codecOf(batch), data,
                 MAX_EXPANDED_LENGTH), batch.countOrNull(), batch.baseTimestamp(), true);
-            final Survey survey = survey(records, nowMs, needsKeys);
+            final Survey survey = survey(records, maxTimestampMs, needsKeys);
             final List<LargeWrites.Large> large = new ArrayList<>();
             final List<List<byte[]>> stored = mayStoreBatch ? asBatches(batch, data, records, survey) : List.of();
             final List<List<byte[]>> entries = stored.isEmpty() ? asSingleRecords(records, large) : stored;
@@ -149,7 +146,7 @@ final class BatchParser
     }
 
     /** Validates all records, without copying any. */
-    private static Survey survey(final BatchRecords records, final long nowMs, final boolean needsKeys)
+    private static Survey survey(final BatchRecords records, final long maxTimestampMs, final boolean needsKeys)
     {
         long commandBytes = 0;
         long highestMs = RecordBatch.NO_TIMESTAMP;
@@ -166,10 +163,10 @@ final class BatchParser
             lacksTimestamp |= records.timestampMs() < 0;
             isInOrder &= records.isInPlace();
         }
-        if (highestMs > nowMs + MAX_TIMESTAMP_LEAD_MS)
+        if (highestMs > maxTimestampMs)
         {
-            throw Errors.INVALID_TIMESTAMP.exception(
-                "the timestamp " + highestMs + " is more than an hour ahead of the broker's clock");
+            throw Errors.INVALID_TIMESTAMP.exception("the timestamp " + highestMs +
+                " is further ahead of the broker's clock than the topic's " + TimestampLead.CONFIG + " allows");
         }
         if (commandBytes + (records.index() + 1L) * OrderedLog.ATOMIC_COMMAND_OVERHEAD > LargeRecord.MAX_LENGTH)
         {

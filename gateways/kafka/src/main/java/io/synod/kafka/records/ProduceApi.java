@@ -21,6 +21,7 @@ import org.apache.kafka.common.message.ProduceResponseData.TopicProduceResponseC
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
+import io.synod.LogOptions;
 import io.synod.OrderedLog;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
@@ -227,9 +228,11 @@ public final class ProduceApi implements AutoCloseable
             throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception("the request names no transactional id");
         }
         final Permit permit = isTransactional ? part.permit.join() : null;
+        final LogOptions options = topics.optionsOf(partition.info());
         final Batch batch = (isTransactional ? taggedParser : parser).parse(part.data.records(), request.version(),
-            leaders.latestTimeMs(), leaders.areGatewaysUpgraded() && topics.storesBatches(partition),
-            Compaction.isOn(partition.info().options()) && Compaction.removesKeys(topics.optionsOf(partition.info())));
+            TimestampLead.of(options).maxTimestampMs(leaders.latestTimeMs()),
+            leaders.areGatewaysUpgraded() && topics.storesBatches(partition),
+            Compaction.isOn(partition.info().options()) && Compaction.removesKeys(options));
         if (isTransactional)
         {
             permit.checkLog(partition.info());

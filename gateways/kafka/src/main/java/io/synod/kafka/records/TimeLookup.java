@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
@@ -78,14 +79,23 @@ final class TimeLookup implements CommandHandler
         this.isOver = isOver;
     }
 
-    /** Finds the first record whose timestamp is at least the given one, which must not be negative. */
-    Found findFirst(final long timestampMs)
+    /**
+     * Finds the first record whose timestamp is at least the given one, which must not be negative.
+     *
+     * @param earliest returns the sequence before which no gap is read. It is called only if there is a gap.
+     */
+    Found findFirst(final long timestampMs, final LongSupplier earliest)
     {
         return run(() ->
         {
-            for (final Range each : index.cover(startSequence, endSequence))
+            final List<Range> ranges = index.cover(startSequence, endSequence);
+            final long gapsFrom = ranges.stream().anyMatch(Range::isGap) ? earliest.getAsLong() : startSequence;
+            for (final Range whole : ranges)
             {
-                if (each.highestMs() >= timestampMs && !read(each, timestampMs - 1).equals(NOTHING))
+                final Range each = whole.isGap() ?
+                    new Range(Math.max(whole.from(), gapsFrom), whole.limit(), TimeIndex.UNKNOWN, 0) : whole;
+                if (each.from() < each.limit() && each.highestMs() >= timestampMs &&
+                    !read(each, timestampMs - 1).equals(NOTHING))
                 {
                     return found;
                 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
+import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -10,6 +11,8 @@ import java.util.function.BooleanSupplier;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
+import io.synod.Start;
+import io.synod.Subscription;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.topics.compaction.CompactedReader;
@@ -29,7 +32,7 @@ final class TimeSearch implements AutoCloseable
      *
      * @param isAbandoned whether the client has gone, which ends the search.
      */
-    record Query(Partition partition, int epoch, long timestampMs, BooleanSupplier isAbandoned)
+    record Query(Partition partition, int epoch, long timestampMs, TimestampLead lead, BooleanSupplier isAbandoned)
     {
     }
 
@@ -57,7 +60,23 @@ final class TimeSearch implements AutoCloseable
             startSequence, endSequence,
             () -> System.nanoTime() - startNs > TIMEOUT_NS || query.isAbandoned.getAsBoolean());
         return CompletableFuture.supplyAsync(() -> query.timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
-            lookup.findHighest() : lookup.findFirst(query.timestampMs), threads);
+            lookup.findHighest() : lookup.findFirst(query.timestampMs, () -> earliestSequence(query)), threads);
+    }
+
+    /** Finds the first command that was stored late enough to have the wanted timestamp. It blocks. */
+    private long earliestSequence(final Query query)
+    {
+        // Treat a time in the future as the present, because a subscription from a future time waits for new commands.
+        final long fromMs = query.lead.earliestStorageMs(Math.min(query.timestampMs, leaders.currentTimeMs()));
+        if (fromMs <= 0)
+        {
+            return 1;
+        }
+        try (Subscription byTime = query.partition.log().subscribe(
+            Start.time(Instant.ofEpochMilli(fromMs)), (sequence, timeNs, sessionId, buffer, offset, length) -> {}))
+        {
+            return byTime.nextSequence();
+        }
     }
 
     @Override

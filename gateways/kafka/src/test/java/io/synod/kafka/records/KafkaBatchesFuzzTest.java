@@ -50,6 +50,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
     /** So short that small inputs have split batches and large records. */
     private static final int MAX_COMMAND_LENGTH = 1000;
     private static final long NOW_MS = 1_800_000_000_000L;
+    private static final long MAX_TIMESTAMP_MS = TimestampLead.DEFAULT.maxTimestampMs(NOW_MS);
 
     // The bits of the input's tag.
     /** The target compresses the records, so that mutations of them get past the codec. */
@@ -112,7 +113,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
         try
         {
             batch = new BatchParser(MAX_COMMAND_LENGTH, tagLength)
-                .parse(sent, version, NOW_MS, (tag & MAY_STORE_BATCH) != 0, (tag & NEEDS_KEYS) != 0);
+                .parse(sent, version, MAX_TIMESTAMP_MS, (tag & MAY_STORE_BATCH) != 0, (tag & NEEDS_KEYS) != 0);
         }
         catch (final ApiException ex)
         {
@@ -134,7 +135,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
         assertEquals(expected, fetched(batch));
         assertEquals(List.of(original.isTransactional(), original.producerId(), original.baseSequence(), highestMs),
             List.of(isTransactional, batch.producerId(), batch.firstSequence(), batch.highestTimestampMs()));
-        assertTrue(highestMs <= NOW_MS + BatchParser.MAX_TIMESTAMP_LEAD_MS);
+        assertTrue(highestMs <= MAX_TIMESTAMP_MS);
         batch.entries().forEach(entry -> assertFits(entry, tagLength));
         return true;
     }

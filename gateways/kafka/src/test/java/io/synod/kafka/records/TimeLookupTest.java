@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 import io.synod.CommandHandler;
+import io.synod.LogOptions;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
@@ -26,6 +27,7 @@ import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
+import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -213,7 +215,7 @@ class TimeLookupTest
             else
             {
                 final long wantedMs = random.nextInt((int)log.end() / 3 + disorder + 1);
-                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs), seed);
+                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1), seed);
             }
             assertEquals(0, log.openCount, seed);
             assertTrue(log.index.cover(1, log.end()).stream().filter(range -> !range.isGap()).count() <= MAX_RANGES);
@@ -238,7 +240,7 @@ class TimeLookupTest
     {
         for (long wantedMs = log.end() - retained; wantedMs <= log.end(); wantedMs += 50)
         {
-            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs));
+            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1));
             assertTrue(log.readCount <= 3 * retained / MAX_RANGES, log.readCount + " commands");
         }
         assertEquals(log.expectedHighest(), log.lookup().findHighest());
@@ -259,19 +261,40 @@ class TimeLookupTest
         {
             log.index.add(log.append(1, false, log::end));
         }
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1));
         assertEquals(1000, log.readCount);
         assertReadsLittle(log, 2000);
     }
 
     @Test
-    void findsARecordThatWasStoredLongBeforeItsTimestamp()
+    void findsARecordThatWasStoredLongBeforeItsTimestampIfTheTopicAllowsThat()
     {
         final long nextDayMs = STORED_MS + TimeUnit.DAYS.toMillis(1);
         final Log log = logInOrder(100, false);
         log.append(1, false, () -> nextDayMs + 1);
         log.index.add(log.append(1, false, () -> nextDayMs));
-        assertEquals(new Found(100, nextDayMs + 1), log.lookup().findFirst(nextDayMs));
+        final TimestampLead lead =
+            TimestampLead.of(TopicLogs.withConfig(LogOptions.defaults(), TimestampLead.CONFIG, "86400001"));
+        assertEquals(new Found(100, nextDayMs + 1),
+            log.lookup().findFirst(nextDayMs, () -> lead.earliestStorageMs(nextDayMs) <= STORED_MS ? 1 : log.end()));
+    }
+
+    @Test
+    void anOldCommandThatIsNotARecordDoesNotFailASearch()
+    {
+        final Log log = logInOrder(10, false);
+        log.commands.set(5, new byte[] {9});
+        assertEquals(new Found(8, 9), log.lookup().findFirst(9, () -> 7));
+    }
+
+    @Test
+    void skipsGapsBeforeTheEarliestSequenceAndLeavesThemToLaterSearches()
+    {
+        final Log log = logInOrder(2000, false);
+        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901));
+        assertEquals(50, log.readCount);
+        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1));
+        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end));
     }
 
     @Test
@@ -311,8 +334,8 @@ class TimeLookupTest
     {
         final Log log = logInOrder(2000, false);
         assertThrows(TimeoutException.class,
-            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999));
-        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999));
+            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1));
+        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1));
         assertTrue(log.readCount < 700, log.readCount + " commands");
     }
 
@@ -323,8 +346,8 @@ class TimeLookupTest
         log.commands.set(5, new byte[] {9});
         for (int attempt = 0; attempt < 2; attempt++)
         {
-            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9));
+            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1));
         }
-        assertEquals(new Found(4, 5), log.lookup().findFirst(5));
+        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1));
     }
 }
