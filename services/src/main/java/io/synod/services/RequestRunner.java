@@ -228,7 +228,7 @@ final class RequestRunner
         catch (final Exception ex)
         {
             RequestReader.rethrowErrors(ex);
-            final String declared = call.method().declaredNameOf(ex);
+            final String declared = call.method().declaredNameOf(ex, context.encoding.schema);
             if (declared != null)
             {
                 throw new Refusal(declared, Failures.messageOf(ex));

@@ -81,7 +81,7 @@ final class ServiceClass
         }
         for (final Class<?> exception : method.method.getExceptionTypes())
         {
-            scan.addDetail(method.element + " throws " + exception.getSimpleName(), "");
+            scan.addDetail(method.detailOf(exception), "");
         }
     }
 
@@ -101,7 +101,8 @@ final class ServiceClass
     {
         final String name = "the service " + service.type.getSimpleName();
         final List<String> changes = new ArrayList<>(schema.changesSince(active));
-        classes.stream().filter(type -> active.has(type.getSimpleName())).forEach(type ->
+        // Release 0.3.0 has accepted such components, and its logs must still replay.
+        classes.stream().filter(type -> active.has(Schema.FORMAT) && active.has(type.getSimpleName())).forEach(type ->
         {
             final String prefix = type.getSimpleName() + ".";
             NewComponents.required(type, part -> active.has(prefix + part) || !schema.has(prefix + part))

@@ -22,6 +22,7 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
+import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
 
 /** A command or query of a service's interface. */
@@ -146,12 +147,22 @@ final class ServiceMethod
         }
     }
 
-    /** Returns the name of the most specific declared exception that covers a thrown one; null if none does. */
-    String declaredNameOf(final Exception thrown)
+    /** The detail of a schema that says that this method declares an exception. */
+    String detailOf(final Class<?> exception)
+    {
+        return element + " throws " + exception.getSimpleName();
+    }
+
+    /**
+     * Returns the name of the most specific exception that covers a thrown one, and that the active version declares;
+     * null if there is none. Format 1 does not record declarations, so those of this code apply.
+     */
+    String declaredNameOf(final Exception thrown, final Schema active)
     {
         for (Class<?> type = thrown.getClass(); type != null; type = type.getSuperclass())
         {
-            if (exceptions.containsKey(type))
+            if (exceptions.containsKey(type) &&
+                (!active.has(Schema.FORMAT) || active.has(Schema.SINCE_FORMAT_2 + detailOf(type))))
             {
                 return type.getSimpleName();
             }

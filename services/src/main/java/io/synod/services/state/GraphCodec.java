@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.synod.ReplicatedStateMachine;
 
@@ -28,7 +29,8 @@ final class GraphCodec implements StateCodec
     {
         this.types = types;
         this.layout = layout;
-        constants = types.classes.values().stream().flatMap(stored -> Internals.fieldsOf(stored.type))
+        constants = types.classes.values().stream()
+            .flatMap(stored -> Stream.concat(Internals.fieldsOf(stored.type), Stream.of(stored.type.getFields())))
             .filter(field -> Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()) &&
                 !Values.isLeafType(field.getType()) && field.trySetAccessible())
             .map(field -> new StoredField(field.getName(), field, null, true)).toList();
@@ -112,12 +114,15 @@ final class GraphCodec implements StateCodec
             reserve.grow(chunk.limit());
             return chunk;
         })).proving(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));
+        final MutableSearch written =
+            new MutableSearch(layout, mutable -> writer.numbers.numberOf(mutable) != ObjectNumbers.NONE);
         for (final StoredField constant : constants)
         {
-            if (writer.numbers.numberOf(constant.get(state)) != ObjectNumbers.NONE)
+            if (written.findsIn(constant.get(state)))
             {
                 throw new IOException("the state refers to the mutable object in the static field " + constant +
-                    ", and a restore would make a second one: store a copy, or use an enum or an immutable record");
+                    ", and a restore would make a second one: store a copy, or use an enum, an immutable " +
+                    "record or List.of");
             }
         }
         return copy;

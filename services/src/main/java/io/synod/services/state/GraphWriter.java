@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 
 /**
  * Encodes an object graph, depth first, one chunk at a time. A mutable object gets a number when it is first met, and
@@ -54,6 +55,7 @@ final class GraphWriter implements Input.Chunks
     private final Map<Object, List<Integer>> homes = new IdentityHashMap<>();
     private final Layout layout;
     private final Consumer<Object> observer;
+    private Predicate<Object> hasIdentity = record -> true;
     private Fields root;
     private long mutablesMet;
     private boolean isShallow;
@@ -69,6 +71,16 @@ final class GraphWriter implements Input.Chunks
     GraphWriter(final Object graph, final Layout layout)
     {
         this(graph, layout, value -> {});
+    }
+
+    /**
+     * A migration may give an immutable record a mutable component. Each occurrence must then become a separate record,
+     * because a member that has restored a snapshot no longer knows which of them were identical.
+     */
+    GraphWriter migrating(final Layout previous)
+    {
+        hasIdentity = new MutableSearch(previous, any -> true)::findsIn;
+        return this;
     }
 
     /** Encodes a key of a hash table, without following the references of mutable objects. */
@@ -318,7 +330,7 @@ final class GraphWriter implements Input.Chunks
         @Override
         void end()
         {
-            if (form.source().isRecord && mutablesMet == mutablesBefore)
+            if (form.source().isRecord && (mutablesMet == mutablesBefore || !hasIdentity.test(owner)))
             {
                 out.unsigned(Tag.UNNUMBERED);
             }

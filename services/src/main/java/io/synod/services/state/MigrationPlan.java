@@ -79,7 +79,8 @@ public final class MigrationPlan
 
     private Object convert(final Object value, final Place place) throws IOException
     {
-        return new GraphReader(to, new Input(new GraphWriter(value, layout))).migrating().read(place);
+        final GraphWriter writer = new GraphWriter(value, layout).migrating(from.complete);
+        return new GraphReader(to, new Input(writer)).migrating().read(place);
     }
 
     private static String nameOf(final StoredClass owner, final String part)
