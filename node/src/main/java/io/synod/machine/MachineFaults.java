@@ -2,6 +2,8 @@
 package io.synod.machine;
 
 import io.synod.StateMachineFault;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.transport.MachineStep;
 
 /** The faults with which a state machine stops its member. {@code sequence} is the current or the last command. */
@@ -38,6 +40,12 @@ final class MachineFaults
 
     static StateMachineFault inRestore(final String what, final ApplierState state, final Throwable cause)
     {
+        if (cause instanceof SynodException refusal && refusal.reason() == Reason.INVALID_CONFIG)
+        {
+            // A service names the remedy itself, and its author has written no method restore.
+            return new StateMachineFault(state.lastSequence(), "this code cannot restore the snapshot at slot " +
+                state.appliedThrough() + " (command " + state.lastSequence() + "): " + refusal.getMessage(), cause);
+        }
         return new StateMachineFault(state.lastSequence(), "the state machine " + what + " the snapshot at slot " +
             state.appliedThrough() + " (command " + state.lastSequence() + "). Its method restore must read exactly " +
             "what its snapshots contain, including snapshots of its earlier versions: fix it, and restart the " +

@@ -242,7 +242,8 @@ final class RequestReader
     private static Refusal inactive(final String what)
     {
         return new Refusal(Refusal.INACTIVE, "the service's active version does not have " + what +
-            ": check its spelling and case, or wait until all members are upgraded and the new version is active");
+            ": check its spelling and case, or wait until all members are upgraded and the new version is active. " +
+            "If it has been retired, upgrade this client");
     }
 
     private static Refusal wrongCount(final ServiceMethod method)

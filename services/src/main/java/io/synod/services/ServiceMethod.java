@@ -22,7 +22,6 @@ import com.fasterxml.jackson.databind.type.TypeFactory;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
-import io.synod.services.json.Schema;
 import io.synod.services.json.TypeScan;
 
 /** A command or query of a service's interface. */
