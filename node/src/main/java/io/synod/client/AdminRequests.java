@@ -3,6 +3,7 @@ package io.synod.client;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +26,7 @@ import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
+import io.synod.transport.client.VersionDetails;
 
 /**
  * Sends a client's requests other than commands and queries: status, snapshot, backup, membership change, or the
@@ -76,6 +78,7 @@ public final class AdminRequests implements AdminReplyInbox
         private PlacementStatus placement = PlacementStatus.EMPTY;
         private final Map<Integer, LinkStatus> links = new TreeMap<>();
         private final Map<String, MachineVersion> versions = new TreeMap<>();
+        private final Map<MachineVersion, VersionDetails> versionDetails = new HashMap<>();
         private final List<Alarm> alarms = new ArrayList<>();
     }
 
@@ -240,9 +243,11 @@ public final class AdminRequests implements AdminReplyInbox
     }
 
     @Override
-    public void onVersionStatus(final int memberId, final long repliedNonce, final MachineVersion version)
+    public void onVersionStatus(
+        final int memberId, final long repliedNonce, final MachineVersion version, final VersionDetails details)
     {
         partsOf(memberId, repliedNonce).versions.put(version.log() + " " + version.machine(), version);
+        partsOf(memberId, repliedNonce).versionDetails.put(version, details);
     }
 
     @Override
@@ -265,6 +270,7 @@ public final class AdminRequests implements AdminReplyInbox
         status.placement = before.placement;
         status.links.addAll(before.links.values());
         status.versions = new ArrayList<>(before.versions.values());
+        status.versionDetails(Map.copyOf(before.versionDetails));
         status.alarms = new ArrayList<>(before.alarms);
         final ClusterMembers cluster = members.clusterOf(memberId);
         if (cluster != null)

@@ -18,6 +18,7 @@ import io.synod.StateTable;
 import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.client.MachineVersion;
+import io.synod.transport.client.VersionDetails;
 
 /** Compares the versions of the state machines that the members of one log report. */
 @Internal
@@ -27,6 +28,7 @@ public final class VersionDiagnosis
 
     /** By the state machine's name, and then by member. A member that lacks an entry has version 0. */
     private final Map<String, Map<Integer, MachineVersion>> byMachine = new TreeMap<>();
+    private final Map<Integer, Map<MachineVersion, VersionDetails>> details = new TreeMap<>();
     private final Set<String> pendingLogs = new TreeSet<>();
     private long answering;
     private long members;
@@ -43,6 +45,7 @@ public final class VersionDiagnosis
             {
                 answering = MemberSet.with(answering, id);
                 answer.status().versions.forEach(version -> add(id, version));
+                details.put(id, answer.status().versionDetails());
             }
         }
     }
@@ -115,12 +118,27 @@ public final class VersionDiagnosis
         final long hash = byMachine.get(machine).values().stream().filter(version -> version.supported() == newest)
             .findFirst().orElseThrow().schemaHash();
         // Once a version is active, builds may differ in whether they still have the code that it has replaced.
-        final Predicate<MachineVersion> hasDetails =
-            version -> version.supported() == newest && version.detailHash() != 0 && newest > active(machine);
-        final long details = byMachine.get(machine).values().stream().filter(hasDetails)
-            .mapToLong(MachineVersion::detailHash).findFirst().orElse(0);
         return membersWith(machine, version -> version.supported() == newest && version.schemaHash() != hash) |
-            membersWith(machine, hasDetails.and(version -> version.detailHash() != details));
+            (newest > active(machine) ? deviatingInDetail(machine, newest) : MemberSet.EMPTY);
+    }
+
+    private long deviatingInDetail(final String machine, final int newest)
+    {
+        final long comparable = membersWith(machine, version -> version.supported() == newest) &
+            membersWithDetails(machine, each -> each.hash() != 0);
+        return comparable == MemberSet.EMPTY ? comparable : comparable &
+            membersWithDetails(machine, each -> each.hash() != detailsOf(machine, MemberSet.first(comparable)).hash());
+    }
+
+    private long membersWithDetails(final String machine, final Predicate<VersionDetails> test)
+    {
+        return byMachine.get(machine).keySet().stream().filter(id -> test.test(detailsOf(machine, id)))
+            .mapToLong(MemberSet::of).reduce(MemberSet.EMPTY, (all, one) -> all | one);
+    }
+
+    private VersionDetails detailsOf(final String machine, final int memberId)
+    {
+        return details.get(memberId).getOrDefault(byMachine.get(machine).get(memberId), VersionDetails.NONE);
     }
 
     /** Why some version of {@link #pending} cannot be activated; empty if all can. */
@@ -158,7 +176,7 @@ public final class VersionDiagnosis
         final Stream<String> versions = byMachine.keySet().stream().map(machine ->
             nameOf(machine) + ": version " + active(machine) + " is active; deployed: " + deployed(machine));
         final Stream<String> oldCode = byMachine.keySet().stream().filter(machine -> active(machine) > 1 &&
-            membersWith(machine, version -> version.stored() > 0) != MemberSet.EMPTY).map(this::oldCode);
+            membersWithDetails(machine, each -> each.stored() > 0) != MemberSet.EMPTY).map(this::oldCode);
         return Stream.concat(Stream.concat(versions, oldCode), notes().stream()).toList();
     }
 
@@ -166,7 +184,7 @@ public final class VersionDiagnosis
     private String oldCode(final String machine)
     {
         final int active = active(machine);
-        final long needing = members & ~membersWith(machine, version -> version.stored() >= active);
+        final long needing = members & ~membersWithDetails(machine, each -> each.stored() >= active);
         return nameOf(machine) + ": the code before version " + active + (needing == MemberSet.EMPTY ?
             " is no longer needed" : " is still needed by " + StatusFormat.members(needing));
     }

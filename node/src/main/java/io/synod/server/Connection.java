@@ -11,6 +11,7 @@ import io.synod.replica.Replica;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.ReplyOutbox;
+import io.synod.transport.client.VersionDetails;
 
 /** The state of one client connection, with the responses that are due to it. */
 final class Connection
@@ -102,7 +103,8 @@ final class Connection
             answers.sendNamedLogsStatus(nonce, status.namedLogs);
             answers.sendPlacementStatus(nonce, status.placement);
         }
-        status.versions.forEach(version -> answers.sendVersionStatus(nonce, version));
+        status.versions.forEach(version -> answers.sendVersionStatus(
+            nonce, version, status.versionDetails().getOrDefault(version, VersionDetails.NONE)));
         status.links.forEach(link -> answers.sendLinkStatus(nonce, link));
         status.alarms.forEach(alarm -> answers.sendAlarm(nonce, alarm));
         answers.sendStatus(nonce, status);

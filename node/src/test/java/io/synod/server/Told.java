@@ -26,6 +26,7 @@ import io.synod.transport.client.SavedPosition;
 import io.synod.transport.client.SkipStatus;
 import io.synod.transport.client.SnapshotAnswer;
 import io.synod.transport.client.StartFound;
+import io.synod.transport.client.VersionDetails;
 
 /** What a client is told, in words; has room for so many. */
 final class Told implements ReplyOutbox
@@ -177,7 +178,7 @@ final class Told implements ReplyOutbox
     }
 
     @Override
-    public boolean sendVersionStatus(final long nonce, final MachineVersion version)
+    public boolean sendVersionStatus(final long nonce, final MachineVersion version, final VersionDetails details)
     {
         return true;
     }

@@ -19,6 +19,7 @@ import io.synod.support.ServiceBuild;
 import io.synod.transport.aeron.MemberAddress;
 import io.synod.transport.client.MachineVersion;
 import io.synod.transport.client.MemberStatus;
+import io.synod.transport.client.VersionDetails;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,7 +105,8 @@ public final class OldCodeTest
         {
             final MemberStatus status = new MemberStatus();
             IntStream.range(0, 3).forEach(peer -> status.peers.add(new MemberStatus.Peer(peer, true, 0, 0, 0, 0)));
-            status.versions.add(new MachineVersion("", "", 2, 2, 1, true, 1, stored[id]));
+            status.versions.add(new MachineVersion("", "", 2, 2, 1, true));
+            status.versionDetails(Map.of(status.versions.get(0), new VersionDetails(1, stored[id])));
             return new ClusterAdmin.Answer(new MemberAddress(id, "127.0.0.1", 20_000 + id), null, status);
         }).toList()).lines().toString();
     }

@@ -4,7 +4,9 @@ package io.synod.member.metrics;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,6 +30,7 @@ import io.synod.transport.client.MemberStatus;
 import io.synod.transport.client.NamedLogsStatus;
 import io.synod.transport.client.PlacementStatus;
 import io.synod.transport.client.SnapshotOutcome;
+import io.synod.transport.client.VersionDetails;
 
 /**
  * Stores a member's metrics, as counters in shared memory. Only one thread at a time may write a given metric. Any
@@ -108,6 +111,7 @@ public final class MemberMetrics
         status.log = logStatus();
         status.links.addAll(links());
         status.versions = new ArrayList<>(versions(""));
+        status.versionDetails(detailsOf(status.versions));
         final long fingerprint = get(Metric.KEYS_FINGERPRINT);
         status.keys = fingerprint == 0 ? null : new KeyStatus(fingerprint, get(Metric.UNKNOWN_SECRET));
         status.role = (int)get(Metric.ROLE);
@@ -213,8 +217,15 @@ public final class MemberMetrics
     public List<MachineVersion> versions(final String log)
     {
         return versions.isEmpty() ? List.of() : versions.stream().map(part -> new MachineVersion(
-            log, part.name(), part.supported(), part.active(), part.baseSchemaHash(), isActivationAutomatic,
-            part.schemaHash(), part.stored())).toList();
+            log, part.name(), part.supported(), part.active(), part.baseSchemaHash(), isActivationAutomatic)).toList();
+    }
+
+    private Map<MachineVersion, VersionDetails> detailsOf(final List<MachineVersion> reported)
+    {
+        final Map<MachineVersion, VersionDetails> details = new HashMap<>();
+        versions.forEach(part -> reported.stream().filter(version -> version.machine().equals(part.name()))
+            .forEach(version -> details.put(version, new VersionDetails(part.schemaHash(), part.stored()))));
+        return details;
     }
 
     /** Publishes the versions that the node's named logs have yet to activate. Only for the metrics of log 0. */

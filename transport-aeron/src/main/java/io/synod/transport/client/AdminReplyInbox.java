@@ -35,7 +35,8 @@ public interface AdminReplyInbox
     {
     }
 
-    default void onVersionStatus(final int memberId, final long nonce, final MachineVersion version)
+    default void onVersionStatus(
+        final int memberId, final long nonce, final MachineVersion version, final VersionDetails details)
     {
     }
 

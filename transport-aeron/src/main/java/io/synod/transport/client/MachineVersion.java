@@ -10,22 +10,10 @@ package io.synod.transport.client;
  * @param active      the active version, as far as the member has applied the log.
  * @param schemaHash  differs between members whose code has different definitions of the supported version.
  * @param isAutomatic whether the member has the option {@code machineVersions=automatic}.
- * @param detailHash  like {@code schemaHash}, with the details that only release 1.0.0 and later compare; otherwise 0.
- * @param stored      the oldest version of a service that the member's snapshots may need; 0 for another state machine,
- *                    and before release 1.0.0.
  */
 public record MachineVersion(
-    String log, String machine, int supported, int active, long schemaHash, boolean isAutomatic, long detailHash,
-    int stored)
+    String log, String machine, int supported, int active, long schemaHash, boolean isAutomatic)
 {
-    /** Creates what a member reports before release 1.0.0. */
-    public MachineVersion(
-        final String log, final String machine, final int supported, final int active, final long schemaHash,
-        final boolean isAutomatic)
-    {
-        this(log, machine, supported, active, schemaHash, isAutomatic, 0, 0);
-    }
-
     /** Returns whether the member's code has a version that is not active yet. */
     public boolean isPending()
     {

@@ -3,7 +3,9 @@ package io.synod.transport.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
+import io.synod.annotation.Internal;
 import io.synod.protocol.MemberSet;
 
 /** A member's status, for operators and tools. This is a plain data object with public fields. */
@@ -79,6 +81,8 @@ public final class MemberStatus
      * to ten entries for named logs whose newest version is not active yet.
      */
     public List<MachineVersion> versions = new ArrayList<>();
+
+    private Map<MachineVersion, VersionDetails> versionDetails = Map.of();
 
     /** The problems that the member has detected in itself. */
     public List<Alarm> alarms = new ArrayList<>();
@@ -166,6 +170,19 @@ public final class MemberStatus
 
     /** The member's links to the peers that it has reached; empty if its release does not report them. */
     public final List<LinkStatus> links = new ArrayList<>();
+
+    /** Returns more about some of the {@link #versions}. */
+    @Internal
+    public Map<MachineVersion, VersionDetails> versionDetails()
+    {
+        return versionDetails;
+    }
+
+    @Internal
+    public void versionDetails(final Map<MachineVersion, VersionDetails> details)
+    {
+        versionDetails = details;
+    }
 
     /** Returns the member's role, or {@link Role#UNKNOWN} for a code that this release does not know. */
     public Role role()

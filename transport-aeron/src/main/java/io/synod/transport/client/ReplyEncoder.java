@@ -307,9 +307,9 @@ public final class ReplyEncoder implements ReplyOutbox
     }
 
     @Override
-    public boolean sendVersionStatus(final long nonce, final MachineVersion version)
+    public boolean sendVersionStatus(final long nonce, final MachineVersion version, final VersionDetails details)
     {
-        return VersionStatusCodec.send(head, nonce, version);
+        return VersionStatusCodec.send(head, nonce, version, details);
     }
 
     @Override

@@ -60,7 +60,7 @@ public interface ReplyOutbox
     boolean sendPlacementStatus(long nonce, PlacementStatus status);
 
     /** Sends the versions of one state machine, before the status with the same nonce. */
-    boolean sendVersionStatus(long nonce, MachineVersion version);
+    boolean sendVersionStatus(long nonce, MachineVersion version, VersionDetails details);
 
     /** Sends the measurements of one link of this member. Precedes {@link #sendStatus}. */
     boolean sendLinkStatus(long nonce, LinkStatus status);

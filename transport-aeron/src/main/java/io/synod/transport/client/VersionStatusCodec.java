@@ -19,7 +19,8 @@ final class VersionStatusCodec
     {
     }
 
-    static boolean send(final ClientHead head, final long nonce, final MachineVersion version)
+    static boolean send(
+        final ClientHead head, final long nonce, final MachineVersion version, final VersionDetails details)
     {
         new VersionStatusEncoder().wrap(head.buffer, ClientHead.BLOCK)
             .nonce(nonce)
@@ -27,8 +28,8 @@ final class VersionStatusCodec
             .supported(version.supported())
             .active(version.active())
             .isAutomatic(version.isAutomatic() ? 1 : 0)
-            .stored(version.stored())
-            .detailHash(version.detailHash());
+            .stored(details.stored())
+            .detailHash(details.hash());
         return head.sendWithText(
             VersionStatusEncoder.TEMPLATE_ID, VersionStatusEncoder.BLOCK_LENGTH,
             version.machine() + " " + version.log());
@@ -55,8 +56,8 @@ final class VersionStatusCodec
             return FrameError.CODE;
         }
         inbox.onVersionStatus(memberId, decoder.nonce(), new MachineVersion(names.group(2), names.group(1),
-            decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1,
-            hasDetails ? decoder.detailHash() : 0, stored));
+            decoder.supported(), decoder.active(), decoder.schemaHash(), decoder.isAutomatic() == 1),
+            new VersionDetails(hasDetails ? decoder.detailHash() : 0, stored));
         return FrameError.NONE;
     }
 }

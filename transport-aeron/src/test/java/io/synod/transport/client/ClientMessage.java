@@ -144,7 +144,7 @@ enum ClientMessage
             case NAMED_LOGS_STATUS -> to.answers().sendNamedLogsStatus(NONCE, namedLogsStatus());
             case PLACEMENT_STATUS -> to.answers().sendPlacementStatus(NONCE, placementStatus());
             case LINK_STATUS -> to.answers().sendLinkStatus(NONCE, linkStatus());
-            case VERSION_STATUS -> to.answers().sendVersionStatus(NONCE, version());
+            case VERSION_STATUS -> to.answers().sendVersionStatus(NONCE, version(), VersionDetails.NONE);
             case ALARM -> to.answers().sendAlarm(NONCE, alarm());
             case MACHINE_ANSWER -> to.answers().sendMachineAnswer(NONCE, 1001, new UnsafeBuffer(BYTES), 2, 5);
             case ANSWER_PART -> to.answers().sendAnswerPart(part(SESSION, 42, 1001, 0));

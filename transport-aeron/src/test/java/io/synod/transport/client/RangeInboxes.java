@@ -477,10 +477,12 @@ final class RangeInboxes implements Inboxes
     }
 
     @Override
-    public void onVersionStatus(final int memberId, final long nonce, final MachineVersion version)
+    public void onVersionStatus(
+        final int memberId, final long nonce, final MachineVersion version, final VersionDetails details)
     {
         from(memberId);
         that(version.supported() >= 0 && version.supported() <= 0xffff);
+        that(details.stored() >= 0 && details.stored() <= 0xffff);
         that(version.active() >= 0 && version.active() <= 0xffff);
     }
 
