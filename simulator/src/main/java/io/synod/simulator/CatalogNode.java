@@ -3,7 +3,6 @@ package io.synod.simulator;
 
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -47,8 +46,6 @@ final class CatalogNode implements Replicas
     private CatalogMachine machine;
     /** The ids of the logs that existed when the node last started. The node must not bootstrap any of them again. */
     private List<Integer> formedAtStart = List.of();
-    /** The first epoch of each log's latest recovery when the node last started. */
-    private final Map<Integer, Integer> firstEpochsAtStart = new TreeMap<>();
     private boolean isInUse;
     private boolean isCatalogChanged;
     private long agentStallNs;
@@ -147,7 +144,6 @@ final class CatalogNode implements Replicas
     void onStart()
     {
         formedAtStart = whole.logs().stream().map(LogInfo::id).toList();
-        formedAtStart.forEach(logId -> firstEpochsAtStart.put(logId, whole.checker.firstEpoch(logId)));
         client = new LogClient(whole, Catalog.ID, id, node);
         agent = new CatalogAgent(
             id, this, salvage, new FaultyCatalogLink(whole, client, true), this::wake, node.clock.localNs());
@@ -260,7 +256,9 @@ final class CatalogNode implements Replicas
     public void confirm(final int logId)
     {
         final int epoch = directories.get(logId).local().membership().epoch();
-        Violation.check(epoch == 0 || epoch >= firstEpochsAtStart.getOrDefault(logId, 0), "C8",
+        final int firstEpoch = whole.checker.firstEpoch(logId);
+        final boolean isKnown = agent.catalog().entry(logId).actual().epoch() >= firstEpoch;
+        Violation.check(epoch == 0 || epoch >= firstEpoch || !isKnown, "C8",
             "node {} lets its replica of log {} accept commands, although a recovery has replaced it", id, logId);
     }
 
