@@ -66,7 +66,7 @@ public final class RetentionManager extends RetentionPart
         this.config = config;
         released = new ReleasedCommands(
             replica.memberId(), replica.view().currentMembership(), log, parts.wire());
-        fetch = new SnapshotFetch(parts, released, this::onWanted, this::isLogKept, timeoutNs);
+        fetch = new SnapshotFetch(parts, released, this::onWanted, this::isLogKept, this::mustSkipLog, timeoutNs);
         taker = new SnapshotTaker(parts, fetch, config.snapshotInterval());
         requests = new SnapshotRequest(taker, store);
         truncation = new Truncation(config, parts, released);
@@ -223,6 +223,16 @@ public final class RetentionManager extends RetentionPart
     private boolean isLogKept()
     {
         return machine == null || config.isLimited() || replica.positions().size() > 0;
+    }
+
+    /**
+     * Whether the disk is full, only a peer's snapshot can free a file, and the options retain no commands. Named
+     * subscriptions then read the skipped commands from the peers.
+     */
+    private boolean mustSkipLog()
+    {
+        return config.bytes() == 0 && config.ageNs() == RetentionConfig.ALL && log.isOutOfSpace() &&
+            !log.isTruncatable(replica.decidedThrough(), Long.MAX_VALUE);
     }
 
     private boolean isLimited()

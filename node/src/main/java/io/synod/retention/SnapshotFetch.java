@@ -38,6 +38,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private final ReleasedCommands released;
     private final LongConsumer onWanted;
     private final BooleanSupplier isLogKept;
+    private final BooleanSupplier mustSkipLog;
     private final long baseTimeoutNs;
     private final PieceRing.Handler pieces;
     private final DeletedCodeWait deletedCode;
@@ -61,12 +62,16 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     /** A snapshot that is completely received, but not installed yet; null if there is none. */
     private LogState received;
 
-    /** {@code isLogKept} tells whether readers may need the commands that a snapshot covers. */
+    /**
+     * {@code isLogKept} tells whether readers may need the commands that a snapshot covers, and {@code mustSkipLog}
+     * whether this member has to continue without them even so.
+     */
     SnapshotFetch(
         final RetentionManager.Parts parts,
         final ReleasedCommands released,
         final LongConsumer onWanted,
         final BooleanSupplier isLogKept,
+        final BooleanSupplier mustSkipLog,
         final long baseTimeoutNs)
     {
         super(parts);
@@ -77,6 +82,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
         this.released = released;
         this.onWanted = onWanted;
         this.isLogKept = isLogKept;
+        this.mustSkipLog = mustSkipLog;
         this.baseTimeoutNs = baseTimeoutNs;
         // The member may have stopped between receiving a snapshot and installing it.
         final LogState ahead = SnapshotSections.newestLog(store, replica.decidedThrough() + 1, Long.MAX_VALUE);
@@ -149,7 +155,7 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
 
     private boolean tryInstall()
     {
-        return isLogKept.getAsBoolean() || received.positions().capacity() > 0 ?
+        return (isLogKept.getAsBoolean() || received.positions().capacity() > 0) && !mustSkipLog.getAsBoolean() ?
             replica.snapshots().installAfterBackfill(received) : replica.snapshots().install(received);
     }
 
@@ -229,7 +235,8 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private boolean isLogOfUse(final long needed)
     {
         return !isCopying() && !deletedCode.isWaiting() && needed >= log.firstSlotKept() &&
-            (!log.isOutOfSpace() || isLogKept.getAsBoolean());
+
+            (!log.isOutOfSpace() || isLogKept.getAsBoolean() && !mustSkipLog.getAsBoolean());
     }
 
     /**

@@ -194,7 +194,7 @@ final class SnapshotFetchTest
         final TruncatableLog log = new FixedLog();
         fetch = new SnapshotFetch(new RetentionManager.Parts(leader, log, machine, store, mailbox, wire, null, null),
             new ReleasedCommands(memberId, new CurrentMembership(Membership.ofVoters(3)), log, wire),
-            slot -> {}, () -> true, PATIENCE_NS);
+            slot -> {}, () -> true, () -> false, PATIENCE_NS);
         if (machine == null)
         {
             fetch.copy(1);

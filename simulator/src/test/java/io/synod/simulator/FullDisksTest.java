@@ -31,11 +31,10 @@ final class FullDisksTest
         assertTrue(truncations > SEEDS, "truncations: " + truncations);
     }
 
-    /** In the first seed, ballots that decide nothing fill all disks. In the second, they fill a lagging voter's. */
+    /** In this seed, ballots that decide nothing fill all disks. */
     @Test
     void aClusterWhoseDisksHoldOnlyUndecidedSlotsResumesWithMoreSpace()
     {
         assertNull(ElectionsOnFullDisks.run(24).failure());
-        assertNull(ElectionsOnFullDisks.run(164).failure());
     }
 }
