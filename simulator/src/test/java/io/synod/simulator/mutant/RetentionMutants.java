@@ -23,9 +23,6 @@ final class RetentionMutants
                 "        acceptedThrough = Math.max(acceptedThrough, slot);\n",
             "        journal.dropThrough(slot);\n        journal.dropAbove(slot, Long.MAX_VALUE);\n" +
                 "        chainFrom = slot + 1;\n        acceptedThrough = slot;\n"),
-        Mutant.of("A snapshot leaves the chain's first slot where it was", "2; SnapDrops", "role/Acceptor.java",
-            "        journal.dropThrough(slot);\n        chainFrom = Math.max(chainFrom, slot + 1);\n",
-            "        journal.dropThrough(slot);\n"),
         Mutant.of("A snapshot leaves the chain's end where it was", "2; SnapDrops", "role/Acceptor.java",
             "        journal.dropThrough(slot);\n        chainFrom = Math.max(chainFrom, slot + 1);\n" +
                 "        acceptedThrough = Math.max(acceptedThrough, slot);\n",
@@ -77,6 +74,12 @@ final class RetentionMutants
             "role/Acceptor.java",
             "        return staged.isEmpty();\n",
             "        return true;\n"));
+
+    /** Shows in few seeds. For {@code InstalledSnapshotTest}. */
+    static final Mutant UNMOVED_CHAIN =
+        Mutant.of("A snapshot leaves the chain's first slot where it was", "2; SnapDrops", "role/Acceptor.java",
+            "        journal.dropThrough(slot);\n        chainFrom = Math.max(chainFrom, slot + 1);\n",
+            "        journal.dropThrough(slot);\n");
 
     private RetentionMutants()
     {

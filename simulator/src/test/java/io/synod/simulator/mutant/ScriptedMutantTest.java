@@ -11,6 +11,7 @@ import io.synod.scripts.BackfillTest;
 import io.synod.scripts.BulkPacerTest;
 import io.synod.scripts.ClusterClockTest;
 import io.synod.scripts.HeldCommandsTest;
+import io.synod.scripts.InstalledSnapshotTest;
 import io.synod.scripts.JournalReserveTest;
 import io.synod.scripts.LostHeaderTest;
 import io.synod.scripts.PeerCursorScript;
@@ -94,6 +95,7 @@ final class ScriptedMutantTest
             MutantGroup.of(HeldCommandsTest.class, HOLDS, 1),
             MutantGroup.of(ClusterClockTest.class, ClockMutants.OF_DOUBTS, 1),
             MutantGroup.of(JournalReserveTest.class, List.of(FullDiskMutants.GREEDY_PROMISES), 1),
+            MutantGroup.of(InstalledSnapshotTest.class, List.of(RetentionMutants.UNMOVED_CHAIN), 1),
             MutantGroup.of(PeerCursorScript.class, List.of(RETURNING_PEER), 1),
             MutantGroup.of(BulkPacerTest.class, List.of(FLOODING_FILLS), 1));
     }
