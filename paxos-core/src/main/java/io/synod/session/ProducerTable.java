@@ -52,7 +52,7 @@ public final class ProducerTable
     }
 
     private final Long2ObjectHashMap<Row> bySession = new Long2ObjectHashMap<>();
-    /** The runs of sequences of each open session, which reach further back than its ring. Snapshots lack them. */
+    /** The runs of sequences of each open session, which reach further back than its ring. */
     private final Long2ObjectHashMap<RecentSequences> runsBySession = new Long2ObjectHashMap<>();
     /** The producers, sorted by name, so that snapshots and digests are the same on all members. */
     private Row[] rows = {};
@@ -259,7 +259,10 @@ public final class ProducerTable
         other.runsBySession.forEach((sessionId, runs) -> runsBySession.put(sessionId, runs.copy()));
     }
 
-    /** Serializes the producers for a snapshot: a {@link #HEAD_LENGTH header} and a {@link ProducerDescriptor} each. */
+    /**
+     * Serializes the producers for a snapshot: a {@link #HEAD_LENGTH header} and a {@link ProducerDescriptor} each. The
+     * runs of an open session precede its row, as another row of the same name, which earlier releases overwrite.
+     */
     DirectBuffer copy()
     {
         final ExpandableArrayBuffer copy = new ExpandableArrayBuffer();
@@ -267,14 +270,24 @@ public final class ProducerTable
         for (int i = 0; i < size; i++)
         {
             final Row row = rows[i];
-            final DirectBuffer state = row.state.encode();
-            copy.putLong(at, 0);
-            copy.putLong(at + Long.BYTES, row.sessionId, LITTLE_ENDIAN);
-            copy.putLong(at + 2 * Long.BYTES, row.timeNs, LITTLE_ENDIAN);
-            copy.putBytes(at + HEAD_LENGTH, state, 0, state.capacity());
-            at += HEAD_LENGTH + state.capacity();
+            final RecentSequences runs = runsBySession.get(row.sessionId);
+            if (runs != null && runs.lastNumber() > row.state.lastNumber())
+            {
+                at += encode(new Row(row.state.with(runs), NO_SESSION, row.timeNs), copy, at);
+            }
+            at += encode(row, copy, at);
         }
         return new UnsafeBuffer(copy.byteArray(), 0, at);
+    }
+
+    private static int encode(final Row row, final ExpandableArrayBuffer copy, final int at)
+    {
+        final DirectBuffer state = row.state.encode();
+        copy.putLong(at, 0);
+        copy.putLong(at + Long.BYTES, row.sessionId, LITTLE_ENDIAN);
+        copy.putLong(at + 2 * Long.BYTES, row.timeNs, LITTLE_ENDIAN);
+        copy.putBytes(at + HEAD_LENGTH, state, 0, state.capacity());
+        return HEAD_LENGTH + state.capacity();
     }
 
     /** Adds the producers that {@link #copy} serialized. They extend from {@code offset} to the end of the buffer. */
@@ -283,10 +296,21 @@ public final class ProducerTable
         int at = offset;
         while (at < copy.capacity())
         {
-            put(new Row(ProducerState.decode(copy, at + HEAD_LENGTH), copy.getLong(at + Long.BYTES, LITTLE_ENDIAN),
-                copy.getLong(at + 2 * Long.BYTES, LITTLE_ENDIAN)));
+            final Row row = new Row(ProducerState.decode(copy, at + HEAD_LENGTH),
+                copy.getLong(at + Long.BYTES, LITTLE_ENDIAN), copy.getLong(at + 2 * Long.BYTES, LITTLE_ENDIAN));
+            final Row earlier = get(row.state.name());
+            put(row);
+            if (hasRunsOf(earlier, row))
+            {
+                runsBySession.put(row.sessionId, earlier.state.recent());
+            }
             at += HEAD_LENGTH + ProducerDescriptor.length(copy, at + HEAD_LENGTH);
         }
+    }
+
+    private static boolean hasRunsOf(final Row earlier, final Row row)
+    {
+        return earlier != null && row.hasSession();
     }
 
     /** A hash of the table. It omits the recent sequences, because members may retain different numbers of them. */

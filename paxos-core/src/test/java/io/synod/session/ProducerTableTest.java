@@ -132,16 +132,40 @@ final class ProducerTableTest
     }
 
     @Test
-    void aSessionFromASnapshotCountsTheRequestsWhoseSequencesAreForgotten()
+    void theSequencesOfLongAppendsOutlastASnapshot()
     {
         final long sessionId = open("a", 0);
         for (int request = 1; request <= 100; request++)
         {
+            sessions.onCommand(sessionId, request, request + request / 20, 0);
+            final long digest = sessions.digest();
+            final SessionsCopy copy = sessions.startCopy();
+            assertTrue(copy.step());
+            assertTrue(LogStateCheck.areSessions(copy.buffer()));
+            sessions.load(copy.buffer());
+            assertEquals(digest, sessions.digest());
+        }
+
+        close(sessionId, 0);
+
+        for (int request = 1; request <= 100; request++)
+        {
+            assertEquals(request + request / 20, producers.find("a", 0).state().recent().sequenceOf(40 + request));
+        }
+    }
+
+    @Test
+    void aSessionFromAnOldSnapshotCountsTheRequestsWhoseSequencesAreForgotten()
+    {
+        final long sessionId = open("a", 0);
+        // Release 0.3.0 stores a producer as it was when its session opened.
+        final DirectBuffer withoutRuns = producers.copy();
+        for (int request = 1; request <= 100; request++)
+        {
             sessions.onCommand(sessionId, request, request, 0);
         }
-        final SessionsCopy copy = sessions.startCopy();
-        assertTrue(copy.step());
-        sessions.load(copy.buffer());
+        producers.clear();
+        producers.load(withoutRuns, 0);
 
         close(sessionId, 0);
 
