@@ -72,8 +72,8 @@ final class GatewayMutants
 
     static final List<Mutant> GATEWAY = List.of(
         Mutant.of("Answers come before the events of what they show", "watches", CHANNEL,
-            "        listener.onStep(step);\n        if (step.origin()",
-            "        loop.execute(() -> listener.onStep(step));\n        if (step.origin()"),
+            "        listener.onStep(step);\n        if (isOwn(step))",
+            "        loop.execute(() -> listener.onStep(step));\n        if (isOwn(step))"),
         Mutant.of("The members get the password instead of its hash", "sessions", "zookeeper/Handshake.java",
             "SessionPasswords.verifierOf(password)",
             "password"),
