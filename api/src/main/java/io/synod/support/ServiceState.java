@@ -14,6 +14,10 @@ public interface ServiceState
      */
     boolean isHashDue(long previousNs, long timeNs);
 
-    /** Returns a hash of the whole state. Only some members call this, so it changes nothing that is replicated. */
+    /**
+     * Returns a hash of the whole state. Only some members call this, so it changes nothing that is replicated.
+     *
+     * @param onProgress runs often. What it throws ends the call.
+     */
     long hash(Runnable onProgress);
 }

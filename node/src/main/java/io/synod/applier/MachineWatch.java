@@ -28,8 +28,6 @@ final class MachineWatch
     /** The tolerated backlog doubles with each handover, because the load may be too high for any leader. */
     private static final int MAX_BACKOFF = 5;
     private static final long FORGET_NS = 600_000_000_000L;
-    /** After a hash, a member rests this many times as long, so that even a slow one is ready most of the time. */
-    private static final int REST_PER_HASH = 4;
 
     private final ApplierMailbox mailbox;
     private final MachineHealth health;
@@ -51,7 +49,6 @@ final class MachineWatch
     private boolean isPaused;
     private boolean wasHashing;
     private long hashStartNs;
-    private long restedNs = Long.MIN_VALUE / 2;
     private int backoff;
     private long triedNs = Long.MIN_VALUE / 2;
     private int lastTried = MemberSet.NOBODY;
@@ -93,12 +90,14 @@ final class MachineWatch
         {
             final boolean isHashing = hashes.isHashing();
             hashStartNs = wasHashing ? hashStartNs : nowNs;
-            restedNs = isHashing ? nowNs + REST_PER_HASH * (nowNs - hashStartNs) : restedNs;
+            if (isHashing)
+            {
+                hashes.onDuration(nowNs - hashStartNs);
+            }
             wasHashing = isHashing;
 
             final boolean isFollowing = replica.role() == Role.FOLLOWER && view.isLeaderAlive();
-            hashes.mayPause(
-                hasCaughtUp && nowNs - restedNs > 0 && (isFollowing || MemberSet.size(health.members) == 1));
+            hashes.mayPause(hasCaughtUp && (isFollowing || MemberSet.size(health.members) == 1));
             isPaused = isHashing || isPaused && Math.max(goalNs, lastGoalNs) > 0 ||
                 mailbox.snapshots().isBlocked() && mailbox.snapshots().services().isAnyLarge();
         }

@@ -3,6 +3,7 @@ package io.synod.machine;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 
 import org.agrona.collections.LongLongConsumer;
@@ -20,6 +21,8 @@ import io.synod.transport.client.MachineMethod;
 public final class StateHashes
 {
     private static final long KEY_MIX = 0x9E3779B97F4A7C15L;
+    /** Hashes are 4 to 8 times their duration apart, so that even a slow member is ready most of the time. */
+    private static final int PERIOD_PER_DURATION = 8;
 
     private static final class Part
     {
@@ -39,6 +42,8 @@ public final class StateHashes
     private final Part[] parts;
     private volatile boolean mayPause;
     private volatile boolean isHashing;
+    /** A power of two, so that a faster member also hashes wherever a slower one does. */
+    private volatile long minPeriodNs = 1;
 
     StateHashes(final ReplicatedStateMachine machine, final MachineCalls calls)
     {
@@ -57,6 +62,12 @@ public final class StateHashes
         }
     }
 
+    /** Called by the replica thread, with the time that the running hash has taken so far. */
+    public void onDuration(final long durationNs)
+    {
+        minPeriodNs = Long.highestOneBit(Math.max(1, PERIOD_PER_DURATION * durationNs));
+    }
+
     /** Any thread may call this. */
     public boolean isHashing()
     {
@@ -68,26 +79,52 @@ public final class StateHashes
         boolean isDue = false;
         for (final Part part : parts)
         {
-            isDue |= mayPause && part.state.isHashDue(previousNs, entry.timeNs());
+            isDue |= part.state.isHashDue(previousNs, entry.timeNs());
         }
-        return isDue;
+        return isDue && isAllowed(previousNs, entry);
+    }
+
+    private boolean isAllowed(final long previousNs, final Entry entry)
+    {
+        final long periodNs = minPeriodNs;
+        return mayPause && previousNs / periodNs != entry.timeNs() / periodNs;
     }
 
     void hashIfDue(final long previousNs, final Entry entry)
     {
-        // The permission ends during the first hash, and must cover those of the other services too.
-        final boolean may = mayPause;
+        final boolean isAllowed = isAllowed(previousNs, entry);
         for (final Part part : parts)
         {
-            if (may && part.state.isHashDue(previousNs, entry.timeNs()))
+            if (isAllowed && part.state.isHashDue(previousNs, entry.timeNs()))
             {
-                isHashing = true;
-                calls.enter(MachineMethod.DIGEST);
-                part.hash = part.state.hash(calls::onProgress);
-                part.slot = entry.slot();
-                calls.exit();
-                isHashing = false;
+                hash(part, entry.slot());
             }
+        }
+    }
+
+    private void hash(final Part part, final long slot)
+    {
+        isHashing = true;
+        calls.enter(MachineMethod.DIGEST);
+        try
+        {
+            part.hash = part.state.hash(this::onProgress);
+            part.slot = slot;
+        }
+        catch (final CancellationException mayHaveToLead)
+        {
+            // The previous hash still holds for its slot.
+        }
+        calls.exit();
+        isHashing = false;
+    }
+
+    private void onProgress()
+    {
+        calls.onProgress();
+        if (!mayPause)
+        {
+            throw new CancellationException();
         }
     }
 

@@ -15,7 +15,7 @@ import io.synod.replica.ReplicaView;
 final class SnapshotTurn
 {
     private static final long TURN_NS = 1_000_000_000L;
-    /** A peer may stay unready for other reasons, and the log must still be truncated. */
+    /** Peers may stay unready, so they are ignored after this time. After twice this time, no rule applies. */
     static final long MAX_WAIT_NS = 120_000_000_000L;
 
     private final Replica replica;
@@ -40,13 +40,17 @@ final class SnapshotTurn
         boolean areAllReady = true;
         for (int peer = MemberSet.first(peers); peer != MemberSet.NOBODY; peer = MemberSet.next(peers, peer))
         {
-            if (view.isHeard(peer))
+            if (view.priorityOf(peer) == Heartbeat.NOT_READY)
             {
-                areAllReady &= view.priorityOf(peer) != Heartbeat.NOT_READY;
+                areAllReady &= !view.isHeard(peer);
+            }
+            else
+            {
                 best = best == MemberSet.NOBODY || view.priorityOf(peer) < view.priorityOf(best) ? peer : best;
             }
         }
-        if (peers == MemberSet.EMPTY || peers == voters || replica.timeNs() - sinceNs >= MAX_WAIT_NS)
+        final long waitedNs = replica.timeNs() - sinceNs;
+        if (peers == MemberSet.EMPTY || peers == voters || waitedNs >= 2 * MAX_WAIT_NS)
         {
             return true;
         }
@@ -54,7 +58,7 @@ final class SnapshotTurn
         final long turn = replica.timeNs() / TURN_NS;
         final int rank = MemberSet.size(voters & MemberSet.of(replica.memberId()) - 1);
         final boolean isOwnTurn = turn % MemberSet.size(voters) == rank && replica.timeNs() % TURN_NS < TURN_NS / 2;
-        if (best == MemberSet.NOBODY || !areAllReady || !isOwnTurn)
+        if (best == MemberSet.NOBODY || !areAllReady && waitedNs < MAX_WAIT_NS || !isOwnTurn)
         {
             return false;
         }

@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 
 import io.synod.protocol.Role;
 import io.synod.quorum.Membership;
+import io.synod.replica.Replica;
 import io.synod.replica.ReplicaConfig;
 import io.synod.testkit.DirectCluster;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,13 +56,19 @@ final class SnapshotTurnTest
     }
 
     @Test
-    void aPeerThatIsNeverReadyDelaysASnapshotOnlyForAWhile()
+    void aPeerThatIsNeverReadyDelaysASnapshotOnlyForAWhileAndTheLeaderStillHandsOver()
     {
         cluster.replica(2).applicationReady(false);
         cluster.run(200 * STEP_NS);
-        final SnapshotTurn turn = new SnapshotTurn(cluster.replica(1));
+        final Replica leader = cluster.replica(cluster.leader());
+        final SnapshotTurn turn = new SnapshotTurn(leader);
         assertFalse(turn.tryTake());
         cluster.run(SnapshotTurn.MAX_WAIT_NS);
-        assertTrue(turn.tryTake());
+        for (int step = 0; !turn.tryTake(); step++)
+        {
+            assertTrue(step < 1000);
+            cluster.run(STEP_NS);
+        }
+        assertEquals(Role.FOLLOWER, leader.role());
     }
 }

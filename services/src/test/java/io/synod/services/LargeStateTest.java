@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 
@@ -105,6 +106,10 @@ class LargeStateTest
             host.pass(Duration.ofSeconds(3));
         }
         assertTrue(host.service.serviceState().isLarge());
+        assertThrows(CancellationException.class, () -> host.service.serviceState().hash(() ->
+        {
+            throw new CancellationException();
+        }));
     }
 
     @Test

@@ -45,7 +45,7 @@ public final class LargeStateCommand implements Callable<Integer>
     private static final String PADDING = "p".repeat(1000);
     /** One call in this many is a query of each kind. */
     private static final int CALLS_PER_QUERY = 10;
-    private static final Duration WARM_UP = Duration.ofSeconds(5);
+    private static final Duration WARM_UP = Duration.ofSeconds(10);
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final long POLL_MS = 2000;
     private static final List<String> KINDS = List.of("linearizable queries", "local queries", "commands");
@@ -68,6 +68,7 @@ public final class LargeStateCommand implements Callable<Integer>
     private final List<Histogram> latenciesUs =
         KINDS.stream().<Histogram>map(kind -> new ConcurrentHistogram(2)).toList();
     private final AtomicLong failures = new AtomicLong();
+    private final AtomicLong recentLongestUs = new AtomicLong();
     private volatile boolean isLoading = true;
 
     @Override
@@ -79,8 +80,11 @@ public final class LargeStateCommand implements Callable<Integer>
         }
         final int items = (int)(megabytes * 1_000_000L / Archive.HEAP_PER_ITEM);
         try (ProcessCluster cluster = ProcessCluster.of(Archive::create).members(MEMBERS)
+            .option("timing.leaderTimeout", "1s")
             .option("retention.snapshotInterval", Long.toString((long)rate * PADDING.length() * seconds / 2))
             .jvmOptions("-Xms" + heap, "-Xmx" + heap, "-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC", "-XX:+UseG1GC")
+            // With the default goal, a collection alone could take most of the allowed time.
+            .jvmOptions("-XX:MaxGCPauseMillis=50")
             .start())
         {
             final ServiceClient<Archive> client =
@@ -135,7 +139,9 @@ public final class LargeStateCommand implements Callable<Integer>
                 failures.addAndGet(failure == null ? 0 : 1);
                 if (dueNs - startNs >= WARM_UP.toNanos())
                 {
-                    latenciesUs.get(kind).recordValue(Math.max(0, System.nanoTime() - dueNs) / 1000);
+                    final long latencyUs = Math.max(0, System.nanoTime() - dueNs) / 1000;
+                    latenciesUs.get(kind).recordValue(latencyUs);
+                    recentLongestUs.accumulateAndGet(latencyUs, Math::max);
                 }
                 completed.release();
             });
@@ -159,12 +165,12 @@ public final class LargeStateCommand implements Callable<Integer>
             final List<Integer> hashed =
                 IntStream.range(0, MEMBERS).filter(id -> hashesOf(cluster, id) > hashesBefore[id]).boxed().toList();
             final String progress = "ballot " + Ballot.toString(admin.leader(PATIENCE).orElseThrow().leaderBallot) +
-                ", snapshots on " + stored + ", hashes on " + hashed + ", longest call " + longestUs() / 1000 + " ms";
+                ", snapshots on " + stored + ", hashes on " + hashed;
             elapsed = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
-            if (!progress.equals(printed))
+            if (!progress.equals(printed) || recentLongestUs.get() > TARGET_US)
             {
                 printed = progress;
-                print("%3d s: %s", elapsed, progress);
+                print("%3d s: %s; longest call %d ms", elapsed, progress, recentLongestUs.getAndSet(0) / 1000);
             }
             if (elapsed >= seconds && stored.size() == MEMBERS && hashed.size() >= 2)
             {
