@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.time.DayOfWeek;
 import java.time.OffsetDateTime;
 import java.time.Period;
 import java.time.Year;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Currency;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -284,6 +287,38 @@ class ObjectGraphsTest
         assertEquals("[1, 2, 3, 4, 1.50, urn:a, 4711]", List.<Object>of(copy.ignored, copy.written, copy.read,
             copy.listed, copy.amount, copy.address, copy.card.number()).toString());
         assertRefused(Annotated::new, state -> state.random = new Random(1), "Annotated.random", "transient");
+    }
+
+    static final class Days
+    {
+        final Set<DayOfWeek> days;
+        int forgotten;
+
+        @JsonCreator
+        Days(final List<DayOfWeek> list)
+        {
+            days = new HashSet<>(list);
+        }
+
+        @JsonValue
+        List<DayOfWeek> toList()
+        {
+            return days.stream().sorted().toList();
+        }
+    }
+
+    static final class Week implements Anything
+    {
+        Days open = new Days(List.of(DayOfWeek.MONDAY));
+        Days other;
+    }
+
+    @Test
+    void aCustomEncodingMustKeepEverything() throws IOException
+    {
+        assertEquals(2, restored(Week::new, week -> week.open.days.add(DayOfWeek.FRIDAY)).open.days.size());
+        assertRefused(Week::new, week -> week.open.forgotten++, "Week.open", "custom encoding");
+        assertRefused(Week::new, week -> week.other = week.open, "Week.other", "shares");
     }
 
     @Test

@@ -86,7 +86,7 @@ final class Comparison
     private final ObjectNumbers restoredNumbers = new ObjectNumbers();
 
     /** The last counterpart of each object whose identity does not matter, so that a cycle ends. */
-    private final Map<Object, Object> visited = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
     private final Layout layout;
     private final Progress progress;
     private final boolean isFormat1;

@@ -11,7 +11,6 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -65,7 +64,7 @@ enum Container
 
     static final List<Container> ALL = List.of(values());
 
-    private static final Map<Class<?>, Container> BY_CLASS = new IdentityHashMap<>();
+    private static final Map<Class<?>, Container> BY_CLASS = new HashMap<>();
     private static final List<Container> USUAL = List.of(ARRAY_LIST, ARRAY_DEQUE, LINKED_LIST, PRIORITY_QUEUE,
         LINKED_HASH_SET, TREE_SET, LINKED_HASH_MAP, TREE_MAP, HASH_SET, HASH_MAP, ATOMIC_LONG, ATOMIC_INTEGER,
         ATOMIC_BOOLEAN);

@@ -43,7 +43,7 @@ final class GraphCodec implements StateCodec
         final GraphWriter writer = new GraphWriter(state, layout, value -> heapBytes[0] += overheadOf(value));
         for (ByteBuffer chunk = writer.next(); chunk.hasRemaining(); chunk = writer.next())
         {
-            out.write(chunk.array(), 0, chunk.limit());
+            out.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
             heapBytes[0] += chunk.limit();
         }
         return heapBytes[0] + HEAP_PER_KEY * writer.keysMet;
@@ -110,7 +110,7 @@ final class GraphCodec implements StateCodec
         final Object copy = new GraphReader(types, new Input(() ->
         {
             final ByteBuffer chunk = writer.next();
-            out.write(chunk.array(), 0, chunk.limit());
+            out.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
             reserve.grow(chunk.limit());
             return chunk;
         })).proving(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));

@@ -52,7 +52,7 @@ final class GraphWriter implements Input.Chunks
     private final Deque<Frame> stack = new ArrayDeque<>();
 
     /** The values of the root's fields, with their indexes; see {@link Tag#HOME}. */
-    private final Map<Object, List<Integer>> homes = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, List<Integer>> homes = new IdentityHashMap<>();
     private final Layout layout;
     private final Consumer<Object> observer;
     private Predicate<Object> hasIdentity = record -> true;

@@ -2,7 +2,7 @@
 package io.synod.services.state;
 
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -37,7 +37,7 @@ record Layout(Map<Class<?>, Form> forms)
     /** {@code isActive} selects among names such as {@code Order} and {@code Order.price}. */
     static Layout of(final StateTypes types, final Predicate<String> isActive)
     {
-        final Map<Class<?>, Form> forms = new IdentityHashMap<>();
+        final Map<Class<?>, Form> forms = new HashMap<>();
         types.classes.values().stream().filter(stored -> isActive.test(stored.name)).forEach(stored ->
         {
             final Predicate<String> hasPart = part -> isActive.test(stored.name + "." + part);

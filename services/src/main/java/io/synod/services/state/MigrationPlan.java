@@ -3,7 +3,6 @@ package io.synod.services.state;
 
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +38,7 @@ public final class MigrationPlan
         this.rules = rules;
         Stream.of(rules.renamed().keySet(), rules.removed(), rules.computed().keySet()).forEach(unusedRules::addAll);
         // The application's functions return objects of the new classes.
-        layout = new Layout(new IdentityHashMap<>(to.complete.forms()));
+        layout = new Layout(new HashMap<>(to.complete.forms()));
         for (final StoredClass old : from.classes.values())
         {
             final StoredClass next = successorOf(old);

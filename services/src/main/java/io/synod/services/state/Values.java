@@ -8,7 +8,6 @@ import java.math.BigInteger;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +19,7 @@ import io.synod.services.json.Scalars;
 /** Encodes the immutable types of the JDK: numbers, strings and times. */
 final class Values
 {
-    private static final Map<Class<?>, Tag> TAGS = new IdentityHashMap<>();
+    private static final Map<Class<?>, Tag> TAGS = new HashMap<>();
     private static final Map<String, Class<?>> TEXTS = new HashMap<>();
     private static final Map<Class<?>, Class<?>> BOXES = Map.of(boolean.class, Boolean.class, byte.class, Byte.class,
         short.class, Short.class, char.class, Character.class, int.class, Integer.class, long.class, Long.class,
@@ -125,8 +124,9 @@ final class Values
             }
             case INSTANT ->
             {
-                out.signed(((Instant)value).getEpochSecond());
-                out.unsigned(((Instant)value).getNano());
+                final Instant instant = (Instant)value;
+                out.signed(instant.getEpochSecond());
+                out.unsigned(instant.getNano());
             }
             default ->
             {
