@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 
@@ -16,6 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.ReplicatedStateMachine;
+import io.synod.machine.MachineVersions;
+import io.synod.machine.ServiceStates;
 import io.synod.protocol.Entry;
 import io.synod.protocol.MemberSet;
 import io.synod.quorum.CurrentMembership;
@@ -298,9 +302,12 @@ final class SnapshotFetchTest
     {
         firstSlotKept = 2;
         isRestoring = true;
+        final ReplicatedStateMachine plain = (command, reply) -> {};
+        final Map<String, Object> others = Map.of("services", new ServiceStates(plain, new MachineVersions(plain)));
         machine = (SnapshotSource)Proxy.newProxyInstance(
             SnapshotSource.class.getClassLoader(), new Class<?>[] {SnapshotSource.class},
-            (self, method, args) -> "isRestoring".equals(method.getName()) ? (Object)isRestoring : (Object)0L);
+            (self, method, args) -> "isRestoring".equals(method.getName()) ?
+                (Object)isRestoring : others.getOrDefault(method.getName(), 0L));
         copyToALeader(-1);
         work(2 * PATIENCE_NS);
         work(2 * PATIENCE_NS);
