@@ -92,6 +92,18 @@ public interface ReplicatedStateMachine
     }
 
     /**
+     * Called instead of {@link #onTimer} for a timer that an operator has skipped. It must run none of the
+     * application's code, and change nothing that members of release 0.3.0 may replicate.
+     *
+     * @return whether this state machine has removed the timer from its own state.
+     */
+    @Internal
+    default boolean onTimerSkipped(final long timerId)
+    {
+        return false;
+    }
+
+    /**
      * Called when the cluster has been restored from a backup. Commands after the backup are lost, so numbers that
      * clients have already seen could be issued again. A state machine that issues versions or fencing tokens should
      * skip ahead here.

@@ -18,7 +18,7 @@
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
  *     {@code ReplicatedStateMachine.versionParts}, {@code StateLimit.authorizeTargets}, {@code Versioned.schema},
  *     {@code Versioned.onActivation}, {@code Versioned.serviceState}, {@code Versioned.serviceBuild},
- *     {@code Versioned.wrap}
+ *     {@code Versioned.wrap}, {@code ReplicatedStateMachine.onTimerSkipped}
  * </ul>
  * <p>
  * May import: io.synod, annotation, failure, support.

@@ -338,6 +338,7 @@ public final class Applier
         if (isSkipped(true, timerId) || skips.hasTimer(timerId, timeNs))
         {
             skip(timerId ^ timeNs);
+            machine.onTimerSkipped(timerId);
             return;
         }
         try

@@ -190,6 +190,12 @@ final class ReplayedLog implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean onTimerSkipped(final long timerId)
+    {
+        return machine.onTimerSkipped(timerId);
+    }
+
+    @Override
     public void onTimer(final long timerId, final long timeNs)
     {
         machine.onTimer(timerId, timeNs);

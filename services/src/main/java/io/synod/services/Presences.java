@@ -132,9 +132,26 @@ final class Presences
         }
     }
 
+    /** Ends a presence without the callback, which is what has failed. Returns false if there is no such timer. */
+    boolean onTimerSkipped(final long id)
+    {
+        final NamedTimers.Timer timer = timers.take(id);
+        if (timer != null)
+        {
+            removeHolder(nameOf(timer));
+        }
+        return timer != null;
+    }
+
+    private void removeHolder(final String name)
+    {
+        holders.compute(name, (key, count) -> count == 1 ? null : count - 1);
+    }
+
     private void end(final String name)
     {
-        if (holders.compute(name, (key, count) -> count == 1 ? null : count - 1) == null)
+        removeHolder(name);
+        if (!has(name))
         {
             onEnded.accept(name);
         }

@@ -313,6 +313,14 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         context.exit();
     }
 
+    @Internal
+    @Override
+    public boolean onTimerSkipped(final long timerId)
+    {
+        return context.isFormat2() &&
+            (context.timers.take(timerId) != null || context.presences.onTimerSkipped(timerId));
+    }
+
     private void onPresenceEnded(final String name)
     {
         try

@@ -165,6 +165,12 @@ final class ReplayedMachine implements ReplicatedStateMachine
     }
 
     @Override
+    public boolean onTimerSkipped(final long timerId)
+    {
+        return machine.onTimerSkipped(timerId);
+    }
+
+    @Override
     public void onRestored(final long timeNs)
     {
         current = "the restore from a backup" + after();

@@ -51,6 +51,7 @@ public final class SkippingTest
     private final DirectCluster cluster = new DirectCluster(
         IntStream.range(0, 3).mapToObj(id -> ReplicaConfig.defaults(id, Membership.ofVoters(3))).toList());
     private final List<Long> applied = new ArrayList<>();
+    private final List<Long> skippedTimers = new ArrayList<>();
     private final Set<Integer> told = new TreeSet<>();
     private Runnable inCommand = SkippingTest::crash;
     private Runnable inTimer = () -> {};
@@ -73,6 +74,12 @@ public final class SkippingTest
 
     private final class Machine implements ReplicatedStateMachine
     {
+        @Override
+        public boolean onTimerSkipped(final long timerId)
+        {
+            return skippedTimers.add(timerId);
+        }
+
         @Override
         public void onStart(final Timers timers)
         {
@@ -216,5 +223,6 @@ public final class SkippingTest
         assertEquals(SkipState.FAILED, request(new MachineStep(true, -7, 0, 0), false));
         request(new MachineStep(true, -7, LAST_SLOT, LAST_SLOT), true);
         assertEquals(List.of(1L, 2L, 3L), work());
+        assertEquals(List.of(-7L), skippedTimers);
     }
 }

@@ -128,6 +128,17 @@ final class MachineEntry
         return true;
     }
 
+    /** The timer keeps its index unless the machine forgets it, because members of release 0.3.0 keep it too. */
+    boolean onTimerSkipped(final long logTimerId)
+    {
+        final boolean isForgotten = timers.has(logTimerId) && machine.onTimerSkipped(timers.idOf(logTimerId));
+        if (isForgotten)
+        {
+            timers.take(logTimerId);
+        }
+        return isForgotten;
+    }
+
     /**
      * Returns this machine's part of the digest; 0 if it has not changed since the log's second-to-last command. An
      * idle machine thus contributes nothing, so members with and without it agree.

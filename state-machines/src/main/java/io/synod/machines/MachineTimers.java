@@ -105,6 +105,12 @@ final class MachineTimers implements ReplicatedStateMachine.Timers
         return pages.get(index / PAGE_LENGTH).ids[index % PAGE_LENGTH];
     }
 
+    /** Returns the machine's id for a log timer. */
+    long idOf(final long logTimerId)
+    {
+        return idAt((int)logTimerId);
+    }
+
     /** Frees the index of a log timer that has fired, and returns the machine's id for it. */
     long take(final long logTimerId)
     {

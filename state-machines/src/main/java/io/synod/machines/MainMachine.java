@@ -116,6 +116,13 @@ public final class MainMachine implements ReplicatedStateMachine
         }
     }
 
+    @Internal
+    @Override
+    public boolean onTimerSkipped(final long timerId)
+    {
+        return (timerId >>> Integer.SIZE == 0 ? main : others).onTimerSkipped(timerId);
+    }
+
     @Override
     public void onRestored(final long timeNs)
     {

@@ -172,6 +172,20 @@ public final class StateMachines implements ReplicatedStateMachine
         // The timer belongs to a machine that has been removed.
     }
 
+    @Internal
+    @Override
+    public boolean onTimerSkipped(final long timerId)
+    {
+        for (final MachineEntry machine : machines)
+        {
+            if (machine.onTimerSkipped(timerId))
+            {
+                return true;
+            }
+        }
+        return false;
+    }
+
     @Override
     public void onRestored(final long timeNs)
     {

@@ -2,10 +2,14 @@
 package io.synod.machines;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 import bank.Bank;
 import bank.Requests;
 import org.junit.jupiter.api.Test;
+
+import io.synod.ReplicatedStateMachine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -47,6 +51,43 @@ class MainMachineTest
         later.passTime(4 * SECOND);
         assertEquals(2, number(later.ask(new byte[0])));
         assertEquals(70, number(later.apply(BANK.address(Requests.transfer(0, 1, 30)), 0)));
+    }
+
+    private static final class Forgetful implements ReplicatedStateMachine
+    {
+        private final List<Long> skipped = new ArrayList<>();
+        private Timers timers;
+
+        @Override
+        public void onStart(final Timers logTimers)
+        {
+            timers = logTimers;
+        }
+
+        @Override
+        public void onCommand(final Command command, final Reply reply)
+        {
+            timers.schedule(command.sequence(), SECOND);
+        }
+
+        @Override
+        public boolean onTimerSkipped(final long timerId)
+        {
+            return skipped.add(timerId);
+        }
+    }
+
+    @Test
+    void aSkippedTimerReachesItsMachineUnderItsOwnId()
+    {
+        final Forgetful main = new Forgetful();
+        final Forgetful named = new Forgetful();
+        final TestHost host = new TestHost(new MainMachine(main).add("bank", new Bank()).add("alarm", named));
+        host.apply(new byte[1], 0);
+        host.apply(ALARM.address(new byte[1]), 0);
+        host.skipTimers();
+        assertEquals(List.of(1L), main.skipped);
+        assertEquals(List.of(2L), named.skipped);
     }
 
     @Test

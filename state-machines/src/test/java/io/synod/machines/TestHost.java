@@ -47,6 +47,12 @@ final class TestHost implements ReplicatedStateMachine.Timers
         timers.remove(timerId);
     }
 
+    void skipTimers()
+    {
+        timers.keySet().forEach(machine::onTimerSkipped);
+        timers.clear();
+    }
+
     int timerCount()
     {
         return timers.size();
