@@ -17,6 +17,7 @@ import io.synod.services.json.JsonText;
 import io.synod.services.json.Mappers;
 import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
+import io.synod.services.state.PayloadCodec;
 import io.synod.services.state.StateCodec;
 
 /** How a member reads and writes while one version is active. It leaves out all that later versions have added. */
@@ -32,11 +33,18 @@ final class Encoding
     private final Map<ServiceMethod, ObjectWriter> results = new HashMap<>();
     private final Map<Class<?>, ObjectWriter> events = new HashMap<>();
     private final JavaType timerType;
+    private final PayloadCodec payloads;
     private final ObjectMapper responses;
 
     /** {@code timerType} is null if the service has no timers. */
-    Encoding(final ServiceInterface service, final Schema schema, final JavaType timerType, final StateCodec state)
+    Encoding(
+        final ServiceInterface service,
+        final Schema schema,
+        final JavaType timerType,
+        final PayloadCodec payloads,
+        final StateCodec state)
     {
+        this.payloads = payloads;
         this.schema = schema;
         isFormat2 = schema.has(Schema.FORMAT);
         this.timerType = schema.has(ServiceClass.TIMER) ? timerType : null;
@@ -91,11 +99,16 @@ final class Encoding
             throw new IllegalArgumentException(type.getSimpleName() + " is not a timer's payload in the active " +
                 "version: let the class implement ServiceCallbacks<" + type.getSimpleName() + ">");
         }
-        return responses.writerFor(timerType).writeValueAsBytes(payload);
+        return schema.has(PayloadCodec.ELEMENT) ?
+            payloads.write(payload) : responses.writerFor(timerType).writeValueAsBytes(payload);
     }
 
     Object readTimer(final byte[] payload) throws IOException
     {
+        if (PayloadCodec.hasWritten(payload))
+        {
+            return payloads.read(payload);
+        }
         return responses.readValue(isFormat2 ?
             JsonText.decode(payload, 0, payload.length) : new String(payload, StandardCharsets.UTF_8), timerType);
     }

@@ -98,6 +98,8 @@ final class LiveState
         {
             beginWith(target);
         }
+        final boolean keepsFields = context.version > 0 && target == running;
+        target.checkInitialValues(version, schema, keepsFields ? context.encoding.schema : null);
         context.encoding = nextEncoding();
     }
 
@@ -143,9 +145,9 @@ final class LiveState
             }
             else
             {
-                final byte[] json = context.encoding.writeTimer(payload);
-                context.timers.replacePayload(timer, json);
-                context.digest.add(json, json.length);
+                final byte[] bytes = context.encoding.writeTimer(payload);
+                context.timers.replacePayload(timer, bytes);
+                context.digest.add(bytes, bytes.length);
             }
         }
     }

@@ -10,6 +10,9 @@ import io.synod.ReplicatedStateMachine;
  * Lets a service's class write its own snapshots, for a state that is large or on disk. Synod then does not look at the
  * class's fields. It still stores the timers, presences and events. The methods follow the rules of {@link
  * ReplicatedStateMachine}.
+ * <p>
+ * Synod does not verify these snapshots automatically, because a restore into a second instance could overwrite the
+ * files of the first. If instances share nothing, use {@code stateMachineFactory} to get a trial restore.
  */
 public interface ManualState
 {

@@ -208,10 +208,10 @@ final class ReplicatedContext implements ServiceContext
         final long deadlineNs = Math.max(seconds * NANOS_PER_SECOND + deadline.getNano(), timeNs + 1);
         try
         {
-            final byte[] json = encoding.writeTimer(payload);
-            timers.schedule(name, deadlineNs, json);
+            final byte[] bytes = encoding.writeTimer(payload);
+            timers.schedule(name, deadlineNs, bytes);
             digest.add(deadlineNs + name.hashCode());
-            digest.add(json, json.length);
+            digest.add(bytes, bytes.length);
         }
         catch (final IOException ex)
         {

@@ -17,6 +17,7 @@ import io.synod.services.json.Schema;
 import io.synod.services.json.StateClass;
 import io.synod.services.json.TypeScan;
 import io.synod.services.state.NewComponents;
+import io.synod.services.state.PayloadCodec;
 import io.synod.services.state.StateCodec;
 import io.synod.services.state.StateTypes;
 
@@ -66,6 +67,10 @@ final class ServiceClass
         state = isManual ? null : scan.scanState(instance, ServiceContext.class);
         stored = new StateTypes(instance, ServiceContext.class, timerType, scan.schema());
         stored.describe(scan::add);
+        if (PayloadCodec.isNeeded(stored))
+        {
+            scan.add(PayloadCodec.ELEMENT, "");
+        }
         service.methods.values().forEach(method -> addDetails(method, scan));
         classes = scan.classes();
         scan.add(Schema.FORMAT, "2");
@@ -100,7 +105,7 @@ final class ServiceClass
     Encoding encodingOf(final int version, final Schema active, final int ownVersion)
     {
         final String name = "the service " + service.type.getSimpleName();
-        final List<String> changes = new ArrayList<>(schema.changesSince(active));
+        final List<String> changes = new ArrayList<>(schema.changesSince(active.without(PayloadCodec.ELEMENT::equals)));
         // Release 0.3.0 has accepted such components, and its logs must still replay.
         classes.stream().filter(type -> active.has(Schema.FORMAT) && active.has(type.getSimpleName())).forEach(type ->
         {
@@ -127,7 +132,7 @@ final class ServiceClass
 
     Encoding encodingOf(final Schema active)
     {
-        return encodings.computeIfAbsent(active, key ->
-            new Encoding(service, active, timerType, state == null ? null : StateCodec.of(stored, state, active)));
+        return encodings.computeIfAbsent(active, key -> new Encoding(service, active, timerType,
+            new PayloadCodec(stored, active), state == null ? null : StateCodec.of(stored, state, active)));
     }
 }

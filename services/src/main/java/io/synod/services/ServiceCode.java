@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import java.util.stream.Stream;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
+import io.synod.services.state.InitialValues;
 import io.synod.services.state.MigrationPlan;
 
 /** One set of a service's classes, the versions that it can run, and the code that it replaces. */
@@ -29,6 +31,7 @@ final class ServiceCode
 
     /** Stays in its initial state, unless it is a {@link ManualState}, of which there is only one instance. */
     private final Object first;
+    private final InitialValues initialValues;
 
     ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
     {
@@ -36,6 +39,7 @@ final class ServiceCode
         this.context = context;
         first = Objects.requireNonNull(factory.apply(context), "the factory must not return null");
         type = ServiceClass.of(service, first.getClass(), this::instance);
+        initialValues = new InitialValues(type.stored, first);
     }
 
     Class<?> implementation()
@@ -103,7 +107,8 @@ final class ServiceCode
     /** What the log stores with the activation of this code. */
     Schema schema()
     {
-        return previous == null ? type.schema : type.schema.with(REPLACES, Integer.toString(previous.version));
+        final Schema schema = initialValues.addTo(type.schema);
+        return previous == null ? schema : schema.with(REPLACES, Integer.toString(previous.version));
     }
 
     /** Returns this code or one that it replaces. */
@@ -130,7 +135,20 @@ final class ServiceCode
         {
             throw deletedTooEarly(active);
         }
-        return code.type.encodingOf(active, schema.without(REPLACES::equals), code.version);
+        return code.type.encodingOf(
+            active, schema.without(REPLACES::equals).without(InitialValues::isElement), code.version);
+    }
+
+    /** Throws if this code would start a field with another value; see {@link InitialValues#changedSince}. */
+    void checkInitialValues(final int activated, final Schema schema, final Schema carried)
+    {
+        final List<String> fields = initialValues.changedSince(schema, carried);
+        if (!fields.isEmpty())
+        {
+            throw new SynodException(Reason.INVALID_CONFIG, "the service " + type.service.type.getSimpleName() +
+                " has another initial value for " + String.join(", ", fields) + " than version " + activated +
+                " in the log: restore the old initializer, and assign the new value in onUpgrade of a new version");
+        }
     }
 
     /** Throws unless this member migrates its state at an activation exactly if the others have. */

@@ -44,7 +44,8 @@ class ReplicasAgreeTest
     @Test
     void aMigrationDoesNotDependOnTheIdentityOfImmutableRecords() throws IOException
     {
-        final Host<Noted> replayed = new Host<>(noting()).activate(Service.of(Anything.class, Plain::new));
+        final Host<Noted> replayed =
+            new Host<>(noting()).activate(Service.of(Anything.class, ReplicasAgreeTest::eachOrderTwice));
         final Host<Noted> restored = replayed.restoredAs(noting());
         assertArrayEquals(replayed.activate(noting()).snapshot(), restored.activate(noting()).snapshot());
         assertSame(restored.service.state().orders.get(2), restored.service.state().orders.get(3));

@@ -41,12 +41,8 @@ final class GraphCodec implements StateCodec
     {
         final long[] heapBytes = {0};
         final GraphWriter writer = new GraphWriter(state, layout, value -> heapBytes[0] += overheadOf(value));
-        for (ByteBuffer chunk = writer.next(); chunk.hasRemaining(); chunk = writer.next())
-        {
-            out.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
-            heapBytes[0] += chunk.limit();
-        }
-        return heapBytes[0] + HEAP_PER_KEY * writer.keysMet;
+        final long length = writer.writeTo(out);
+        return length + heapBytes[0] + HEAP_PER_KEY * writer.keysMet;
     }
 
     /** Roughly, the heap that a value takes beyond its encoding. */

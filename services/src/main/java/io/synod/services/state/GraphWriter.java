@@ -2,6 +2,7 @@
 package io.synod.services.state;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -103,6 +104,18 @@ final class GraphWriter implements Input.Chunks
             throw StateException.at(stack.stream().filter(Fields.class::isInstance).findFirst().map(Object::toString)
                 .orElse("the state"), ex);
         }
+    }
+
+    /** Writes all chunks, and returns their length. */
+    long writeTo(final OutputStream stream) throws IOException
+    {
+        long length = 0;
+        for (ByteBuffer chunk = next(); chunk.hasRemaining(); chunk = next())
+        {
+            stream.write(chunk.array(), chunk.arrayOffset(), chunk.limit());
+            length += chunk.limit();
+        }
+        return length;
     }
 
     private ByteBuffer encode(final int enough)

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.synod.services.json.Schema;
 import io.synod.services.json.SealedTypes;
 
 /** What is written for each class of the application: in one version, or on the way to the next. */
@@ -32,6 +33,12 @@ record Layout(Map<Class<?>, Form> forms)
      */
     record Part(StoredField field, UnaryOperator<Object> value, boolean isRecreated)
     {
+    }
+
+    /** Returns what a version stores in format 2. */
+    static Layout of(final StateTypes types, final Schema active)
+    {
+        return of(types, name -> active.has(StateTypes.element(name)));
     }
 
     /** {@code isActive} selects among names such as {@code Order} and {@code Order.price}. */

@@ -21,7 +21,7 @@ public interface StateCodec
     static StateCodec of(final StateTypes types, final StateClass state, final Schema active)
     {
         return active.has(Schema.FORMAT) ?
-            new GraphCodec(types, Layout.of(types, name -> active.has(StateTypes.element(name)))) :
+            new GraphCodec(types, Layout.of(types, active)) :
             new JsonCodec(types, Mappers.forState(active, state), active);
     }
 

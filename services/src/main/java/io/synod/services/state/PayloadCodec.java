@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.AnnotatedElement;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+
+import io.synod.services.json.Schema;
+
+/**
+ * Stores the payloads of timers as object graphs, so that Jackson's annotations cannot hide or change a field. Payloads
+ * without such annotations stay JSON, which needs no proof.
+ */
+public final class PayloadCodec
+{
+    /** A version's schema has this element if the version writes its payloads with this codec. */
+    public static final String ELEMENT = Schema.SINCE_FORMAT_2 + "timer annotations in the payloads of timers";
+
+    /** No JSON starts with this byte, so pending timers need no conversion at an activation. */
+    private static final byte MARK = 0;
+
+    private final StateTypes types;
+    private final Layout layout;
+
+    public PayloadCodec(final StateTypes types, final Schema active)
+    {
+        this.types = types;
+        layout = Layout.of(types, active);
+    }
+
+    /** Whether any class that a payload can contain has one of Jackson's annotations. */
+    public static boolean isNeeded(final StateTypes types)
+    {
+        return new StateTypes(null, null, types.timer, types.visible).classes.values().stream()
+            .anyMatch(stored -> isAnnotated(stored.type));
+    }
+
+    private static boolean isAnnotated(final Class<?> type)
+    {
+        final Stream<AnnotatedElement> members = Stream.<AnnotatedElement[]>of(
+            type.getDeclaredFields(), type.getDeclaredMethods(), type.getDeclaredConstructors()).flatMap(Stream::of);
+        return Stream.concat(Stream.of(type), members).anyMatch(PayloadCodec::hasJacksonAnnotation) ||
+            Stream.concat(Stream.of(type.getSuperclass()), Stream.of(type.getInterfaces()))
+                .filter(Objects::nonNull).anyMatch(PayloadCodec::isAnnotated);
+    }
+
+    private static boolean hasJacksonAnnotation(final AnnotatedElement element)
+    {
+        return Stream.of(element.getAnnotations()).anyMatch(each ->
+            each.annotationType().isAnnotationPresent(JacksonAnnotation.class) ||
+            each.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
+    }
+
+    public static boolean hasWritten(final byte[] bytes)
+    {
+        return bytes.length > 0 && bytes[0] == MARK;
+    }
+
+    /** Throws {@link IllegalArgumentException}, and names the field, if the payload would come back changed. */
+    public byte[] write(final Object payload)
+    {
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(MARK);
+        try
+        {
+            new GraphWriter(payload, layout).writeTo(out);
+            final byte[] bytes = out.toByteArray();
+            new Comparison(layout, false, () -> {}).check(payload, read(bytes));
+            return bytes;
+        }
+        catch (final IOException ex)
+        {
+            throw new IllegalArgumentException("in the timer's payload, " + ex.getMessage(), ex);
+        }
+    }
+
+    public Object read(final byte[] bytes) throws IOException
+    {
+        final ByteBuffer graph = ByteBuffer.wrap(bytes, 1, bytes.length - 1);
+        return new GraphReader(types, new Input(() -> graph)).read(new Place(types.timer));
+    }
+}
