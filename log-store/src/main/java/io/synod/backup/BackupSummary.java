@@ -9,12 +9,10 @@ package io.synod.backup;
  * @param nextSequence  the sequence after the last command that the backup covers.
  * @param longestBody   the length of the longest entry's body in bytes.
  * @param epoch the number of the last membership (set of members) in the backup; 1 if the members never changed.
- * @param firstTimeNs   the time of the first command in the entries; {@code Long.MAX_VALUE} if there is none.
  * @param digest        a hash of all contents, which is equal for equal files.
  */
 public record BackupSummary(
-    BackupHead head, long length, long firstSequence, long nextSequence, int longestBody, int epoch, long firstTimeNs,
-    long digest)
+    BackupHead head, long length, long firstSequence, long nextSequence, int longestBody, int epoch, long digest)
 {
     /** The sequence of the last command that the backup covers, or 0 if there is none. */
     public long lastSequence()

@@ -15,7 +15,6 @@ final class SequenceCheck
     private long first = 1;
     private long next = UNKNOWN;
     private long timeNs;
-    private long firstTimeNs = Long.MAX_VALUE;
     private int longestBody;
     private int epoch = 1;
 
@@ -53,7 +52,6 @@ final class SequenceCheck
         }
         next = entry.nextSequence();
         timeNs = entry.timeNs();
-        firstTimeNs = next > first ? Math.min(firstTimeNs, timeNs) : firstTimeNs;
         longestBody = Math.max(longestBody, entry.length());
         epoch = Math.max(epoch, entry.kind() == EntryKind.MEMBERSHIP ?
             MembershipDescriptor.epoch(entry.buffer(), entry.offset()) : entry.epoch());
@@ -64,7 +62,7 @@ final class SequenceCheck
     /** Describes the backup, once all its entries were accepted. */
     BackupSummary summarize(final BackupHead head, final long length, final long digest)
     {
-        return new BackupSummary(head, length, first, next, longestBody, epoch, firstTimeNs, digest);
+        return new BackupSummary(head, length, first, next, longestBody, epoch, digest);
     }
 
     /** Returns the sequence after the last command so far. */

@@ -87,11 +87,11 @@ final class RestoreOneLogTest
         logs.create("brief", DEFAULTS.withReplicas(1).withRetentionAge(Duration.ofSeconds(1))
             .withRetentionBytes(1 << 20)).get();
         logs.log("brief").append(bytes("old")).get();
-        expiredMs = System.currentTimeMillis() + 1500;
         createStore();
         createTopics();
         backup = directory.resolve("monday").toString();
         expect(0, "backup " + backup);
+        expiredMs = System.currentTimeMillis() + 1500;
         SyntheticBackup.write(directory.resolve("hello"), 1, List.of(bytes("hello")));
         hello = Files.readAllBytes(directory.resolve("hello"));
     }
@@ -352,7 +352,7 @@ final class RestoreOneLogTest
     @Test
     void recordsPastTheirAgeAreRestoredOnlyOnRequest() throws Exception
     {
-        Processes.await("the record is past its age", () -> System.currentTimeMillis() > expiredMs);
+        Processes.await("the backup is older than the retention age", () -> System.currentTimeMillis() > expiredMs);
 
         expect(2, "log restore " + backup + " brief --as old", "past its retention age", "--retain-all");
         assertEquals(List.of(), names("old"));

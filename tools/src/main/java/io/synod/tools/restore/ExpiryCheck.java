@@ -11,45 +11,46 @@ import io.synod.LogOptions;
 import io.synod.backup.BackupSummary;
 import io.synod.protocol.ConfigException;
 import io.synod.retention.RetentionConfig;
-import io.synod.snapshot.SnapshotInfo;
 import io.synod.topics.compaction.Compaction;
 
-/** Refuses to restore records that retention would delete at once, because they keep their times. */
+/**
+ * Refuses a backup that is older than a log's retention age. Records keep their times, so retention would delete all of
+ * them at once. In a newer backup, the oldest records expire as they would have in the old cluster.
+ */
 final class ExpiryCheck
 {
-    @Option(names = "--allow-expiry", description = "Restores records that are past their retention age, although " +
-        "the members then delete them.")
+    @Option(names = "--allow-expiry", description = "Restores a backup that is older than a retention age, although " +
+        "the members then delete those records.")
     private boolean isAllowed;
 
     void checkNamedLog(final String name, final LogOptions options, final BackupSummary backup)
     {
-        if (LogCopy.expires(options))
+        // A compacted partition also has records in its snapshot.
+        final long firstSequence = Compaction.isOn(options) ? 1 : backup.firstSequence();
+        if (LogCopy.expires(options) && backup.nextSequence() > firstSequence)
         {
-            // A compacted partition also has records in its snapshot, none of which is newer than that.
-            final SnapshotInfo snapshot = Compaction.isOn(options) ? backup.head().snapshot() : null;
-            check("the log '" + name + "'",
-                snapshot == null ? backup.firstTimeNs() : Math.min(backup.firstTimeNs(), snapshot.head().timeNs()),
-                Compaction.chosen(options).retentionAge().orElseThrow(), "Add --retain-all");
+            check("the log '" + name + "'", backup, Compaction.chosen(options).retentionAge().orElseThrow(),
+                "Add --retain-all");
         }
     }
 
     void checkMainLog(final RetentionConfig retention, final BackupSummary backup)
     {
-        if (retention.ageNs() != RetentionConfig.ALL)
+        if (retention.ageNs() != RetentionConfig.ALL && backup.nextSequence() > backup.firstSequence())
         {
-            check("the main log", backup.firstTimeNs(), Duration.ofNanos(retention.ageNs()),
+            check("the main log", backup, Duration.ofNanos(retention.ageNs()),
                 "Remove retention.age from the members' options");
         }
     }
 
-    private void check(final String log, final long oldestNs, final Duration age, final String remedy)
+    private void check(final String log, final BackupSummary backup, final Duration age, final String remedy)
     {
-        final Instant oldest = Instant.EPOCH.plusNanos(oldestNs);
-        if (!isAllowed && Duration.between(oldest, Instant.now()).compareTo(age) > 0)
+        final Instant written = Instant.ofEpochMilli(backup.head().writtenMs());
+        if (!isAllowed && Duration.between(written, Instant.now()).compareTo(age) > 0)
         {
-            throw new ConfigException("not restored: " + log + " has records from " +
-                oldest.truncatedTo(ChronoUnit.SECONDS) + ", which are past its retention age, so the members would " +
-                "delete them at once. " + remedy + " to keep them, or accept that with --allow-expiry");
+            throw new ConfigException("not restored: " + log + " has records up to " +
+                written.truncatedTo(ChronoUnit.SECONDS) + ", which are past its retention age, so the members would " +
+                "delete them all. " + remedy + " to keep them, or accept that with --allow-expiry");
         }
     }
 }

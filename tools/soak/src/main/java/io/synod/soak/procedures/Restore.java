@@ -33,7 +33,7 @@ class Restore implements Procedure
         Parallel.forEach(rig.cluster().members(), member ->
         {
             member.disk().erase();
-            rig.cluster().local("restore --allow-expiry " + arguments + " --config " + member.configure()).orThrow();
+            rig.cluster().local("restore " + arguments + " --config " + member.configure()).orThrow();
         });
     }
 

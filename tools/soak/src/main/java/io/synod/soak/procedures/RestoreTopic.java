@@ -45,7 +45,7 @@ final class RestoreTopic extends TopicProcedure
         }
         final List<List<String>> before = records(rig, topic.name(), partitions);
         rig.synod("backup " + backup + " --log " + topic.name() + TIMEOUT);
-        rig.synod("topic restore --allow-expiry " + backup + " " + topic.name() + " --as " + copy + TIMEOUT);
+        rig.synod("topic restore " + backup + " " + topic.name() + " --as " + copy + TIMEOUT);
 
         final List<Long> offsets = offsets(rig, copy, group);
         final List<List<String>> restored = records(rig, copy, partitions);
