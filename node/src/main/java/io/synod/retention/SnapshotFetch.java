@@ -235,7 +235,6 @@ final class SnapshotFetch extends RetentionPart implements SnapshotInbox
     private boolean isLogOfUse(final long needed)
     {
         return !isCopying() && !deletedCode.isWaiting() && needed >= log.firstSlotKept() &&
-
             (!log.isOutOfSpace() || isLogKept.getAsBoolean() && !mustSkipLog.getAsBoolean());
     }
 

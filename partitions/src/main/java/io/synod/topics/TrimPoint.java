@@ -73,7 +73,6 @@ final class TrimPoint implements CommandHandler
             try
             {
                 scan(log, hasLargeRecords ? Math.max(retained, startOfGap(log)) : wanted - 1, end);
-                abandonRuns(TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()));
                 return unfinished.isEmpty() ? first : Math.min(first, unfinished.firstKey());
             }
             catch (final LogTruncatedException ex)
@@ -127,6 +126,7 @@ final class TrimPoint implements CommandHandler
         }
     }
 
+    /** Takes the log's time. A client's clock that is ahead would abandon a record that is still being written. */
     private void abandonRuns(final long nowNs)
     {
         unfinished.values().removeIf(lastNs -> nowNs - lastNs > MAX_GAP_NS);
