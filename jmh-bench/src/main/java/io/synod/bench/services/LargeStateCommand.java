@@ -59,6 +59,9 @@ public final class LargeStateCommand implements Callable<Integer>
     @Option(names = "--heap", description = "-Xmx of each member. Default: 2g.")
     private String heap = "2g";
 
+    @Option(names = "--leader-timeout", description = "timing.leaderTimeout. Default: 1s, as the manual advises.")
+    private String leaderTimeout = "1s";
+
     @Option(names = "--rate", description = "Calls per second. A command has 1 kB. Default: 2000.")
     private int rate = 2000;
 
@@ -80,7 +83,8 @@ public final class LargeStateCommand implements Callable<Integer>
         }
         final int items = (int)(megabytes * 1_000_000L / Archive.HEAP_PER_ITEM);
         try (ProcessCluster cluster = ProcessCluster.of(Archive::create).members(MEMBERS)
-            .option("timing.leaderTimeout", "1s")
+            .option("durability", "FLUSHED")
+            .option("timing.leaderTimeout", leaderTimeout)
             .option("retention.snapshotInterval", Long.toString((long)rate * PADDING.length() * seconds / 2))
             .jvmOptions("-Xms" + heap, "-Xmx" + heap, "-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC", "-XX:+UseG1GC")
             // With the default goal, a collection alone could take most of the allowed time.
