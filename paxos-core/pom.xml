@@ -72,6 +72,7 @@
                                 <include>io/synod/memory/**</include>
                                 <include>io/synod/role/PeerCursorTest*</include>
                                 <include>io/synod/role/MeasuredLinks*</include>
+                                <include>io/synod/session/ProducerTableTest*</include>
                             </includes>
                         </configuration>
                     </execution>

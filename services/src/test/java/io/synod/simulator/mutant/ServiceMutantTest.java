@@ -18,7 +18,7 @@ final class ServiceMutantTest
 
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A client may name its caller", RULE, "services/ServiceRights.java",
-            "if (CallerStamps.isStamped(request, offset, length))", "if (false)"),
+            "CallerStamps.isStamped(request, offset, length) || ", ""),
         Mutant.of("Whitespace hides the caller", RULE, "services/CallerStamps.java",
             "return !hasPlainName(", "return false && !hasPlainName("),
         Mutant.of("Format 1 gets callers", RULE, "services/CallerStamps.java",
