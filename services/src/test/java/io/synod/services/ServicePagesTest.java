@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.BeforeAll;
