@@ -216,8 +216,10 @@ class BusyGatewayTest
         try
         {
             assertEquals("KAFKA_STORAGE_ERROR", send(raw, Wire.idempotent(7, 0, 0, "a")));
-            raw.call(Wire.produce(topic, Wire.idempotent(7, 0, 0, "a")).setTimeoutMs(100), Wire.PRODUCE_VERSION,
-                ProduceResponseData.class);
+            // A resend is refused too while the gateway is still failing other batches. Clients retry that error.
+            KafkaCluster.await("one batch waits", () -> Errors.REQUEST_TIMED_OUT.code() == Wire.only(raw.call(
+                Wire.produce(topic, Wire.idempotent(7, 0, 0, "a")).setTimeoutMs(1000), Wire.PRODUCE_VERSION,
+                ProduceResponseData.class)).errorCode());
             assertEquals("KAFKA_STORAGE_ERROR", send(raw, Wire.idempotent(7, 0, 1, "b")));
         }
         finally
