@@ -12,6 +12,8 @@ import io.synod.SynodException;
 import io.synod.fuzz.FuzzTarget;
 import io.synod.fuzz.Messages;
 import io.synod.services.events.EventQuery;
+import io.synod.services.json.Schema;
+import io.synod.services.state.InitialValues;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -23,7 +25,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 class ServiceSnapshotsFuzzTest extends FuzzTarget
 {
     private static final int SCHEMA_OFFSET = Long.BYTES + Integer.BYTES;
-    private static final byte[] SCHEMA = Depot.create().schema();
+    /** Only an activation has the initial values. */
+    private static final byte[] SCHEMA =
+        Schema.parse(Depot.create().schema()).without(InitialValues::isElement).toBytes();
     /** More than the timers and presences of the seeds. */
     private static final int TIMER_IDS = 8;
 
