@@ -62,8 +62,11 @@ final class KeepAliveIntervals
     long searchIntervalNs(final long connectingNs, final boolean hasLeader)
     {
         final long firstNs = Math.max(FIRST_SEARCH_INTERVAL_NS, links.sharers() * SHARED_INTERVAL_NS);
-        return Math.min(Math.max(firstNs, connectingNs / 4),
-            hasLeader ? memberTimeoutNs() : connectIntervalNs());
+        // Until a member has responded, the other intervals do not grow with the number of clients. Hundreds of new
+        // clients would then flood members that are already too slow to respond.
+        final long limitNs = Math.max(hasLeader ? memberTimeoutNs() : connectIntervalNs(),
+            sessionTimeoutNs == 0 ? links.sharers() * NAMED_INTERVAL_NS : 0);
+        return Math.min(Math.max(firstNs, connectingNs / 4), limitNs);
     }
 
     /**

@@ -26,6 +26,7 @@ final class Said implements MemberLinks
     boolean isBackPressured;
     int connects;
     int creditWindow;
+    int sharers = 1;
     int maxWholeLength = 1376;
     boolean isDelivered;
     private final RequestOutbox[] outboxes = { new Outbox(0), new Outbox(1) };
@@ -42,6 +43,12 @@ final class Said implements MemberLinks
     public int[] memberIds()
     {
         return MEMBERS;
+    }
+
+    @Override
+    public int sharers()
+    {
+        return sharers;
     }
 
     @Override
