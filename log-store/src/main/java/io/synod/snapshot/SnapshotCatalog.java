@@ -4,26 +4,35 @@ package io.synod.snapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
 /**
- * Lists the valid and the damaged snapshots of a directory. The store's lock guards changes, but any thread may read
- * the list of valid snapshots.
+ * Lists the valid and the damaged snapshots of a directory, and the attached files that they share. The store's lock
+ * guards changes, but any thread may read the list of valid snapshots.
  */
 final class SnapshotCatalog
 {
     private static final Comparator<SnapshotInfo> NEWEST_FIRST =
         Comparator.comparingLong((SnapshotInfo info) -> info.head().slot()).reversed();
 
+    private final FilePool pool;
     private final Map<String, SnapshotDamage> damaged = new TreeMap<>();
     /** The snapshots in which {@link #readAll} has found attached files. */
     private final List<SnapshotInfo> foundWithFiles = new ArrayList<>();
     private volatile List<SnapshotInfo> valid = List.of();
     private volatile SnapshotDamage lastDamage;
+    private volatile long addedLength;
+
+    SnapshotCatalog(final FilePool pool)
+    {
+        this.pool = pool;
+    }
 
     /** Reads each file's header and trailer. If {@code isForced}, also syncs it, in case an earlier run did not. */
     void readAll(final SnapshotStorage storage, final boolean isForced) throws IOException
@@ -112,6 +121,7 @@ final class SnapshotCatalog
         all.add(info);
         all.sort(NEWEST_FIRST);
         valid = List.copyOf(all);
+        measure();
     }
 
     void remove(final String name)
@@ -129,5 +139,47 @@ final class SnapshotCatalog
             damaged.put(damage.file(), damage);
             lastDamage = damage;
         }
+        measure();
+    }
+
+    /** Lists every snapshot that has a damaged file as damaged. The cause may be null. */
+    void onDamage(final PooledFile file, final String found, final IOException cause)
+    {
+        pool.onDamage(file);
+        for (final SnapshotInfo info : valid)
+        {
+            if (pool.heldBy(info.fileName()).contains(file))
+            {
+                onDamage(info, file.damageOf(info.fileName(), found, cause));
+            }
+        }
+    }
+
+    /** See {@link SnapshotStore#addedLength}. */
+    long addedLength()
+    {
+        return addedLength;
+    }
+
+    /** Updates what the replica thread may read without a lock. */
+    void measure()
+    {
+        final Set<PooledFile> shared = filesAt(0);
+        shared.retainAll(filesAt(1));
+        addedLength = valid.isEmpty() ? 0 : valid.get(0).length() - PooledFile.lengthOf(shared);
+    }
+
+    /** The attached files of the snapshot at an index of the list; none if there is no such snapshot. */
+    Set<PooledFile> filesAt(final int index)
+    {
+        return index >= valid.size() ? new HashSet<>() : pool.heldBy(valid.get(index).fileName());
+    }
+
+    /** The attached files of the next older snapshot. */
+    Set<PooledFile> filesBefore(final SnapshotInfo info)
+    {
+        final int index = valid.indexOf(info);
+
+        return index < 0 ? Set.of() : filesAt(index + 1);
     }
 }

@@ -3,18 +3,14 @@ package io.synod.snapshot;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
-import io.synod.journal.ScanInput;
 import io.synod.journal.StorageFault;
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
 
@@ -32,7 +28,7 @@ public final class SnapshotStore implements AutoCloseable
     private final SnapshotStorage storage;
     private final boolean isForced;
     private final boolean isReadOnly;
-    private final SnapshotCatalog catalog = new SnapshotCatalog();
+    private final SnapshotCatalog catalog;
     private final SnapshotReserve reserve;
 
     /** The number of open readers, by file name. */
@@ -44,7 +40,6 @@ public final class SnapshotStore implements AutoCloseable
     private String receiving;
     private boolean isClosed;
     private StorageFault fault;
-    private volatile long addedLength;
     volatile BooleanSupplier mayHaveFiles = () -> true;
     private volatile boolean hasFiles;
     private volatile LongConsumer spaceFreer = length ->
@@ -59,6 +54,7 @@ public final class SnapshotStore implements AutoCloseable
         this.isReadOnly = isReadOnly;
         reserve = new SnapshotReserve(storage, isForced);
         pool = new FilePool(storage, isForced);
+        catalog = new SnapshotCatalog(pool);
     }
 
     /**
@@ -140,31 +136,14 @@ public final class SnapshotStore implements AutoCloseable
             }
         }
         catalog.damaged().forEach(damage -> pool.holdAll(damage.file()));
-        hasFiles = !filesAt(0).isEmpty();
-        measure();
-    }
-
-    /** Updates what the replica thread may read without a lock. */
-    private void measure()
-    {
-        final List<SnapshotInfo> complete = catalog.valid();
-        final Set<PooledFile> shared = filesAt(0);
-        shared.retainAll(filesAt(1));
-        addedLength = complete.isEmpty() ? 0 : complete.get(0).length() - PooledFile.lengthOf(shared);
-    }
-
-    /** The attached files of the snapshot at an index of the list; none if there is no such snapshot. */
-    private Set<PooledFile> filesAt(final int index)
-    {
-        final List<SnapshotInfo> complete = catalog.valid();
-
-        return index >= complete.size() ? new HashSet<>() : pool.heldBy(complete.get(index).fileName());
+        hasFiles = !catalog.filesAt(0).isEmpty();
+        catalog.measure();
     }
 
     /** The newest snapshot's length, without the files that it shares with the previous one. Does not block. */
     public long addedLength()
     {
-        return addedLength;
+        return catalog.addedLength();
     }
 
     /** Whether the last snapshot had attached files, even if it failed or is damaged. Does not block. */
@@ -227,7 +206,7 @@ public final class SnapshotStore implements AutoCloseable
     /** Estimates the next snapshot's length as 1.25 times the {@link #addedLength}. Does no I/O. */
     public long expectedLength()
     {
-        return addedLength / 4 * 5;
+        return addedLength() / 4 * 5;
     }
 
     /**
@@ -289,85 +268,9 @@ public final class SnapshotStore implements AutoCloseable
         }
     }
 
-    /** The attached files of the snapshot that follows this one in the list. */
     private synchronized Set<PooledFile> sharedFiles(final SnapshotInfo info)
     {
-        final int index = catalog.valid().indexOf(info);
-
-        return index < 0 ? Set.of() : filesAt(index + 1);
-    }
-
-    /**
-     * Like {@link #verify} without the attached files, for the background scan. The snapshot may be deleted or replaced
-     * meanwhile, which is not damage. Damage is not thrown, but shows in {@link #lastDamage}.
-     *
-     * @throws IOException if the file cannot be opened for a reason other than damage.
-     */
-    public void scan(final SnapshotInfo info, final ScanInput input) throws IOException
-    {
-        final String name = SnapshotNames.complete(info.head().slot());
-        final long fileLength = info.length() - PooledFile.lengthOf(pool.heldBy(name));
-        try
-        {
-            input.open(name, fileLength);
-        }
-        catch (final NoSuchFileException missing)
-        {
-            onDamage(info, new SnapshotDamage(name, 0, "is missing.", missing));
-            return;
-        }
-        final SnapshotCheck check = new SnapshotCheck(name, info);
-        long offset = 0;
-        try
-        {
-            // A deleted file keeps its disk space while it is open.
-            while (offset < fileLength && catalog.valid().contains(info))
-            {
-                final int length = (int)Math.min(SnapshotFormat.MAX_PIECE_LENGTH, fileLength - offset);
-                check.accept(input.read(offset, length), 0, length);
-                offset += length;
-            }
-        }
-        catch (final IOException failure)
-        {
-            onDamage(info, failure instanceof SnapshotDamage damage ? damage :
-                new SnapshotDamage(name, offset, "cannot be read: " + failure, failure));
-        }
-    }
-
-    /**
-     * Like {@link #scan}, for the attached files of all listed snapshots. A pass can outlast many snapshots, so it
-     * skips only the files that none needs any longer.
-     */
-    public void scanFiles(final ScanInput input) throws IOException
-    {
-        final Set<PooledFile> files = new LinkedHashSet<>();
-        catalog.valid().forEach(info -> files.addAll(pool.heldBy(info.fileName())));
-        for (final PooledFile file : files)
-        {
-            if (pool.isHeld(file))
-            {
-                scanFile(file, input);
-            }
-        }
-    }
-
-    private void scanFile(final PooledFile file, final ScanInput input) throws IOException
-    {
-        String found;
-        try
-        {
-            input.open(file.name(), file.length());
-            found = file.scan(input);
-        }
-        catch (final NoSuchFileException missing)
-        {
-            found = "is missing";
-        }
-        if (found != null && pool.isHeld(file))
-        {
-            onDamage(file, found, null);
-        }
+        return catalog.filesBefore(info);
     }
 
     /**
@@ -586,7 +489,6 @@ public final class SnapshotStore implements AutoCloseable
         pool.hold(name, files.distinct());
         hasFiles = files.length() > 0;
         catalog.add(info);
-        measure();
     }
 
     private void forceNames(final String name)
@@ -626,7 +528,6 @@ public final class SnapshotStore implements AutoCloseable
     synchronized SnapshotDamage onDamage(final SnapshotInfo info, final SnapshotDamage damage)
     {
         catalog.onDamage(info, damage);
-        measure();
 
         return damage;
     }
@@ -634,14 +535,7 @@ public final class SnapshotStore implements AutoCloseable
     /** Removes every snapshot that has a damaged file from the list. The cause may be null. */
     synchronized void onDamage(final PooledFile file, final String found, final IOException cause)
     {
-        pool.onDamage(file);
-        for (final SnapshotInfo info : catalog.valid())
-        {
-            if (pool.heldBy(info.fileName()).contains(file))
-            {
-                onDamage(info, file.damageOf(info.fileName(), found, cause));
-            }
-        }
+        catalog.onDamage(file, found, cause);
     }
 
     void onFileAttached()

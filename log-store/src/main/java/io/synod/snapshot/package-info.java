@@ -9,6 +9,7 @@
  *        +------------&gt; SnapshotReader ---------------------------------------+----&gt; SnapshotStorage: a directory
  *
  *   SnapshotFormat and SectionTable define the file layout. PartCheck verifies a file that is read or received.
+ *   SnapshotCatalog lists the valid and the damaged snapshots. SnapshotScan looks for damage in the background.
  *   FilePool has the files that are attached to snapshots. NewFiles, IncomingFiles and StoredFiles write, receive and
  *   read them, and a FileTable lists those of one snapshot.
  * </pre>

@@ -345,7 +345,7 @@ class AttachedFilesTest
         }
         switch (how)
         {
-            case "scan" -> store.scanFiles(new WholeFiles());
+            case "scan" -> new SnapshotScan(store, new WholeFiles()).scanFiles();
             case "send" -> assertThrows(SnapshotDamage.class, () -> image(store, info));
             default -> assertThrows(SnapshotDamage.class, () -> store.verify(info));
         }
@@ -411,7 +411,7 @@ class AttachedFilesTest
     {
         write(store, 1, "a", "deleted", "b");
         final Path damaged = pooled("b");
-        store.scanFiles(new WholeFiles()
+        new SnapshotScan(store, new WholeFiles()
         {
             @Override
             public void open(final String name, final long length) throws IOException
@@ -424,7 +424,7 @@ class AttachedFilesTest
                 }
                 super.open(name, length);
             }
-        });
+        }).scanFiles();
 
         assertEquals(List.of(), store.list());
         assertTrue(store.lastDamage().reason().contains(damaged.getFileName().toString()));

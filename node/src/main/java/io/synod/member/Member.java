@@ -52,7 +52,7 @@ import io.synod.member.storage.OpenFiles;
 import io.synod.member.storage.SyncerAgent;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
-import io.synod.snapshot.SnapshotInfo;
+import io.synod.snapshot.SnapshotScan;
 import io.synod.spi.JournalSubscription;
 import io.synod.transport.AdmissionSender;
 import io.synod.transport.HelloWriter;
@@ -264,11 +264,7 @@ public final class Member implements AutoCloseable
     public boolean scan(final UncachedInput input) throws IOException
     {
         journal.scan(input.in(config.directory().resolve(JOURNAL)));
-        for (final SnapshotInfo snapshot : snapshots.store.list())
-        {
-            snapshots.store.scan(snapshot, input.in(config.directory().resolve(SNAPSHOTS)));
-        }
-        snapshots.store.scanFiles(input.in(config.directory().resolve(SNAPSHOTS)));
+        new SnapshotScan(snapshots.store, input.in(config.directory().resolve(SNAPSHOTS))).run();
         return !snapshots.store.damaged().isEmpty();
     }
 
