@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
@@ -32,6 +31,7 @@ import io.synod.client.aeron.ClientConnection;
 import io.synod.client.backup.BackupClient;
 import io.synod.journal.Durability;
 import io.synod.transport.aeron.DriverMode;
+import io.synod.transport.driver.EndpointSuppliers;
 import io.synod.transport.driver.ReceiveEndpoint;
 import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
@@ -100,7 +100,7 @@ final class NatTest
     private ClientConfig start(final boolean hasKeys, final DriverMode mode, final String listenHost)
         throws IOException
     {
-        System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, PrivateSockets.class.getName());
+        new EndpointSuppliers(EndpointSuppliers.DEFAULT.senders(), new PrivateSockets()).install();
         final int[] ports = TestCluster.freePorts(2);
         natPort = ports[0];
         final InetAddress loopback = InetAddress.getLoopbackAddress();
@@ -123,7 +123,7 @@ final class NatTest
     @AfterEach
     void stop()
     {
-        System.clearProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
+        EndpointSuppliers.DEFAULT.install();
         CloseHelper.closeAll(node, nat);
     }
 

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 import io.aeron.Aeron;
-import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ReceiveChannelEndpointSupplier;
 import io.aeron.driver.SendChannelEndpointSupplier;
@@ -30,7 +29,7 @@ import io.synod.support.Daemon;
 
 /**
  * Configures Aeron's media driver and client. Every Aeron option that Synod sets is here, with its reason, except those
- * that depend on Aeron's version, which are in {@link BackgroundWork}.
+ * that depend on Aeron's version, which are in {@link BackgroundWork}. The others have {@link AeronDefaults}.
  */
 public final class DriverContexts
 {
@@ -65,7 +64,7 @@ public final class DriverContexts
         final ErrorHandler errorHandler,
         final SocketHelpers helpers)
     {
-        final MediaDriver.Context context = new MediaDriver.Context();
+        final MediaDriver.Context context = AeronDefaults.driver();
         // Request only what the system grants, or the launch would fail with a warning on System.err.
         final int receiveLength = granted(StandardSocketOptions.SO_RCVBUF, config.socketBufferLength());
         final int sendLength = granted(StandardSocketOptions.SO_SNDBUF, config.socketBufferLength());
@@ -136,19 +135,11 @@ public final class DriverContexts
         }
     }
 
-    /**
-     * Installs Synod's socket classes. Tests can substitute other classes through Aeron's system properties, in order
-     * to drop datagrams.
-     */
     private static void setSockets(final MediaDriver.Context context, final SocketHelpers helpers)
     {
         final SetupBudget budget = new SetupBudget();
-        final SendChannelEndpointSupplier senders =
-            System.getProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null ?
-                SendEndpoint::new : Configuration.sendChannelEndpointSupplier();
-        final ReceiveChannelEndpointSupplier receivers =
-            System.getProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME) == null ?
-                ReceiveEndpoint::new : Configuration.receiveChannelEndpointSupplier();
+        final SendChannelEndpointSupplier senders = EndpointSuppliers.installed().senders();
+        final ReceiveChannelEndpointSupplier receivers = EndpointSuppliers.installed().receivers();
         context
             .sendChannelEndpointSupplier((channel, status, driver) ->
             {
@@ -182,8 +173,8 @@ public final class DriverContexts
 
     private static IllegalStateException sendsWithoutKeys(final Object socket, final Class<?> own)
     {
-        return new IllegalStateException(socket.getClass().getName() + ", set by an Aeron system property, would " +
-            "send unencrypted: extend " + own.getName());
+        return new IllegalStateException(
+            socket.getClass().getName() + " would send unencrypted: extend " + own.getName());
     }
 
     /** The size of a receive buffer if the system grants less than the configured size; otherwise 0. */
@@ -234,7 +225,7 @@ public final class DriverContexts
         final RunningClock clock,
         final ErrorHandler errorHandler)
     {
-        final Aeron.Context context = new Aeron.Context();
+        final Aeron.Context context = AeronDefaults.client();
         InterruptProofLogs.install(context);
         return context
             .aeronDirectoryName(directory)

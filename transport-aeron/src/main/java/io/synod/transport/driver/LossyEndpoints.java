@@ -6,13 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
-import io.aeron.driver.Configuration;
 import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
-import io.aeron.driver.ReceiveChannelEndpointSupplier;
-import io.aeron.driver.SendChannelEndpointSupplier;
-import io.aeron.driver.media.ReceiveChannelEndpoint;
-import io.aeron.driver.media.SendChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.SetupFlyweight;
@@ -37,9 +32,6 @@ import org.agrona.concurrent.status.AtomicCounter;
  */
 public final class LossyEndpoints
 {
-    /** The sockets of this process's only member. */
-    private static volatile LossyEndpoints installed;
-
     private final IntFunction<BooleanSupplier> linkToPort;
     private final BooleanSupplier linkToClients;
 
@@ -57,35 +49,17 @@ public final class LossyEndpoints
      */
     public static void install(final IntFunction<BooleanSupplier> linkToPort, final BooleanSupplier linkToClients)
     {
-        installed = new LossyEndpoints(linkToPort, linkToClients);
-        System.setProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, Supplier.class.getName());
-        System.setProperty(Configuration.RECEIVE_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, Supplier.class.getName());
+        new LossyEndpoints(linkToPort, linkToClients).suppliers().install();
+    }
+
+    private EndpointSuppliers suppliers()
+    {
+        return new EndpointSuppliers(Sender::new, Receiver::new);
     }
 
     private boolean isLost(final int streamId)
     {
         return !StreamIds.isBetweenMembers(streamId) && linkToClients.getAsBoolean();
-    }
-
-    /** Public because Aeron instantiates it by name. */
-    public static final class Supplier implements SendChannelEndpointSupplier, ReceiveChannelEndpointSupplier
-    {
-        @Override
-        public SendChannelEndpoint newInstance(
-            final UdpChannel udpChannel, final AtomicCounter statusIndicator, final MediaDriver.Context context)
-        {
-            return installed.new Sender(udpChannel, statusIndicator, context);
-        }
-
-        @Override
-        public ReceiveChannelEndpoint newInstance(
-            final UdpChannel udpChannel,
-            final DataPacketDispatcher dispatcher,
-            final AtomicCounter statusIndicator,
-            final MediaDriver.Context context)
-        {
-            return installed.new Receiver(udpChannel, dispatcher, statusIndicator, context);
-        }
     }
 
     /** Sends to one peer or client, and receives its status messages and NAKs. */

@@ -13,13 +13,13 @@ import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-import io.aeron.driver.Configuration;
 import io.aeron.driver.DefaultSendChannelEndpointSupplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.transport.driver.EndpointSuppliers;
 import io.synod.transport.driver.RouteSockets;
 import io.synod.transport.driver.SealedSockets;
 import io.synod.transport.driver.StreamIds;
@@ -163,8 +163,8 @@ final class SealedSocketsTest
     @Test
     void socketsThatWouldSendWithoutKeysAreRefused()
     {
-        System.setProperty(
-            Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME, DefaultSendChannelEndpointSupplier.class.getName());
+        new EndpointSuppliers(new DefaultSendChannelEndpointSupplier(), EndpointSuppliers.DEFAULT.receivers())
+            .install();
         try
         {
             try (Member member = new Member(ofMembers, Sockets.members("127.0.0.1", 2), 0))
@@ -175,7 +175,7 @@ final class SealedSocketsTest
         }
         finally
         {
-            System.clearProperty(Configuration.SEND_CHANNEL_ENDPOINT_SUPPLIER_PROP_NAME);
+            EndpointSuppliers.DEFAULT.install();
         }
     }
 
