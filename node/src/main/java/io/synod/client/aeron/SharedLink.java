@@ -26,6 +26,8 @@ final class SharedLink implements LinkSink
     /** Both sinks are guarded by the lock, and are null while the channels are closed. */
     private LinkSink sink;
     private LinkSink promptSink;
+    /** Whether the command stream has a first request that the prompt stream has rejected. Guarded by the lock. */
+    private boolean hasSpareCopy;
     /** 0 while the member is not connected. */
     private volatile int maxWholeLength;
     private volatile String responseChannel;
@@ -56,15 +58,9 @@ final class SharedLink implements LinkSink
             {
                 return false;
             }
-            final boolean isOrdered = RequestOrder.isOrdered(head, 0);
-            if (!isOrdered && RequestOrder.isFirst(head, 0))
-            {
-                // A member allocates a stream's memory when the stream's first request arrives. Send a connection's
-                // first request on both streams, so that the member allocates both before it opens the response stream.
-                // After that there might be no memory left, and the member would stop.
-                sink.offer(head, headLength, body, bodyOffset, bodyLength);
-            }
-            isOffered = (isOrdered ? sink : promptSink).offer(head, headLength, body, bodyOffset, bodyLength);
+            isOffered = RequestOrder.isFirst(head, 0) ? offerOnBoth(head, headLength, body, bodyOffset, bodyLength) :
+                (RequestOrder.isOrdered(head, 0) ? sink : promptSink)
+                    .offer(head, headLength, body, bodyOffset, bodyLength);
         }
         finally
         {
@@ -74,6 +70,24 @@ final class SharedLink implements LinkSink
         {
             threads.onRequest();
         }
+        return isOffered;
+    }
+
+    /**
+     * A member allocates a stream's memory when the stream's first request arrives. So a connection's first request is
+     * sent on both streams, and the member allocates both before it opens the response stream. After that there might
+     * be no memory left, and the member would stop. Retries make no more copies, which would crowd out the commands.
+     */
+    private boolean offerOnBoth(
+        final DirectBuffer head,
+        final int headLength,
+        final DirectBuffer body,
+        final int bodyOffset,
+        final int bodyLength)
+    {
+        final boolean isCopied = hasSpareCopy || sink.offer(head, headLength, body, bodyOffset, bodyLength);
+        final boolean isOffered = promptSink.offer(head, headLength, body, bodyOffset, bodyLength);
+        hasSpareCopy = isCopied && !isOffered;
         return isOffered;
     }
 
@@ -114,6 +128,7 @@ final class SharedLink implements LinkSink
     {
         sink = newSink;
         promptSink = newPromptSink;
+        hasSpareCopy = false;
         maxWholeLength = 0;
         responseChannel = null;
     }
