@@ -25,21 +25,27 @@ final class ChildClients
 {
     /** How often idle children are polled, which is enough for keep-alives. */
     private static final long IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** With over a hundred children, the interval grows by this much for each. Their keep-alives are rarer too. */
+    private static final long INTERVAL_PER_CHILD_NS = TimeUnit.MICROSECONDS.toNanos(200);
+    private static final long MAX_IDLE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final Runnable wakeParent;
     /** The children that are polled, or are about to be. No others are kept, so a dropped log leaks no memory. */
     private final Set<Child> listed = ConcurrentHashMap.newKeySet();
     private final Queue<Child> arriving = new ConcurrentLinkedQueue<>();
+    /** The children that have a new request. */
+    private final Queue<Child> woken = new ConcurrentLinkedQueue<>();
     private volatile boolean isEnded;
     private volatile Throwable fault;
 
     // Used only by the polling thread.
 
     private final ArrayList<Child> present = new ArrayList<>();
+    /** The children in {@link #present} that the next iteration polls. */
+    private final ArrayList<Child> busy = new ArrayList<>();
     /** Connections whose sessions are being closed. */
     private final List<RemoteClient> leaving = new ArrayList<>();
     private long sweptNs = System.nanoTime();
-    private boolean isResting = true;
 
     ChildClients(final Runnable wakeParent)
     {
@@ -55,7 +61,7 @@ final class ChildClients
     /** Whether no child had work pending in the last iteration. */
     boolean isResting()
     {
-        return isResting;
+        return busy.isEmpty();
     }
 
     /** Polls the children. Call this before polling the parent's connection, which transmits their requests. */
@@ -64,35 +70,50 @@ final class ChildClients
         for (Child child = arriving.poll(); child != null; child = arriving.poll())
         {
             present.add(child);
+            child.isPresent = true;
+            child.markBusy();
         }
-        return present.isEmpty() && leaving.isEmpty() ? 0 : workPresent(System.nanoTime());
-    }
-
-    private int workPresent(final long nowNs)
-    {
-        final boolean isSweep = nowNs - sweptNs >= IDLE_INTERVAL_NS;
-        int workCount = 0;
-        isResting = true;
-        for (int i = present.size() - 1; i >= 0; i--)
+        for (Child child = woken.poll(); child != null; child = woken.poll())
         {
-            final Child child = present.get(i);
-            if (child.isDue || isSweep || !child.client.isResting())
-            {
-                workCount += child.work(nowNs);
-                if (child.isOver || child.tryLeave(nowNs))
-                {
-                    ArrayListUtil.fastUnorderedRemove(present, i);
-                }
-                else
-                {
-                    isResting &= child.client.isResting();
-                }
-            }
+            child.markBusy();
         }
-        if (isSweep)
+        if (present.isEmpty() && leaving.isEmpty())
+        {
+            return 0;
+        }
+
+        final long nowNs = System.nanoTime();
+        if (nowNs - sweptNs >= idleIntervalNs())
         {
             sweptNs = nowNs;
+            present.forEach(Child::markBusy);
             leaving.removeIf(ChildClients::tryClose);
+        }
+        return workBusy(nowNs);
+    }
+
+    private long idleIntervalNs()
+    {
+        return Math.min(Math.max(IDLE_INTERVAL_NS, present.size() * INTERVAL_PER_CHILD_NS), MAX_IDLE_INTERVAL_NS);
+    }
+
+    private int workBusy(final long nowNs)
+    {
+        int workCount = 0;
+        for (int i = busy.size() - 1; i >= 0; i--)
+        {
+            final Child child = busy.get(i);
+            workCount += child.work(nowNs);
+            if (child.isOver || child.tryLeave(nowNs))
+            {
+                child.isPresent = false;
+                ArrayListUtil.fastUnorderedRemove(present, child);
+            }
+            if (!child.isPresent || child.client.isResting())
+            {
+                child.isBusy = false;
+                ArrayListUtil.fastUnorderedRemove(busy, i);
+            }
         }
         return workCount;
     }
@@ -127,6 +148,7 @@ final class ChildClients
     {
         present.forEach(Child::finish);
         present.clear();
+        busy.clear();
         leaving.forEach(RemoteClient::prepareClose);
     }
 
@@ -147,6 +169,8 @@ final class ChildClients
         private volatile boolean isDue;
         private volatile boolean isClosed;
         private long usedNs;
+        private boolean isPresent;
+        private boolean isBusy;
         private boolean isOver;
 
         private Child(final FutureClient client, final long lingerNs)
@@ -161,6 +185,7 @@ final class ChildClients
             if (!isDue)
             {
                 isDue = true;
+                woken.add(this);
             }
             if (!isListed.get())
             {
@@ -194,6 +219,15 @@ final class ChildClients
         {
             isClosed = true;
             client.end(null);
+        }
+
+        private void markBusy()
+        {
+            if (isPresent && !isBusy)
+            {
+                isBusy = true;
+                busy.add(this);
+            }
         }
 
         private int work(final long nowNs)
