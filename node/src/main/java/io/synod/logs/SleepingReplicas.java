@@ -90,11 +90,13 @@ public final class SleepingReplicas
     void add(final SleepingTask task)
     {
         tasks.put(task.logId, task);
+        pulses.logCount(tasks.size());
     }
 
     void remove(final SleepingTask task)
     {
         tasks.remove(task.logId, task);
+        pulses.logCount(tasks.size());
     }
 
     /**

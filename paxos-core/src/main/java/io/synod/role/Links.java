@@ -25,6 +25,7 @@ public final class Links
     private final CurrentMembership membership;
     private final long leaderTimeoutNs;
     private final long[] heardNs = new long[LIMIT];
+    private final long[] graceNs = new long[LIMIT];
     private final long[] heardBy = new long[LIMIT];
     private final long[] promisedBallots = new long[LIMIT];
     private final long[] leaderBallots = new long[LIMIT];
@@ -95,6 +96,12 @@ public final class Links
     void onRepeat(final int from, final long pulseNs)
     {
         heardNs[from] = Math.max(pulseNs, heardNs[from]);
+    }
+
+    /** Sets the {@link Grace} that is added to a peer's timeout. */
+    void grace(final int peer, final long ns)
+    {
+        graceNs[peer] = ns;
     }
 
     /**
@@ -173,7 +180,7 @@ public final class Links
     public boolean isHeard(final int peer, final long nowNs)
     {
         // A heartbeat from an earlier incarnation (data directory) of the peer does not count for the current one.
-        return nowNs - heardNs[peer] < leaderTimeoutNs && digests[peer] == membership.digest(peer);
+        return nowNs - heardNs[peer] < leaderTimeoutNs + graceNs[peer] && digests[peer] == membership.digest(peer);
     }
 
     /** The {@link MemberSet} of peers whose links would let them lead, according to their last heartbeats. */

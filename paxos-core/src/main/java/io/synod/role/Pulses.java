@@ -37,6 +37,7 @@ public final class Pulses
     private final Timing timing;
     private final Owner owner;
     private final Jitter ids;
+    private final Grace grace;
     private final Pulse own = new Pulse();
     private final long[] ownLinkIds = new long[LIMIT];
     private final long[] peersLinkIds = new long[LIMIT];
@@ -60,6 +61,13 @@ public final class Pulses
         this.timing = timing;
         this.owner = owner;
         ids = new Jitter(seed);
+        grace = new Grace(timing.leaderTimeoutNs());
+    }
+
+    /** Sets the number of this node's logs, which limits the {@link Grace}. */
+    public void logCount(final int logs)
+    {
+        grace.logCount(logs);
     }
 
     /** Handles a pulse. Its arrival time is taken to be the time of the last {@link #work} call. */
@@ -79,6 +87,10 @@ public final class Pulses
         heardNs[from] = nowNs;
         if (pulse.linkId() != Pulse.NO_LINK)
         {
+            if (!isLinked(from) && renewals[from] > 0)
+            {
+                grace.onReturn(from, nowNs - linkedNs[from], nowNs);
+            }
             isRenewed |= !isLinked(from);
             isRenewed |= checkRenewal(from, pulse);
             linked = MemberSet.with(linked, from);
@@ -128,6 +140,7 @@ public final class Pulses
         else if (now - nowNs >= timing.leaderTimeoutNs() / 2)
         {
             discountPause(now - nowNs);
+            grace.onPause(now - nowNs, now);
         }
         nowNs = now;
         for (int peer = MemberSet.first(heard); peer != MemberSet.NOBODY; peer = MemberSet.next(heard, peer))
@@ -157,12 +170,13 @@ public final class Pulses
 
     private void watch(final int peer)
     {
-        if (nowNs - heardNs[peer] >= timing.leaderTimeoutNs())
+        final long timeoutNs = timing.leaderTimeoutNs() + grace.ns(peer, nowNs);
+        if (nowNs - heardNs[peer] >= timeoutNs)
         {
             heard = MemberSet.without(heard, peer);
             ownLinkIds[peer] = Pulse.NO_LINK;
         }
-        if (isLinked(peer) && nowNs - linkedNs[peer] >= timing.leaderTimeoutNs())
+        if (isLinked(peer) && nowNs - linkedNs[peer] >= timeoutNs)
         {
             linked = MemberSet.without(linked, peer);
             owner.onLost(peer);
@@ -199,6 +213,12 @@ public final class Pulses
     long linkedNs(final int peer)
     {
         return linkedNs[peer];
+    }
+
+    /** What the replicas add to the leader timeout for a node; 0 once the node is lost. */
+    long graceNs(final int peer)
+    {
+        return isLinked(peer) ? grace.ns(peer, nowNs) : 0;
     }
 
     /** How many times all of a node's heartbeats were invalidated. */

@@ -96,6 +96,7 @@ public final class StandingLinks
         for (int peer = MemberSet.first(known); peer != MemberSet.NOBODY; peer = MemberSet.next(known, peer))
         {
             final StandingLink link = links[peer];
+            replicaLinks.grace(peer, pulses.graceNs(peer));
             if (link.isTrusted() && pulses.isLinked(peer) && link.repeatedNs != pulses.linkedNs(peer))
             {
                 link.repeatedNs = pulses.linkedNs(peer);

@@ -169,6 +169,10 @@ public final class ManyLogsRun
             }
             checks.awaitSleep(allMembers);
         }
+        if (retention == null && random.chance(0.3))
+        {
+            new Starvation(options, nodes, random).run(checks);
+        }
     }
 
     private void injectFault(final SimCluster log, final SimMember member)

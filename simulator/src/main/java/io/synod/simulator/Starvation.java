@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.simulator;
+
+import io.synod.logs.SleepingReplicas;
+import io.synod.logs.SleepingTask;
+import io.synod.replica.Replica;
+
+/**
+ * Starves nodes with hundreds of logs of CPU time, as a container's quota does. Their sleeping logs must keep their
+ * leaders (V12), and must notice a dead node as quickly as before once the overload is over (V11).
+ */
+record Starvation(SimOptions options, SimNodes nodes, SimRandom random)
+{
+    private static final int LOGS = 600;
+    private static final int PAUSES = 8;
+    /** The manual promises the usual failover time this long after an overload. */
+    private static final long AFTERMATH_NS = 24_000_000_000L;
+
+    /** Call this when all logs sleep. It leaves the first node down. */
+    void run(final IdleChecks checks)
+    {
+        for (final SimNode node : nodes.all)
+        {
+            for (int logId = nodes.logs.size() + 1; logId <= LOGS; logId++)
+            {
+                new EmptyLog(node.replicas(), logId).wake();
+            }
+        }
+        nodes.events.runFor(options.timing().leaderTimeoutNs());
+
+        checks.keepLeaders(() -> nodes.events.runFor(nodes.all.stream().mapToLong(this::planPauses).max().orElse(0)));
+
+        nodes.events.runFor((long)(AFTERMATH_NS * options.maxClockRate()));
+        nodes.all.get(0).shutDown();
+        checks.awaitNotice(0);
+    }
+
+    /** Returns the time until the node's last pause ends. */
+    private long planPauses(final SimNode node)
+    {
+        final long timeoutNs = options.timing().leaderTimeoutNs();
+        long delayNs = 0;
+        for (int i = 0; i < PAUSES; i++)
+        {
+            final long pauseNs = random.between(timeoutNs, 5 * timeoutNs / 2);
+            nodes.events.after(delayNs, () -> node.pause(pauseNs));
+            delayNs += pauseNs + random.between(timeoutNs / 8, timeoutNs / 2);
+        }
+        return delayNs;
+    }
+
+    /** Only counts as a log of its node. */
+    private static final class EmptyLog extends SleepingTask
+    {
+        EmptyLog(final SleepingReplicas replicas, final int logId)
+        {
+            super(replicas, logId);
+        }
+
+        @Override
+        protected int step(final long nowNs)
+        {
+            return 0;
+        }
+
+        @Override
+        protected long restNs()
+        {
+            return Replica.UNTIL_WOKEN;
+        }
+    }
+}
