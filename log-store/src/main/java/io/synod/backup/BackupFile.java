@@ -8,13 +8,13 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
 import org.agrona.DirectBuffer;
 
 import io.synod.journal.DiskStorage;
+import io.synod.system.PortableFiles;
 
 /** Writes a backup under a temporary name, and renames it once it is complete and synced to disk. */
 final class BackupFile implements BackupOutput
@@ -116,9 +116,9 @@ final class BackupFile implements BackupOutput
         channel.truncate(position);
         channel.force(true);
         refuseExisting();
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        PortableFiles.rename(temporary, file);
         isFinished = true;
-        forceDirectory(file.toAbsolutePath().getParent());
+        PortableFiles.syncDirectory(file.toAbsolutePath().getParent());
     }
 
     @Override
@@ -131,14 +131,6 @@ final class BackupFile implements BackupOutput
                 Files.deleteIfExists(temporary);
             }
             channel.close();
-        }
-    }
-
-    static void forceDirectory(final Path directory) throws IOException
-    {
-        try (FileChannel opened = FileChannel.open(directory, StandardOpenOption.READ))
-        {
-            opened.force(true);
         }
     }
 }

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
 
@@ -16,6 +15,7 @@ import io.synod.journal.DiskStorage;
 import io.synod.journal.StorageFault;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.Slot;
+import io.synod.system.PortableFiles;
 
 /**
  * A file in a data directory, which records that the directory was restored from a backup. It is named {@code
@@ -109,7 +109,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
         {
             throw new ConfigException("dataDirectory=" + dataDirectory + " is being restored by another process");
         }
-        BackupFile.forceDirectory(dataDirectory);
+        PortableFiles.syncDirectory(dataDirectory);
     }
 
     /** Notes durably that the restore is complete. */
@@ -125,8 +125,7 @@ public record RestoreMark(long origin, int epoch, long nextSlot)
             }
             channel.force(true);
         }
-        Files.move(dataDirectory.resolve(UNFINISHED), dataDirectory.resolve(FINISHED),
-            StandardCopyOption.ATOMIC_MOVE);
-        BackupFile.forceDirectory(dataDirectory);
+        PortableFiles.rename(dataDirectory.resolve(UNFINISHED), dataDirectory.resolve(FINISHED));
+        PortableFiles.syncDirectory(dataDirectory);
     }
 }

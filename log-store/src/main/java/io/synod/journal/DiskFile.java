@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -14,6 +13,8 @@ import java.util.function.Consumer;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.system.PortableFiles;
 
 /**
  * A new journal file on disk, while it is being preallocated. It is filled with zeros, so that its disk blocks exist
@@ -181,7 +182,7 @@ final class DiskFile implements Storage.NewFile
         {
             return SpareDescriptors.open(path, Set.of(StandardOpenOption.WRITE));
         }
-        Files.deleteIfExists(path);
+        PortableFiles.delete(path);
         return SpareDescriptors.open(
             path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), DiskStorage.rights("rw-------"));
     }
@@ -192,7 +193,7 @@ final class DiskFile implements Storage.NewFile
         {
             CloseHelper.close(channel);
             BufferUtil.free(zeros);
-            Files.deleteIfExists(path);
+            PortableFiles.delete(path);
         }
         catch (final IOException e)
         {

@@ -8,6 +8,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
@@ -15,6 +16,9 @@ import java.util.Set;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.system.OperatingSystem;
+import io.synod.system.PortableFiles;
 
 /**
  * A memory-mapped file on disk. {@link #force} syncs only a given range, so that preallocated zeros are not written out
@@ -94,7 +98,8 @@ final class DiskMapping implements Storage.MappedFile
             final long length = channel.size();
             final DiskMapping mapping =
                 new DiskMapping(path, channel.map(mode, 0, Math.max(length, minLength)), descriptors);
-            if (length < minLength)
+            // Otherwise the file keeps its full length, as it does after a crash at this point.
+            if (length < minLength && OperatingSystem.CURRENT.shrinksMappedFiles())
             {
                 channel.truncate(length);
             }
@@ -199,6 +204,26 @@ final class DiskMapping implements Storage.MappedFile
         catch (final UncheckedIOException e)
         {
             throw DiskStorage.fault(name, "cannot be synced to disk (fsync)", e.getCause());
+        }
+        if (!OperatingSystem.CURRENT.flushesDriveForMappings())
+        {
+            flushDrive();
+        }
+    }
+
+    private void flushDrive()
+    {
+        try
+        {
+            PortableFiles.sync(path);
+        }
+        catch (final NoSuchFileException truncated)
+        {
+            // No startup will read a deleted file.
+        }
+        catch (final IOException e)
+        {
+            throw DiskStorage.fault(name, "cannot be synced to disk (fsync)", e);
         }
     }
 

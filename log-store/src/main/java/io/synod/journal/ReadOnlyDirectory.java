@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.UUID;
 
 import io.synod.journal.WriteAheadFile.Piece;
+import io.synod.system.BootId;
 
 /** Read-only access to a directory that another process may be using. It changes nothing and takes no lock. */
 record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements ReadableStorage
@@ -33,7 +34,7 @@ record ReadOnlyDirectory(Path directory, List<Piece> writtenAhead) implements Re
     @Override
     public long bootId()
     {
-        return DiskStorage.readBootId();
+        return BootId.read();
     }
 
     /** Uses the system's temporary directory, because the journal's directory must not change. */

@@ -21,10 +21,11 @@ public final class SystemErrors
         // Calling this method loads the class.
     }
 
-    /** ENOSPC or EDQUOT. */
+    /** ENOSPC or EDQUOT, or ERROR_DISK_FULL on Windows. */
     static boolean isDiskFull(final Throwable error)
     {
-        return mentions(error, "No space left") || mentions(error, "quota exceeded");
+        return mentions(error, "No space left") || mentions(error, "quota exceeded") ||
+            mentions(error, "not enough space on the disk");
     }
 
     /** EMFILE or ENFILE, from the message of an exception. */

@@ -17,6 +17,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.annotation.Internal;
+import io.synod.system.OperatingSystem;
 
 /**
  * Reads files with direct I/O. The page cache would hide damage on the disk, and filling it with old records would
@@ -75,7 +76,7 @@ public final class UncachedInput implements ScanInput, AutoCloseable
     {
         try
         {
-            if (BLOCK_LENGTH % Files.getFileStore(path).getBlockSize() != 0)
+            if (!OperatingSystem.CURRENT.hasDirectIo() || BLOCK_LENGTH % Files.getFileStore(path).getBlockSize() != 0)
             {
                 // The JDK would reject the reads that are not aligned to such blocks, and that would look like damage.
                 isDirect = false;

@@ -3,13 +3,11 @@ package io.synod.snapshot;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.ProviderMismatchException;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +16,8 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 
 import io.synod.journal.DiskStorage;
+import io.synod.system.OperatingSystem;
+import io.synod.system.PortableFiles;
 
 /**
  * Stores a member's snapshots in the {@code snapshots} subdirectory of its data directory. Where the file system has
@@ -47,6 +47,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     public void makeDirectory() throws IOException
     {
         DiskStorage.makeDirectory(directory);
+        PortableFiles.finishDeletions(directory);
     }
 
     @Override
@@ -68,7 +69,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         final Path path = directory.resolve(name);
         try
         {
-            Files.deleteIfExists(path);
+            PortableFiles.delete(path);
             return create(path, FileChannel.open(
                 path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 DiskStorage.rights("rw-------")));
@@ -116,7 +117,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         final Path path = directory.resolve(from);
         try
         {
-            Files.move(path, directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.rename(path, directory.resolve(to));
         }
         catch (final IOException e)
         {
@@ -127,7 +128,7 @@ public final class DiskSnapshotStorage implements SnapshotStorage
     @Override
     public void delete(final String name) throws IOException
     {
-        Files.deleteIfExists(directory.resolve(name));
+        PortableFiles.delete(directory.resolve(name));
     }
 
     @Override
@@ -152,6 +153,11 @@ public final class DiskSnapshotStorage implements SnapshotStorage
 
     private static boolean link(final Path link, final Path existing)
     {
+        if (!OperatingSystem.CURRENT.unlinksOpenFiles())
+        {
+            // While the state machine has its file open, a link could be neither renamed nor deleted.
+            return false;
+        }
         try
         {
             Files.createLink(link, existing);
@@ -177,36 +183,10 @@ public final class DiskSnapshotStorage implements SnapshotStorage
         }
     }
 
-    /**
-     * Syncs the directory. An interrupt closes the channel but is not a disk failure, so this method then retries and
-     * preserves the interrupt status.
-     */
     @Override
     public void forceDirectory() throws IOException
     {
-        boolean isInterrupted = false;
-        try
-        {
-            while (true)
-            {
-                try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
-                {
-                    channel.force(true);
-                    return;
-                }
-                catch (final ClosedByInterruptException e)
-                {
-                    isInterrupted |= Thread.interrupted();
-                }
-            }
-        }
-        finally
-        {
-            if (isInterrupted)
-            {
-                Thread.currentThread().interrupt();
-            }
-        }
+        PortableFiles.syncDirectory(directory);
     }
 
     @Override
@@ -300,6 +280,10 @@ public final class DiskSnapshotStorage implements SnapshotStorage
             try
             {
                 channel.force(false);
+                if (output == null && !OperatingSystem.CURRENT.syncsReadOnlyFiles())
+                {
+                    PortableFiles.sync(path);
+                }
             }
             catch (final IOException e)
             {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 
 import io.synod.snapshot.SnapshotStorage.SnapshotFile;
+import io.synod.system.OperatingSystem;
 
 /**
  * The attached files of a store's snapshots. They are named by their contents, so snapshots share them. A file stays as
@@ -139,7 +140,11 @@ final class FilePool
     /** Gives a complete and synced file its name in the pool, and replaces any other copy. The caller must hold it. */
     synchronized void add(final String temporary, final PooledFile file) throws IOException
     {
-        storage.rename(temporary, file.name());
+        // Windows cannot replace a copy that a reader has open.
+        if (OperatingSystem.CURRENT.unlinksOpenFiles() || !isStored(file))
+        {
+            storage.rename(temporary, file.name());
+        }
         present.add(file);
         damaged.remove(file);
         // A rename does nothing if both names are links to the same file.

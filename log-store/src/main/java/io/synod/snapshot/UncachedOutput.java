@@ -14,6 +14,8 @@ import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
+import io.synod.system.OperatingSystem;
+
 /**
  * Writes a new file sequentially with direct I/O, bypassing the page cache. A snapshot is as large as the state, so
  * caching it would take much memory. Worse, a large number of dirty pages makes Linux write back all files, and a write
@@ -49,7 +51,8 @@ final class UncachedOutput implements AutoCloseable
     {
         this.cached = cached;
         final long length = blockLengthOf(path);
-        final boolean isPossible = length <= MAX_LENGTH && BitUtil.isPowerOfTwo(length);
+        final boolean isPossible =
+            OperatingSystem.CURRENT.hasDirectIo() && length <= MAX_LENGTH && BitUtil.isPowerOfTwo(length);
         blockLength = isPossible ? (int)length : 1;
         uncached = isPossible ? open(path) : null;
         memory = ByteBuffer.allocateDirect(MAX_LENGTH + blockLength);

@@ -2,12 +2,9 @@
 package io.synod.logs;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +20,7 @@ import io.synod.journal.SharedDescriptors;
 import io.synod.journal.StorageFault;
 import io.synod.journal.WriteAhead;
 import io.synod.member.membership.ChecksummedText;
+import io.synod.system.PortableFiles;
 
 /**
  * Manages the directories {@code logs/<id>} of a node, one for each replica of a named log. Each has the same contents
@@ -181,11 +179,8 @@ public final class LogDirectories
     /** Moves a directory into {@code logs}, atomically and durably. */
     public void rename(final Path from, final Path to) throws IOException
     {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel parent = FileChannel.open(root, StandardOpenOption.READ))
-        {
-            parent.force(true);
-        }
+        PortableFiles.rename(from, to);
+        PortableFiles.syncDirectory(root);
     }
 
     /**

@@ -2,11 +2,8 @@
 package io.synod.machine;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -17,6 +14,7 @@ import java.util.regex.Pattern;
 import org.agrona.collections.LongHashSet;
 
 import io.synod.protocol.ConfigException;
+import io.synod.system.PortableFiles;
 import io.synod.transport.MachineStep;
 
 /**
@@ -188,16 +186,8 @@ public final class SkipList
     private static void replace(final Path target, final Iterable<String> lines) throws IOException
     {
         final Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        sync(Files.write(temporary, lines), StandardOpenOption.WRITE);
-        Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-        sync(target.toAbsolutePath().getParent(), StandardOpenOption.READ);
-    }
-
-    private static void sync(final Path path, final StandardOpenOption mode) throws IOException
-    {
-        try (FileChannel channel = FileChannel.open(path, mode))
-        {
-            channel.force(true);
-        }
+        PortableFiles.sync(Files.write(temporary, lines));
+        PortableFiles.rename(temporary, target);
+        PortableFiles.syncDirectory(target.toAbsolutePath().getParent());
     }
 }

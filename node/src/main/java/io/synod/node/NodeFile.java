@@ -45,12 +45,6 @@ public final class NodeFile implements AutoCloseable
         return file.memberId();
     }
 
-    /** Whether the node's process is known to be alive. The check does not rely on the wall clock. */
-    boolean isSurelyRunning()
-    {
-        return file.isSurelyRunning();
-    }
-
     public long startMs()
     {
         return file.startMs();

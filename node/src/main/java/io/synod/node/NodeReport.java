@@ -15,6 +15,8 @@ import java.util.Map;
 import org.agrona.concurrent.errors.ErrorLogReader;
 import org.agrona.concurrent.status.CountersReader;
 
+import io.synod.process.MetricsFile;
+
 /**
  * The counters and errors of a running or stopped node on this machine, copied from its {@link NodeFile}.
  *
@@ -57,7 +59,7 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
      */
     public static NodeReport read(final Path directory) throws IOException
     {
-        try (NodeFile file = NodeFile.open(directory))
+        try (MetricsFile file = MetricsFile.open(directory))
         {
             final Map<String, Long> counters = new LinkedHashMap<>();
             final CountersReader reader = new CountersReader(
@@ -84,7 +86,7 @@ public record NodeReport(int memberId, long pid, Instant start, Map<String, Long
      * Returns the start time recorded in the file, or that of the running process if it is later. The process's time is
      * later if the wall clock has been set forward since the node started.
      */
-    private static Instant startOf(final NodeFile file)
+    private static Instant startOf(final MetricsFile file)
     {
         final Instant written = Instant.ofEpochMilli(file.startMs());
         return file.isSurelyRunning() ?

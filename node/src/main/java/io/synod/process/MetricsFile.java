@@ -10,9 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
+import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.AtomicBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+
+import io.synod.system.PortableFiles;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -45,9 +48,9 @@ public final class MetricsFile implements AutoCloseable
     private static final int ERRORS_LENGTH = 256 << 10;
     private static final int LENGTH = METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH + ERRORS_LENGTH;
 
-    /** Never freed explicitly, because a tool or a callback may read counters after the node has stopped. */
+    /** A node never frees it, because a tool or a callback may read counters after the node has stopped. */
     private final UnsafeBuffer buffer;
-    /** Null if the file was opened read-only by another process. */
+    /** Null if the file was opened read-only. */
     private final MetricsWriter writer;
 
     private MetricsFile(final UnsafeBuffer buffer, final MetricsWriter writer)
@@ -69,7 +72,7 @@ public final class MetricsFile implements AutoCloseable
         made.putLong(0, MAGIC, ByteOrder.LITTLE_ENDIAN);
         try
         {
-            Files.deleteIfExists(path);
+            PortableFiles.delete(path);
             return new MetricsFile(made, MetricsWriter.start(path, memory, "synod-metrics-" + memberId));
         }
         catch (final IOException ex)
@@ -96,6 +99,7 @@ public final class MetricsFile implements AutoCloseable
                 new UnsafeBuffer(channel.map(FileChannel.MapMode.READ_ONLY, 0, LENGTH)), null);
             if (opened.buffer.getLong(0, ByteOrder.LITTLE_ENDIAN) != MAGIC)
             {
+                opened.close();
                 throw new IOException(path + " is not a node's metrics file");
             }
             return opened;
@@ -157,10 +161,17 @@ public final class MetricsFile implements AutoCloseable
         return new UnsafeBuffer(buffer, METADATA_OFFSET + METADATA_LENGTH + VALUES_LENGTH, ERRORS_LENGTH);
     }
 
-    /** Writes the final values, unless the disk is stalled. The buffers that were handed out stay readable. */
+    /**
+     * In the node, writes the final values unless the disk is stalled, and the buffers stay readable. After {@link
+     * #open}, unmaps the file, which Windows could not delete otherwise; the buffers must then no longer be used.
+     */
     @Override
     public void close()
     {
+        if (writer == null)
+        {
+            BufferUtil.free(buffer);
+        }
         CloseHelper.close(writer);
     }
 }

@@ -16,6 +16,7 @@ import io.synod.journal.SystemErrors;
 import io.synod.member.config.MemberConfig;
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.system.PortableFiles;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.ListenAddress;
 
@@ -62,7 +63,8 @@ final class StartChecks
         refuseUnlessUsable(dataDirectory, journal);
         try (Stream<Path> files = Files.list(journal))
         {
-            files.forEach(file -> refuseUnlessUsable(dataDirectory, file));
+            files.filter(file -> !PortableFiles.isDeleted(file))
+                .forEach(file -> refuseUnlessUsable(dataDirectory, file));
         }
         catch (final IOException | UncheckedIOException ex)
         {

@@ -6,13 +6,14 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+
+import io.synod.system.PortableFiles;
 
 /**
  * The local copy of a {@link LiveConfig}: a UTF-8 file in the format of {@link Properties}. Its modification time
@@ -86,7 +87,7 @@ final class ConfigFile
         Files.write(next, lines.toString().getBytes(StandardCharsets.UTF_8),
             StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
         setAge(next, age);
-        Files.move(next, path, StandardCopyOption.ATOMIC_MOVE);
+        PortableFiles.rename(next, path);
     }
 
     /** Escapes the characters that {@link Properties#load} would misinterpret. */

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.testkit;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -272,7 +271,7 @@ public class JavaProcess
     private void signal(final String signal)
     {
         checkAlive();
-        if (File.separatorChar != '/')
+        if (!process.supportsNormalTermination())
         {
             throw new UnsupportedOperationException("processes can be paused on Linux and macOS only");
         }

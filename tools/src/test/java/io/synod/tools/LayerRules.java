@@ -26,7 +26,7 @@ final class LayerRules
     private static final Pattern ABOVE_LOG =
         Pattern.compile("(state-machines|partitions|services|gateways|integrations)(/.+)?");
     private static final String SPI = "io.synod.spi";
-    private static final Set<String> SPI_PACKAGES = Set.of(SPI, "io.synod.support");
+    private static final Set<String> SPI_PACKAGES = Set.of(SPI, "io.synod.support", "io.synod.system");
     /** How the SPI's package-info names a type or a method of another package that belongs to the SPI. */
     private static final Pattern LISTED = Pattern.compile("\\{@code ([\\w.]+)}");
     private static final Pattern TYPE = Pattern.compile("\\bio\\.synod(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*");

@@ -64,7 +64,7 @@ public final class Rig implements AutoCloseable
      */
     public static Optional<String> obstacle(final List<String> programs)
     {
-        if (!"Linux".equals(System.getProperty("os.name")) || new UnixSystem().getUid() != 0)
+        if (!Files.exists(Path.of("/proc/self/ns/net")) || new UnixSystem().getUid() != 0)
         {
             return Optional.of("needs root on Linux, to create network namespaces");
         }

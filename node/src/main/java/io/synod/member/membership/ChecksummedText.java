@@ -5,12 +5,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.CRC32C;
+
+import io.synod.system.PortableFiles;
 
 /** Writes and checks small ASCII files whose last line is a checksum of the other lines. */
 public final class ChecksummedText
@@ -42,11 +42,8 @@ public final class ChecksummedText
             }
             channel.force(true);
         }
-        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
-        try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ))
-        {
-            channel.force(true);
-        }
+        PortableFiles.rename(temporary, path);
+        PortableFiles.syncDirectory(directory);
     }
 
     /** Whether the last line has the checksum of the other lines. */

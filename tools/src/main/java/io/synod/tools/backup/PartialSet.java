@@ -2,13 +2,12 @@
 package io.synod.tools.backup;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
+import io.synod.system.PortableFiles;
 
 /** Writes a {@link BackupSet} into a temporary directory, which is renamed once all files are written and synced. */
 public final class PartialSet implements SetOutput, AutoCloseable
@@ -48,10 +47,7 @@ public final class PartialSet implements SetOutput, AutoCloseable
             Files.move(name, former);
         }
         Files.move(directory, name);
-        try (FileChannel parent = FileChannel.open(name.toAbsolutePath().getParent(), StandardOpenOption.READ))
-        {
-            parent.force(true);
-        }
+        PortableFiles.syncDirectory(name.toAbsolutePath().getParent());
         if (hasFormer)
         {
             BackupSet.deleteAny(former);

@@ -3,7 +3,6 @@ package io.synod.tools.restore;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -21,6 +20,7 @@ import io.synod.backup.BackupWriter;
 import io.synod.journal.DiskStorage;
 import io.synod.retention.AddedMachine;
 import io.synod.spi.PartitionMarks;
+import io.synod.system.PortableFiles;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.tools.cli.Mistakes;
@@ -159,10 +159,7 @@ record ConversionFiles(Path directory, TopicLogs names)
             StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.SYNC);
         for (final Path each : List.of(directory, directory.toAbsolutePath().getParent()))
         {
-            try (FileChannel channel = FileChannel.open(each, StandardOpenOption.READ))
-            {
-                channel.force(true);
-            }
+            PortableFiles.syncDirectory(each);
         }
     }
 

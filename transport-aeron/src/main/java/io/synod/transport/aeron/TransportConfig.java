@@ -6,9 +6,9 @@ import java.nio.file.Path;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.LogBufferDescriptor;
 import org.agrona.BitUtil;
-import org.agrona.SystemUtil;
 
 import io.synod.protocol.ConfigException;
+import io.synod.system.OperatingSystem;
 import io.synod.transport.driver.EmbeddedDriver;
 import io.synod.transport.driver.SealedSockets;
 
@@ -69,7 +69,7 @@ public record TransportConfig(
     /** Length of the longest datagram that Aeron sends. */
     public static final int MAX_MTU_LENGTH = EmbeddedDriver.MAX_DATAGRAM_LENGTH;
 
-    private static final int DEFAULT_LOOPBACK_MTU_LENGTH = SystemUtil.isLinux() ? 32 << 10 : 8 << 10;
+    private static final int DEFAULT_LOOPBACK_MTU_LENGTH = OperatingSystem.CURRENT.loopbackDatagramLength();
 
     /** The smallest allowed MTU, which every network supports. */
     public static final int MIN_MTU_LENGTH = 512;

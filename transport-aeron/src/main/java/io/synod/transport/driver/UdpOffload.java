@@ -11,8 +11,9 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.DatagramChannel;
 
 import org.agrona.LangUtil;
-import org.agrona.SystemUtil;
 import org.agrona.UnsafeApi;
+
+import io.synod.system.OperatingSystem;
 
 /**
  * Sets Linux's socket options {@code UDP_SEGMENT} and {@code UDP_GRO} (see {@code udp(7)}), with which one system call
@@ -70,7 +71,7 @@ public final class UdpOffload
     /** Whether offload is wanted, and this JDK and kernel have it. A network device may still reject it. */
     public static boolean isAvailable()
     {
-        if (!SystemUtil.isLinux() || "false".equalsIgnoreCase(System.getProperty(PROPERTY)))
+        if (!OperatingSystem.CURRENT.hasUdpOffload() || "false".equalsIgnoreCase(System.getProperty(PROPERTY)))
         {
             return false;
         }

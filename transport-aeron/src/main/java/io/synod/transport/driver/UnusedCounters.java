@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 
+import io.synod.system.OperatingSystem;
+
 /**
  * Frees the memory of a new media driver's unused counters. Aeron fills {@code cnc.dat} with zeros, so the whole file
  * takes memory. The counters take 20 MiB of it, but a member with a few clients uses only a hundredth of them. Java
@@ -33,9 +35,8 @@ final class UnusedCounters
      */
     static void free(final MediaDriver.Context context)
     {
-        if (!"Linux".equals(System.getProperty("os.name")))
+        if (!OperatingSystem.CURRENT.shrinksMappedFiles())
         {
-            // Other systems refuse to truncate a mapped file, or may not keep the mapping.
             return;
         }
         final long labels = context.countersMetaDataBuffer().wrapAdjustment();

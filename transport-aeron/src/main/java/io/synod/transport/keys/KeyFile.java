@@ -8,7 +8,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -29,6 +28,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.synod.protocol.ConfigException;
+import io.synod.system.PortableFiles;
 
 /**
  * Reads, writes and edits key files, which store {@link Keys} as text so that they can be copied between terminals.
@@ -365,7 +365,7 @@ public final class KeyFile
             Files.write(next, lines, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             keepReaders(file, next);
             final Keys changed = read(next);
-            Files.move(next, real, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.rename(next, real);
             return changed;
         }
         catch (final IOException ex)
