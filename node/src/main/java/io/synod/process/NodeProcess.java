@@ -62,6 +62,7 @@ import io.synod.protocol.MemberSet;
 import io.synod.runtime.FaultStop;
 import io.synod.server.LogScope;
 import io.synod.support.Daemon;
+import io.synod.support.TemporaryFiles;
 import io.synod.transport.aeron.ListenAddress;
 import io.synod.transport.aeron.NapIdleStrategy;
 import io.synod.transport.aeron.Probe;
@@ -330,6 +331,7 @@ public final class NodeProcess implements AutoCloseable
         {
             // Open the journal first: its lock keeps a second process away from the other files.
             journal = Member.openJournal(memberConfig);
+            TemporaryFiles.offer(journal, memberConfig.directory());
             final ClusterClock clock = newClock(memberConfig.memberId());
             final NodeRecords records = new NodeRecords(memberConfig.directory(), journal.incarnation().digest(),
                 journal.life(), clock.doubt(), System.nanoTime());
@@ -352,6 +354,7 @@ public final class NodeProcess implements AutoCloseable
         {
             if (process == null)
             {
+                TemporaryFiles.withdraw(journal);
                 CloseHelper.quietCloseAll(member, streams, driver, journal, file);
             }
             else if (!isStarted)
@@ -574,6 +577,7 @@ public final class NodeProcess implements AutoCloseable
     /** Closes the files once all of this node's threads have ended. Unmapping them earlier would crash the JVM. */
     private void closeFiles()
     {
+        TemporaryFiles.withdraw(journal);
         if (manager != null)
         {
             manager.threads().appliers().close();

@@ -15,6 +15,7 @@ import io.synod.OrderedLog;
 import io.synod.etcd.snapshot.SnapshotFile;
 import io.synod.store.Store;
 import io.synod.support.Daemon;
+import io.synod.support.TemporaryFiles;
 
 /** Streams a snapshot to a client. Runs on a dedicated thread, because it blocks on the store, disk and client. */
 record SnapshotCall(
@@ -50,7 +51,7 @@ record SnapshotCall(
         catch (final IOException ex)
         {
             observer.onError(Status.INTERNAL.withDescription("synod: a snapshot needs space for temporary files in " +
-                System.getProperty("java.io.tmpdir") + ": " + ex).asRuntimeException());
+                TemporaryFiles.directory() + ": " + ex).asRuntimeException());
         }
         catch (final InterruptedException ex)
         {

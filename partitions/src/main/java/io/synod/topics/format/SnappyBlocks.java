@@ -12,6 +12,8 @@ final class SnappyBlocks
     private static final long MAGIC = 0x82534E4150505900L;
     private static final int VERSION = 1;
     private static final int HEADER_LENGTH = 16;
+    private static final NativeCode NATIVE =
+        new NativeCode("snappy-java", "org.xerial.snappy.tempdir", () -> Snappy.maxCompressedLength(0));
 
     private SnappyBlocks()
     {
@@ -19,6 +21,7 @@ final class SnappyBlocks
 
     static void expand(final ByteBuffer data, final Decompression out) throws IOException
     {
+        NATIVE.require();
         if (!isAtHeader(data))
         {
             expandBlock(data, data.remaining(), out);
@@ -57,6 +60,7 @@ final class SnappyBlocks
 
     static ByteBuffer compress(final byte[] bytes, final int length) throws IOException
     {
+        NATIVE.require();
         final int start = HEADER_LENGTH + Integer.BYTES;
         final ByteBuffer out = ByteBuffer.allocate(start + Snappy.maxCompressedLength(length));
         final int count = Snappy.compress(bytes, 0, length, out.array(), start);

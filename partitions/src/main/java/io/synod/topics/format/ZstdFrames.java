@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import com.github.luben.zstd.RecyclingBufferPool;
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import com.github.luben.zstd.util.Native;
 
 /** Zstandard, through zstd-jni. */
 final class ZstdFrames
@@ -16,6 +17,7 @@ final class ZstdFrames
     private static final int MAX_WINDOW_LOG = 27;
     /** Kafka's default. */
     private static final int LEVEL = 3;
+    private static final NativeCode NATIVE = new NativeCode("zstd-jni", "ZstdTempFolder", Native::load);
 
     private ZstdFrames()
     {
@@ -23,11 +25,13 @@ final class ZstdFrames
 
     static InputStream open(final InputStream data) throws IOException
     {
+        NATIVE.require();
         return new ZstdInputStreamNoFinalizer(data, RecyclingBufferPool.INSTANCE).setLongMax(MAX_WINDOW_LOG);
     }
 
     static ByteBuffer compress(final byte[] bytes, final int length)
     {
+        NATIVE.require();
         final byte[] out = new byte[(int)Zstd.compressBound(length)];
         return ByteBuffer.wrap(out, 0, (int)Zstd.compressByteArray(out, 0, out.length, bytes, 0, length, LEVEL));
     }

@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.function.Supplier;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.support.TemporaryFiles;
 
 /**
  * The most recent events of a service. Their positions are consecutive, and the same on all members. The capacity may
@@ -34,7 +36,7 @@ public final class EventBuffer
     }
 
     private final PageWriter page = new PageWriter();
-    private final Path directory;
+    private final Supplier<Path> directory;
     private long capacity;
     private Kept[] ring = new Kept[16];
     private long bytes;
@@ -52,10 +54,10 @@ public final class EventBuffer
 
     public EventBuffer(final long capacity)
     {
-        this(capacity, Path.of(System.getProperty("java.io.tmpdir")));
+        this(capacity, TemporaryFiles::directory);
     }
 
-    EventBuffer(final long capacity, final Path directory)
+    EventBuffer(final long capacity, final Supplier<Path> directory)
     {
         this.capacity = capacity;
         this.directory = directory;
@@ -102,7 +104,7 @@ public final class EventBuffer
 
     private void evictOldest(final long timeNs)
     {
-        overflow = overflow == null ? new EventOverflow(directory, floor) : overflow;
+        overflow = overflow == null ? new EventOverflow(directory.get(), floor) : overflow;
         final Kept oldest = at(++floor);
         ring[(int)floor & ring.length - 1] = null;
         bytes -= oldest.size();

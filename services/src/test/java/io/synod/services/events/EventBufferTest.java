@@ -35,7 +35,7 @@ class EventBufferTest
     private void start(final int capacity, final Path directory)
     {
         all.clear();
-        buffer = new EventBuffer(capacity, directory);
+        buffer = new EventBuffer(capacity, () -> directory);
         buffer.skipTo(START);
     }
 

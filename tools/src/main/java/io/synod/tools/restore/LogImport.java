@@ -23,6 +23,7 @@ import io.synod.diagnosis.StatusFormat;
 import io.synod.failure.Reason;
 import io.synod.node.ClusterAdmin;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.TemporaryFiles;
 import io.synod.tools.cli.LogsTool;
 import io.synod.transport.client.LogStatus;
 
@@ -122,7 +123,7 @@ record LogImport(LogsTool tool, NamedLogs logs, long bytesPerSecond)
         {
             return send(copy.input(), upload);
         }
-        final Path file = Files.createTempFile("synod-", ".synod");
+        final Path file = Files.createTempFile(TemporaryFiles.directory(), "synod-", ".synod");
         try
         {
             SyntheticBackup.write(file, copy.summary().head().writtenMs(), List.of());

@@ -19,6 +19,7 @@ import io.synod.logs.NamedConfig;
 import io.synod.node.NodeConfig;
 import io.synod.protocol.MemberSet;
 import io.synod.spi.PartitionMarks;
+import io.synod.support.TemporaryFiles;
 import io.synod.tools.backup.BackupSet;
 import io.synod.tools.backup.StoredBackup;
 import io.synod.topics.format.TopicLogs;
@@ -37,7 +38,7 @@ record SetRestore(StoredBackup from, List<BackupSet.Log> shortened, boolean keep
         from.verify();
         final AtomicInteger replicas = new AtomicInteger();
         // This file contains one generated backup at a time, for an empty log or for the catalog.
-        final Path synthetic = Files.createTempFile("synod-", ".synod");
+        final Path synthetic = Files.createTempFile(TemporaryFiles.directory(), "synod-", ".synod");
         try
         {
             // Restore the main log even if it is empty, so that members restored from different backups refuse to form

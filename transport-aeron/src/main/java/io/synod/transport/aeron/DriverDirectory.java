@@ -19,6 +19,7 @@ import org.agrona.IoUtil;
 
 import io.synod.protocol.ConfigException;
 import io.synod.protocol.ConfigException.Prospect;
+import io.synod.support.TemporaryFiles;
 import io.synod.transport.driver.DriverContexts;
 import io.synod.transport.driver.EmbeddedDriver;
 
@@ -71,12 +72,12 @@ final class DriverDirectory
             checkMayBeDeleted(configured);
             return named(configured);
         }
-        final Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        final Path temporary = TemporaryFiles.directory();
         final String prefix = "synod-" + System.getProperty("user.name").replaceAll("[^A-Za-z0-9_]", "_") + "-";
         // Clean both locations before choosing one, because leftovers may be what fills the memory file system.
         deleteLeftOvers(MEMORY, prefix);
         deleteLeftOvers(temporary, prefix);
-        final Path base = hasMemory() ? MEMORY : temporary;
+        final Path base = baseOf(temporary);
         try
         {
             return chosen(base, prefix);
@@ -84,8 +85,7 @@ final class DriverDirectory
         catch (final IOException ex)
         {
             throw new ConfigException("transport.driverDirectory is not set, and no directory can be created in " +
-                base + ": " +
-                ex + "; specify a writable directory");
+                base + ": " + ex + "; set it, or -Djava.io.tmpdir, to a writable directory");
         }
     }
 
@@ -281,11 +281,27 @@ final class DriverDirectory
             Files.createDirectory(path);
     }
 
-    private static boolean hasMemory()
+    /** Prefers memory. A small memory file system is the last resort, because streams fail when it is full. */
+    private static Path baseOf(final Path temporary)
     {
+        if (!TemporaryFiles.isWritable(MEMORY))
+        {
+            return temporary;
+        }
         // Avoid FileStore, which is unavailable in a chroot.
-        return Files.isDirectory(MEMORY) && Files.isWritable(MEMORY) &&
-            MEMORY.toFile().getUsableSpace() >= MEMORY_NEEDED;
+        final long free = MEMORY.toFile().getUsableSpace();
+        if (free >= MEMORY_NEEDED)
+        {
+            return MEMORY;
+        }
+        if (TemporaryFiles.isWritable(temporary))
+        {
+            return temporary;
+        }
+        System.getLogger("io.synod").log(System.Logger.Level.WARNING, MEMORY + " has only " + (free >> 20) +
+            " MiB free for network buffers, and " + temporary + " is not writable, so large commands or many " +
+            "subscriptions can fail: enlarge it to 1 GiB, or set -Djava.io.tmpdir to a writable directory");
+        return MEMORY;
     }
 
     /** Deletes the directories of killed processes, which would otherwise fill up the memory. */
@@ -319,17 +335,22 @@ final class DriverDirectory
         {
             return;
         }
+        final Path dead;
         try (DirectoryLock lock = DirectoryLock.take(candidate.resolve(LOCK)))
         {
-            if (lock != null)
+            if (lock == null)
             {
-                // A starting process may have just created this directory, and be about to lock it. Rename the
-                // directory before deleting it, so that the other process sees that it is gone and creates a new one.
-                final Path renamed = Files.move(candidate, newName(candidate.getParent(), prefix));
-                deleteDriverFile(renamed.resolve(DRIVER));
-                IoUtil.delete(renamed.toFile(), true);
+                return;
             }
+            // Without a driver, a starting process may have just created this directory, and be about to lock it. After
+            // a rename, that process sees that it is gone and creates a new one. Windows cannot rename a directory with
+            // an open file, and so keeps only those leftovers, which take no space.
+            dead = Files.exists(candidate.resolve(DRIVER)) ?
+                candidate : Files.move(candidate, newName(candidate.getParent(), prefix));
+            deleteDriverFile(dead.resolve(DRIVER));
+            IoUtil.delete(dead.resolve(DRIVER).toFile(), true);
         }
+        IoUtil.delete(dead.toFile(), true);
     }
 
     /**

@@ -18,6 +18,8 @@ import java.util.PriorityQueue;
 
 import io.etcd.jetcd.api.Event;
 
+import io.synod.support.TemporaryFiles;
+
 /**
  * Sorts events by revision, preserving their order within a revision. This is an external merge sort: sorted runs are
  * written to a temporary file and merged on reading, so the events need not fit in memory.
@@ -95,12 +97,12 @@ final class SortedEvents implements AutoCloseable
     private final List<Event> unwritten = new ArrayList<>();
     private long unwrittenLength;
 
-    /** Creates an empty file in {@code java.io.tmpdir}. Runs of {@code runLength} bytes are sorted in memory. */
+    /** Creates an empty temporary file. Runs of {@code runLength} bytes are sorted in memory. */
     SortedEvents(final int runLength) throws IOException
     {
         this.runLength = runLength;
-        file = FileChannel.open(Files.createTempFile("synod-etcd", ".events"), StandardOpenOption.READ,
-            StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+        file = FileChannel.open(Files.createTempFile(TemporaryFiles.directory(), "synod-etcd", ".events"),
+            StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
         out = new BufferedOutputStream(Channels.newOutputStream(file), BUFFER_LENGTH);
     }
 
