@@ -17,4 +17,6 @@ module io.synod.api
         io.synod.transport, io.synod.xa, io.synod.zookeeper;
     exports io.synod.system to
         io.synod.journal, io.synod.machines, io.synod.node, io.synod.tools, io.synod.transport;
+
+    uses io.synod.MachineKind;
 }

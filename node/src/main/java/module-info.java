@@ -4,6 +4,8 @@ module io.synod.node
 {
     requires transitive io.synod.journal;
     requires transitive io.synod.transport;
+    // For synod-transport-relocated, an automatic module that cannot require it.
+    requires io.synod.codecs;
     requires jdk.httpserver;
     requires static jdk.jfr;
 
@@ -28,6 +30,4 @@ module io.synod.node
     exports io.synod.member.membership to io.synod.tools;
     exports io.synod.options to io.synod.etcd, io.synod.kafka, io.synod.tools, io.synod.zookeeper;
     exports io.synod.server to io.synod.simulator;
-
-    uses io.synod.MachineKind;
 }

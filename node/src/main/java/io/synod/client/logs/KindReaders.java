@@ -1,11 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.logs;
 
-import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceConfigurationError;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -14,6 +11,7 @@ import io.synod.MachineKind;
 import io.synod.OrderedLog;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
+import io.synod.spi.KindProviders;
 import io.synod.spi.ReservedProperties;
 
 /**
@@ -22,8 +20,6 @@ import io.synod.spi.ReservedProperties;
  */
 final class KindReaders
 {
-    /** Bounds the search, because a {@link ServiceLoader} may keep failing at the same provider. */
-    private static final int MAX_FAILURES = 16;
     private static final Map<String, MachineKind> FOUND = new ConcurrentHashMap<>();
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
@@ -72,26 +68,7 @@ final class KindReaders
 
     private static MachineKind find(final String kind, final ClassLoader loader)
     {
-        final Iterator<MachineKind> providers = ServiceLoader.load(MachineKind.class, loader).iterator();
-        for (int failures = 0; failures < MAX_FAILURES; failures++)
-        {
-            try
-            {
-                while (providers.hasNext())
-                {
-                    final MachineKind provider = providers.next();
-                    if (kind.equals(provider.name()))
-                    {
-                        return provider;
-                    }
-                }
-                break;
-            }
-            catch (final ServiceConfigurationError ex)
-            {
-                System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a MachineKind cannot be loaded", ex);
-            }
-        }
-        return null;
+        return KindProviders.load(loader, error -> System.getLogger("io.synod")
+            .log(System.Logger.Level.WARNING, "a MachineKind cannot be loaded", error)).get(kind);
     }
 }

@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +27,7 @@ import io.synod.logs.NamedReplica;
 import io.synod.logs.ReplicaManager;
 import io.synod.machine.TrialRestore;
 import io.synod.protocol.ConfigException;
+import io.synod.spi.KindProviders;
 import io.synod.spi.ReplicaContext;
 import io.synod.spi.ReplicaHost;
 import io.synod.transport.client.AlarmKind;
@@ -52,7 +52,7 @@ final class NamedMachines
         this.replicas = replicas;
         this.memberId = memberId;
         this.logs = logs;
-        ServiceLoader.load(MachineKind.class).forEach(kind -> kinds.putIfAbsent(kind.name(), kind));
+        kinds.putAll(KindProviders.load());
         builtIn = kinds.values().stream().filter(kind -> kind.getClass().getName().startsWith("io.synod."))
             .map(MachineKind::name).collect(Collectors.toCollection(HashSet::new));
         providers = Map.copyOf(kinds);
@@ -103,7 +103,8 @@ final class NamedMachines
         if (kind == null)
         {
             throw new ConfigException("there is no state machine of the kind '" + name + "', only " + kinds.keySet() +
-                ": register it on every member, with NodeBuilder.machineKind or as a service provider");
+                ": register it on every member, with NodeBuilder.machineKind or as a service provider " +
+                "(a shaded jar must merge META-INF/services)");
         }
         if (hasTrait(log.plan(), MachineKind::keepsCommands))
         {
