@@ -27,6 +27,8 @@ final class Blocks
 {
     static final int HEADER_LENGTH = 24;
 
+    /** Looked up once, because each lookup would try to load the native code again if that has failed. */
+    private static final LZ4Factory LZ4 = LZ4Factory.fastestInstance();
     private static final int BODY_CHECKSUM_OFFSET = 4;
     private static final int STORED_OFFSET = 8;
     private static final int PLAIN_OFFSET = 12;
@@ -73,9 +75,9 @@ final class Blocks
         {
             return plainLength;
         }
-        final int maxLength = LZ4Factory.fastestInstance().fastCompressor().maxCompressedLength(plainLength);
+        final int maxLength = LZ4.fastCompressor().maxCompressedLength(plainLength);
         stored = withCapacity(stored, HEADER_LENGTH + maxLength);
-        return Math.min(plainLength, LZ4Factory.fastestInstance().fastCompressor()
+        return Math.min(plainLength, LZ4.fastCompressor()
             .compress(block, HEADER_LENGTH, plainLength, stored, HEADER_LENGTH, maxLength));
     }
 
@@ -104,7 +106,7 @@ final class Blocks
         try
         {
             if (checksumOf(isCompressed ? stored : plain, 0, length) != header.getInt(BODY_CHECKSUM_OFFSET) ||
-                isCompressed && plainLength() != LZ4Factory.fastestInstance().safeDecompressor()
+                isCompressed && plainLength() != LZ4.safeDecompressor()
                     .decompress(stored, 0, length, plain, 0, plainLength()))
             {
                 throw damageAt(position);
