@@ -10,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-import io.aeron.Aeron;
 import org.agrona.DirectBuffer;
 
 import io.synod.protocol.ConfigException;
@@ -47,7 +46,7 @@ public final class LibraryVersions
     {
         final String driver = aeronVersion(AeronJars.driverClass(), AeronJars::compiledDriverVersion);
         final List<String> problems = problems(versionOf(DirectBuffer.class, "Agrona"),
-            aeronVersion(Aeron.class, AeronJars::compiledClientVersion), driver);
+            aeronVersion(AeronJars.clientClass(), AeronJars::compiledClientVersion), driver);
         if (problems.isEmpty() && driver == null && !AeronJars.hasAsyncExecutor())
         {
             problems.add("found io.aeron:aeron-driver of an unknown version (a shaded jar must keep the class " +
@@ -56,7 +55,8 @@ public final class LibraryVersions
         if (!problems.isEmpty())
         {
             throw new ConfigException(String.join("; ", problems) + ". Pin the version in your build; " +
-                "'mvn dependency:tree' or 'gradle dependencies' shows which dependency brings the other one");
+                "'mvn dependency:tree' or 'gradle dependencies' shows which dependency brings the other one. To keep " +
+                "another Aeron, replace synod-transport-aeron with synod-transport-relocated");
         }
     }
 
@@ -112,7 +112,8 @@ public final class LibraryVersions
     /** Returns a library's version; null if unknown, as in a shaded jar, whose manifest describes the application. */
     private static String versionOf(final Class<?> type, final String title)
     {
-        if (type.getModule().isNamed())
+        // A relocated Aeron is in Synod's module, which has Synod's version.
+        if (type.getModule().isNamed() && !type.getModule().equals(AeronJars.class.getModule()))
         {
             return type.getModule().getDescriptor().rawVersion().orElse(null);
         }

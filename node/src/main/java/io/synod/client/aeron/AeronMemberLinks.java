@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
-import io.aeron.protocol.DataHeaderFlyweight;
-
 import io.synod.client.MemberLinks;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
@@ -10,6 +8,7 @@ import io.synod.transport.client.ClientIdentity;
 import io.synod.transport.client.ClusterMembers;
 import io.synod.transport.client.RequestEncoder;
 import io.synod.transport.client.RequestOutbox;
+import io.synod.transport.driver.EmbeddedDriver;
 
 /** Implements {@link MemberLinks} for one connection, over the Aeron channels that it shares with other connections. */
 public final class AeronMemberLinks implements MemberLinks
@@ -19,7 +18,7 @@ public final class AeronMemberLinks implements MemberLinks
      * which UDP offload sends in one system call, regardless of the commands' lengths.
      */
     private static final int MAX_BATCH_LENGTH =
-        (32 << 10) - DataHeaderFlyweight.HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
+        (32 << 10) - EmbeddedDriver.DATA_HEADER_LENGTH - RequestEncoder.APPEND_HEAD_LENGTH;
 
     private final SharedChannels shared;
     /** Null for the main log. */

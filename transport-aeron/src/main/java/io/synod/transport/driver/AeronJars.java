@@ -13,6 +13,12 @@ public final class AeronJars
     {
     }
 
+    /** A class of {@code aeron-client}, whose package or module has the jar's version. */
+    public static Class<?> clientClass()
+    {
+        return Aeron.class;
+    }
+
     /** A class of {@code aeron-driver}, whose package or module has the jar's version. */
     public static Class<?> driverClass()
     {

@@ -4,6 +4,7 @@ package io.synod.transport.driver;
 import io.aeron.driver.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.reports.LossReportUtil;
+import io.aeron.protocol.DataHeaderFlyweight;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.AgentInvoker;
 
@@ -15,6 +16,9 @@ public final class EmbeddedDriver implements AutoCloseable
 
     /** The longest datagram that a media driver sends or receives. */
     public static final int MAX_DATAGRAM_LENGTH = Configuration.MAX_UDP_PAYLOAD_LENGTH;
+
+    /** The length of the header that Aeron puts before each fragment of a frame. */
+    public static final int DATA_HEADER_LENGTH = DataHeaderFlyweight.HEADER_LENGTH;
 
     private final MediaDriver driver;
 
