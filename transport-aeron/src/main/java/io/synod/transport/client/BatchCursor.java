@@ -29,6 +29,13 @@ public final class BatchCursor
         return this;
     }
 
+    /** Drops all references to the batch. */
+    public void clear()
+    {
+        wrap(null, 0, 0, 0);
+        command.wrap(0, 0);
+    }
+
     public boolean next()
     {
         if (next >= limit)
