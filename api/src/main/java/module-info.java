@@ -16,7 +16,7 @@ module io.synod.api
         io.synod.node, io.synod.partitions, io.synod.services, io.synod.simulator, io.synod.spring, io.synod.tools,
         io.synod.transport, io.synod.xa, io.synod.zookeeper;
     exports io.synod.system to
-        io.synod.journal, io.synod.machines, io.synod.node, io.synod.tools, io.synod.transport;
+        io.synod.journal, io.synod.machines, io.synod.node, io.synod.partitions, io.synod.tools, io.synod.transport;
 
     uses io.synod.MachineKind;
 }

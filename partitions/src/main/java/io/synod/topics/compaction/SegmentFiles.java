@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import org.agrona.IoUtil;
 
 import io.synod.SnapshotFiles;
+import io.synod.system.OperatingSystem;
 
 /**
  * The directory with the files of one {@link CompactedLog}. It is created when the first file is written. A file that
@@ -84,6 +85,11 @@ final class SegmentFiles
 
     void sync(final long number) throws IOException
     {
+        if (!OperatingSystem.CURRENT.unlinksOpenFiles())
+        {
+            // Snapshots cannot link these files, and sync their copies instead.
+            return;
+        }
         try (RandomAccessFile file = new RandomAccessFile(pathOf(number).toFile(), "r"))
         {
             file.getFD().sync();
@@ -201,6 +207,12 @@ final class SegmentFiles
 
     private static void link(final Path file, final Path links) throws IOException
     {
+        if (!OperatingSystem.CURRENT.unlinksOpenFiles())
+        {
+            // A link could not be deleted while the file is being read.
+            Files.copy(file, links.resolve(file.getFileName()));
+            return;
+        }
         try
         {
             Files.createLink(links.resolve(file.getFileName()), file);
