@@ -314,9 +314,22 @@ public final class DiskStorage implements Storage
     }
 
     @Override
+    public boolean mayLeaveUnsynced(final long length)
+    {
+        // Many small journals together could exceed the limit on dirty memory.
+        return !isSmall() && DelayedAllocation.SYSTEM.allows(directory, length);
+    }
+
+    @Override
     public String refusal()
     {
         return refusal;
+    }
+
+    @Override
+    public boolean exists(final String name)
+    {
+        return Files.exists(directory.resolve(name));
     }
 
     @Override

@@ -79,11 +79,7 @@ final class FirstSegment
             return false;
         }
         made.finish();
-        // Sync the header before the rename, because startup rejects a segment without a header as damaged.
-        try (Storage.MappedFile file = storage.open(SegmentDescriptor.NEW_NAME))
-        {
-            file.force(0, SegmentDescriptor.HEADER_LENGTH);
-        }
+        SegmentDescriptor.forceNewHeader(storage);
         if (!storage.rename(SegmentDescriptor.NEW_NAME, SegmentDescriptor.nameOf(position)))
         {
             return false;

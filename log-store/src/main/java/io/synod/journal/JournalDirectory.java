@@ -245,6 +245,7 @@ record JournalDirectory(Storage storage, Identity identity, Mark mark)
         final Recovery recovery = new Recovery(
             files, segments, identity, mark, mark.bootId() == storage.bootId()).run();
         first.onRecovered(segments, recovery.tailPosition());
+        LazyZeros.fillHoles(storage, segments, Math.max(files.firstPosition(), recovery.durablePosition()));
         if (mark.isCutting() || recovery.firstByteAfterTail() >= 0)
         {
             final boolean wasBegun = mark.isCutting();

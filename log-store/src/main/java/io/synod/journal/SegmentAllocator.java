@@ -13,7 +13,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * creation for seconds. If the disk is full, preallocation is retried later.
  * <p>
  * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
- * at the same time, so filling a whole file in one burst would slow down the whole cluster.
+ * at the same time, so filling a whole file in one burst would slow down the whole cluster. At {@link
+ * Durability#FLUSHED} each step is synced, unless the segment is {@linkplain LazyZeros lazy}.
  */
 final class SegmentAllocator implements AutoCloseable
 {
@@ -24,7 +25,8 @@ final class SegmentAllocator implements AutoCloseable
      */
     static final int PIECE_LENGTH = 64 << 10;
 
-    private static final int STEP_LENGTH = 1 << 20;
+    static final int STEP_LENGTH = 1 << 20;
+
     /**
      * The minimum lookahead at {@link Durability#WRITTEN}, in segments. At that level, the writer can use up a segment
      * in less time than it takes to create one.
@@ -42,6 +44,7 @@ final class SegmentAllocator implements AutoCloseable
     /** The maximum random factor of the retry delay, so that members on one full disk retry at different times. */
     private static final int RETRY_SPREAD = 16;
 
+    final LazyZeros lazyZeros;
     private final Storage storage;
     private final FirstSegment first;
     private final Segments segments;
@@ -64,6 +67,7 @@ final class SegmentAllocator implements AutoCloseable
     private boolean isLate;
     private boolean wasDiskFull;
     private boolean isRecycling;
+    private boolean isLazy;
     private long successorRetryNs = Long.MIN_VALUE;
     private int erasures;
 
@@ -81,6 +85,7 @@ final class SegmentAllocator implements AutoCloseable
         this.incarnation = incarnation;
         this.segmentLength = segments.segmentLength();
         this.isForced = durability == Durability.FLUSHED;
+        this.lazyZeros = new LazyZeros(storage, segments, isForced);
         ahead = leastAhead();
     }
 
@@ -102,7 +107,8 @@ final class SegmentAllocator implements AutoCloseable
         {
             return removed;
         }
-        return removed + (makeSuccessor(nowNs) ? 1 : preallocate(tailPosition, nowNs));
+        final int synced = lazyZeros.work(tailPosition, nowNs);
+        return removed + synced + (makeSuccessor(nowNs) ? 1 : preallocate(tailPosition, nowNs));
     }
 
     /**
@@ -217,7 +223,9 @@ final class SegmentAllocator implements AutoCloseable
         // Do not pause if the writer needs the new segment. That can happen while the current segment is still nearly
         // empty, if a long entry does not fit into it.
         final boolean isNeeded = bytesLeft < segmentLength / LATE_PART || segments.isNextMissed();
-        return isUnfinished && isPaused && !isNeeded && !storage.isSmall();
+        // Finish a lazy file when the load ends, so that its zeros are synced in steps, not by the system in one burst.
+        final boolean isLeftOver = isLazy && !lazyZeros.isLoadHeavy();
+        return isUnfinished && isPaused && !isNeeded && !isLeftOver && !storage.isSmall();
     }
 
     /** Sets how many bytes of the disk must remain free after a new segment is created. */
@@ -255,13 +263,14 @@ final class SegmentAllocator implements AutoCloseable
         }
         if (unfinished == null)
         {
+            isLazy = lazyZeros.tryBegin();
             unfinished = newFile();
             if (unfinished == null)
             {
                 return false;
             }
             filled = 0;
-            if (!isForced)
+            if (!isForced || isLazy)
             {
                 filled = PIECE_LENGTH;
                 return backOffUnless(unfinished.begin(header()));
@@ -282,7 +291,12 @@ final class SegmentAllocator implements AutoCloseable
     private Storage.NewFile newFile()
     {
         final String spare = remover.takeSpare();
-        isRecycling = spare != null && storage.rename(spare, SegmentDescriptor.NEW_NAME);
+        if (spare != null && isLazy)
+        {
+            // Under unsynced zeros, old records would reappear after a power failure, and look like damage.
+            storage.delete(spare);
+        }
+        isRecycling = spare != null && !isLazy && storage.rename(spare, SegmentDescriptor.NEW_NAME);
         if (isRecycling)
         {
             return storage.reuse(SegmentDescriptor.NEW_NAME, segmentLength, PIECE_LENGTH);
@@ -318,6 +332,10 @@ final class SegmentAllocator implements AutoCloseable
         }
         unfinished.finish();
         unfinished = null;
+        if (isLazy)
+        {
+            SegmentDescriptor.forceNewHeader(storage);
+        }
         isAwaitingRename = true;
         isRecycling = false;
     }

@@ -72,6 +72,15 @@ final class SegmentDescriptor
         return buffer;
     }
 
+    /** Syncs the header and length of {@link #NEW_NAME}. Startup rejects a named segment without them as damaged. */
+    static void forceNewHeader(final Storage storage)
+    {
+        try (Storage.MappedFile file = storage.open(NEW_NAME))
+        {
+            file.force(0, HEADER_LENGTH);
+        }
+    }
+
     /** Throws if a file's length or header does not fit its name and journal. Only a growing segment may be short. */
     static void check(
         final String name,

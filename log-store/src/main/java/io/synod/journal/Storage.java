@@ -64,8 +64,16 @@ public interface Storage extends ReadableStorage, AutoCloseable
         return hasSpaceFor(length);
     }
 
+    /**
+     * Returns whether this many zeros may stay unsynced in new files. If so, they reserve their disk space, an fsync of
+     * another range does not write them, and a block that a power failure loses reads as zeros.
+     */
+    boolean mayLeaveUnsynced(long length);
+
     /** Describes the last failure for lack of space. Only for the thread that creates files. */
     String refusal();
+
+    boolean exists(String name);
 
     /** Deletes an existing file. Durable after {@link #forceDirectory}. */
     void delete(String name);

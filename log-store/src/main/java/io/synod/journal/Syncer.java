@@ -320,6 +320,7 @@ public final class Syncer
         forceTimes.accept(System.nanoTime() - startNs);
         isFailed = false;
         forces++;
+        allocator.lazyZeros.onSync(from, limit, tail.getAcquire());
         sharedFrom = NOT_SHARED;
         durable.setRelease(limit);
         isMarkDue = true;

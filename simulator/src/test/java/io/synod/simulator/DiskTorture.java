@@ -23,6 +23,7 @@ public final class DiskTorture
 {
     private static final int SEGMENT_LENGTH = 4096;
 
+    private final Kind kind;
     private final SimRandom random;
     private final CrashPoint crashPoint = new CrashPoint();
     private final BlockStorage storage = new BlockStorage(crashPoint::onCall);
@@ -45,16 +46,26 @@ public final class DiskTorture
     private boolean isInUse;
     private boolean isPowerLostInUse;
 
-    private DiskTorture(final long seed, final boolean isSmall)
+    private enum Kind
     {
-        if (isSmall)
+        PLAIN, SMALL, LAZY
+    }
+
+    private DiskTorture(final long seed, final Kind kind)
+    {
+        this.kind = kind;
+        if (kind == Kind.SMALL)
         {
             storage.small();
+        }
+        if (kind == Kind.LAZY)
+        {
+            storage.delayAllocation(3L * SEGMENT_LENGTH);
         }
         random = new SimRandom(seed, "torture");
         config = JournalConfig.defaults(7, 1)
             .withSegmentLength(SEGMENT_LENGTH)
-            .withDurability(random.chance(0.3) ? Durability.WRITTEN : Durability.FLUSHED)
+            .withDurability(kind != Kind.LAZY && random.chance(0.3) ? Durability.WRITTEN : Durability.FLUSHED)
             .withStartPosition(random.pick(0, 1, 2, 3) * ((1L << 31) - SEGMENT_LENGTH))
             .withIndexPageSlots(4);
         rot = new Rot(storage, SEGMENT_LENGTH, random);
@@ -72,7 +83,7 @@ public final class DiskTorture
     /** Runs a seed. */
     public static Outcome run(final long seed)
     {
-        return run(seed, false);
+        return run(seed, Kind.PLAIN);
     }
 
     /** The same for the journal of a named log. */
@@ -85,15 +96,29 @@ public final class DiskTorture
         /** Runs a seed. */
         public static Outcome run(final long seed)
         {
-            return DiskTorture.run(seed, true);
+            return DiskTorture.run(seed, Kind.SMALL);
         }
     }
 
-    private static Outcome run(final long seed, final boolean isSmall)
+    /** The same with bursts of heavy load, on a disk that allows lazy segments. */
+    public static final class Lazy
+    {
+        private Lazy()
+        {
+        }
+
+        /** Runs a seed. */
+        public static Outcome run(final long seed)
+        {
+            return DiskTorture.run(seed, Kind.LAZY);
+        }
+    }
+
+    private static Outcome run(final long seed, final Kind kind)
     {
         try
         {
-            new DiskTorture(seed, isSmall).run();
+            new DiskTorture(seed, kind).run();
             return new Outcome(null, null);
         }
         catch (final Violation found)
@@ -109,11 +134,12 @@ public final class DiskTorture
     private void run()
     {
         final int lives = random.between(3, 12);
+        final int mostCalls = kind == Kind.LAZY ? 300 : 60;
         for (int life = 0; life < lives && !(isLost || isWiped) || isOpen; life++)
         {
             try
             {
-                crashPoint.arm(random.chance(0.5) ? random.between(1, 60) : Integer.MAX_VALUE);
+                crashPoint.arm(random.chance(0.5) ? random.between(1, mostCalls) : Integer.MAX_VALUE);
                 live();
                 crashPoint.disarm();
             }
@@ -159,6 +185,10 @@ public final class DiskTorture
         recover();
         isRecovered = true;
         storage.whileForcing(() -> appendSome(2));
+        if (kind == Kind.LAZY)
+        {
+            burst();
+        }
         for (int steps = random.between(1, 30); steps > 0; steps--)
         {
             step();
@@ -168,6 +198,18 @@ public final class DiskTorture
             close();
         }
         isOpen = false;
+    }
+
+    private void burst()
+    {
+        for (int rounds = random.between(0, 20); rounds > 0; rounds--)
+        {
+            appendSome(4);
+            force();
+            truncate();
+            mapped.syncer().makeSegment(Long.MAX_VALUE / 2);
+            mapped.syncer().makeSegment(Long.MAX_VALUE / 2);
+        }
     }
 
     private void close()

@@ -39,6 +39,16 @@ class DiskTortureTest
     }
 
     @Test
+    void soItIsInLazySegments()
+    {
+        final long seeds = Math.max(SEEDS / 10, SEEDS_A_MINUTE / 10 * Long.getLong("synod.minutes", 0));
+        for (long seed = 1; seed <= seeds; seed++)
+        {
+            assertNull(DiskTorture.Lazy.run(seed).failure(), "seed " + seed);
+        }
+    }
+
+    @Test
     void soItIsInTheJournalOfANamedLog()
     {
         final long seeds = Math.max(SEEDS / 2, SEEDS_A_MINUTE * Long.getLong("synod.minutes", 0));

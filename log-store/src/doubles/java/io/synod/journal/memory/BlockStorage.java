@@ -40,6 +40,7 @@ public final class BlockStorage implements Storage
     private long capacity = Long.MAX_VALUE;
     private boolean isSpaceReported;
     private boolean isSmall;
+    private long maxUnsynced;
     private int nameLimit = Integer.MAX_VALUE;
     private long bootId = 1;
     private boolean isForceFailing;
@@ -83,6 +84,7 @@ public final class BlockStorage implements Storage
         copy.capacity = capacity;
         copy.isSpaceReported = isSpaceReported;
         copy.isSmall = isSmall;
+        copy.maxUnsynced = maxUnsynced;
         copy.nameLimit = nameLimit;
         copy.bootId = bootId;
         return copy;
@@ -193,9 +195,34 @@ public final class BlockStorage implements Storage
     }
 
     @Override
+    public boolean mayLeaveUnsynced(final long length)
+    {
+        return length <= maxUnsynced;
+    }
+
+    /** Allows this many unsynced zeros. A power failure then leaves holes where no block has reached the disk. */
+    public BlockStorage delayAllocation(final long newMaxUnsynced)
+    {
+        maxUnsynced = newMaxUnsynced;
+        return this;
+    }
+
+    /** Returns how many bytes of the segments have their space reserved, but have never reached the disk. */
+    public long delayedBytes()
+    {
+        return namesEnding(".segment").stream().map(names::get).mapToLong(Blocks::delayedBytes).sum();
+    }
+
+    @Override
     public String refusal()
     {
         return "no space left on device";
+    }
+
+    @Override
+    public boolean exists(final String name)
+    {
+        return names.containsKey(name);
     }
 
     @Override
@@ -384,7 +411,7 @@ public final class BlockStorage implements Storage
     /** Bytes that all files take together. */
     public long used()
     {
-        return names.values().stream().mapToLong(Blocks::filledLength).sum();
+        return names.values().stream().mapToLong(Blocks::usedBytes).sum();
     }
 
     /** Whether the disk is not full. */

@@ -4,6 +4,7 @@ package io.synod.journal.memory;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,12 @@ final class Blocks implements Storage.NewFile
     /** The contents of blocks whose fsync failed. They are considered clean until they change again. */
     private final Map<Integer, byte[]> dropped = new HashMap<>();
 
+    /** The blocks that have reached the disk at least once. */
+    private final BitSet allocated = new BitSet();
+
+    /** The blocks before {@link #filled} whose reserved space a power failure has released. */
+    private final BitSet holes = new BitSet();
+
     Blocks(final BlockStorage storage, final String name, final int length)
     {
         this.storage = storage;
@@ -68,6 +75,8 @@ final class Blocks implements Storage.NewFile
         copy.size = size;
         copy.durableSize = durableSize;
         copy.dropped.putAll(dropped);
+        copy.allocated.or(allocated);
+        copy.holes.or(holes);
         return copy;
     }
 
@@ -125,10 +134,12 @@ final class Blocks implements Storage.NewFile
     boolean fill(final int offset, final int fillLength)
     {
         final int more = Math.max(0, offset + fillLength - filled);
-        if (!storage.hasSpace(more))
+        final BitSet filledHoles = holesIn(offset, fillLength);
+        if (!storage.hasSpace(more + (long)filledHoles.cardinality() * BLOCK_LENGTH))
         {
             return false;
         }
+        holes.andNot(filledHoles);
         filled += more;
         size = Math.max(size, offset + fillLength);
         buffer.setMemory(offset, fillLength, (byte)0);
@@ -177,7 +188,7 @@ final class Blocks implements Storage.NewFile
     @Override
     public void finish()
     {
-        if (!isBegun)
+        if (!isBegun && length > 0)
         {
             force(0, length);
         }
@@ -200,7 +211,7 @@ final class Blocks implements Storage.NewFile
 
     void writeThrough(final int offset, final ByteBuffer bytes)
     {
-        if (offset + bytes.remaining() > filled)
+        if (offset + bytes.remaining() > filled || hasHole(offset, bytes.remaining()))
         {
             throw new IllegalStateException(name + " has no blocks at " + offset + ", and a record is written there");
         }
@@ -256,6 +267,10 @@ final class Blocks implements Storage.NewFile
 
     void rewrite(final int offset, final int rewriteLength)
     {
+        if (hasHole(offset, rewriteLength))
+        {
+            throw new IllegalStateException(name + " has a hole after " + offset + ", where a store can cause SIGBUS");
+        }
         for (int block = offset / BLOCK_LENGTH; block <= (offset + rewriteLength - 1) / BLOCK_LENGTH; block++)
         {
             dropped.remove(block);
@@ -292,6 +307,11 @@ final class Blocks implements Storage.NewFile
             Arrays.fill(disk, size, length, (byte)0);
         }
         durableSize = size;
+        if (storage.mayLeaveUnsynced(BLOCK_LENGTH))
+        {
+            holes.set(0, filled / BLOCK_LENGTH);
+            holes.andNot(allocated);
+        }
         // A new buffer: the old one belongs to the crashed process.
         cache = disk.clone();
         buffer = new UnsafeBuffer(cache);
@@ -336,6 +356,29 @@ final class Blocks implements Storage.NewFile
         return filled;
     }
 
+    int usedBytes()
+    {
+        return filled - holes.cardinality() * BLOCK_LENGTH;
+    }
+
+    int delayedBytes()
+    {
+        return Math.max(0, usedBytes() - allocated.cardinality() * BLOCK_LENGTH);
+    }
+
+    private boolean hasHole(final int offset, final int rangeLength)
+    {
+        return !holes.isEmpty() && !holesIn(offset, rangeLength).isEmpty();
+    }
+
+    private BitSet holesIn(final int offset, final int rangeLength)
+    {
+        final BitSet found = new BitSet();
+        found.set(offset / BLOCK_LENGTH, (offset + rangeLength + BLOCK_LENGTH - 1) / BLOCK_LENGTH);
+        found.and(holes);
+        return found;
+    }
+
     private boolean isDirty(final int block)
     {
         final int from = block * BLOCK_LENGTH;
@@ -373,6 +416,7 @@ final class Blocks implements Storage.NewFile
     private void copyBlock(final int block)
     {
         final int from = block * BLOCK_LENGTH;
+        allocated.set(block, !holes.get(block));
         System.arraycopy(cache, from, disk, from, Math.min(BLOCK_LENGTH, length - from));
     }
 }

@@ -24,6 +24,7 @@ class StorageMutantTest
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(DiskTorture.class, StorageMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
+            MutantGroup.of(DiskTorture.Lazy.class, StorageMutants.LAZY, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(WriteAheadTorture.class, WriteAheadMutants.ALL, WORST_LIMIT).median(MEDIAN_LIMIT),
             MutantGroup.of(DiskTorture.Small.class, WriteAheadMutants.GROWING, WORST_LIMIT).median(MEDIAN_LIMIT));
     }

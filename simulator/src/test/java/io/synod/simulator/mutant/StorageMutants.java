@@ -178,6 +178,36 @@ final class StorageMutants
             "        if (!unfinished.isFilled())\n",
             "        if (!unfinished.isFilled() && segments.firstPosition() == 0)\n"));
 
+    static final List<Mutant> LAZY = List.of(
+        Mutant.of("A lazy segment is named before its header is synced", "names", "journal/SegmentAllocator.java",
+            "            SegmentDescriptor.forceNewHeader(storage);\n",
+            ""),
+        Mutant.of("A recycled file becomes a lazy segment", "torn or corrupt", "journal/SegmentAllocator.java",
+            "            storage.delete(spare);\n",
+            "")
+            .and("spare != null && !isLazy &&", "spare != null &&"),
+        Mutant.of("A lazy segment is not marked", "full disk", "journal/LazyZeros.java",
+            " || !tryMark())",
+            ")"),
+        Mutant.of("The marker is deleted although zeros are unsynced", "full disk", "journal/LazyZeros.java",
+            "        segment.force(from, stepLimit);\n",
+            ""),
+        Mutant.of("Zeros under unsynced records count as synced", "full disk", "journal/LazyZeros.java",
+            "Math.max(from, syncedLimit)",
+            "Math.max(from, tailPosition)"),
+        Mutant.of("A restart forgets the unsynced zeros", "full disk", "journal/LazyZeros.java",
+            "isMarked && isForced ? segments.nextBasePosition() : 0",
+            "0"),
+        Mutant.of("Startup leaves the holes before the tail", "full disk", "journal/JournalDirectory.java",
+            "Math.max(files.firstPosition(), recovery.durablePosition())",
+            "recovery.tailPosition()"),
+        Mutant.of("Startup fills the holes of one segment only", "full disk", "journal/LazyZeros.java",
+            "segment = segments.after(segment))",
+            "segment = null)"),
+        Mutant.of("Startup takes a sector that begins with zeros for a hole", "recovery", "journal/LazyZeros.java",
+            "end, end + SECTOR_LENGTH))",
+            "end, end + 1))"));
+
     private StorageMutants()
     {
     }
