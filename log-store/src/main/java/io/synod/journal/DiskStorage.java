@@ -11,15 +11,12 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -27,6 +24,9 @@ import org.agrona.BufferUtil;
 
 import io.synod.annotation.Internal;
 import io.synod.protocol.ConfigException;
+import io.synod.system.BootId;
+import io.synod.system.OperatingSystem;
+import io.synod.system.PortableFiles;
 
 /**
  * A journal's directory in the real file system, locked against other processes while it is open. Where the file system
@@ -38,7 +38,8 @@ public final class DiskStorage implements Storage
     static final String LOCK_NAME = "lock";
     private static final int MAPPED_SEGMENTS = 8;
     private static final int SMALL_MAPPED_SEGMENTS = 2;
-    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    /** The byte to lock lies beyond the process id, because Windows lets no other process read locked bytes. */
+    private static final long LOCKED_POSITION = 1 << 30;
     private static final boolean IS_POSIX =
         FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
 
@@ -74,7 +75,7 @@ public final class DiskStorage implements Storage
         this.lockChannel = lockChannel;
         this.descriptors = descriptors;
         this.growing = new SharedMapping(descriptors);
-        this.bootId = readBootId();
+        this.bootId = BootId.read();
     }
 
     /**
@@ -119,6 +120,7 @@ public final class DiskStorage implements Storage
                 throw inUse(directory, Long.toString(ProcessHandle.current().pid()));
             }
             realPath = path;
+            PortableFiles.finishDeletions(path);
             opened = descriptors == null ? lock(directory, path) : new DiskStorage(directory, path, null, descriptors);
             return opened;
         }
@@ -258,7 +260,7 @@ public final class DiskStorage implements Storage
     {
         try
         {
-            Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.rename(directory.resolve(from), directory.resolve(to));
             return true;
         }
         catch (final NoSuchFileException e)
@@ -337,7 +339,10 @@ public final class DiskStorage implements Storage
     {
         try
         {
-            Files.delete(directory.resolve(name));
+            if (!PortableFiles.delete(directory.resolve(name)))
+            {
+                throw new NoSuchFileException(directory.resolve(name).toString());
+            }
         }
         catch (final IOException e)
         {
@@ -360,6 +365,10 @@ public final class DiskStorage implements Storage
 
     private static void force(final Path someDirectory) throws IOException
     {
+        if (!OperatingSystem.CURRENT.syncsDirectories())
+        {
+            return;
+        }
         try (FileChannel channel = SpareDescriptors.open(someDirectory, Set.of(StandardOpenOption.READ)))
         {
             channel.force(true);
@@ -424,7 +433,7 @@ public final class DiskStorage implements Storage
         boolean isLocked = false;
         try
         {
-            if (channel.tryLock() == null)
+            if (channel.tryLock(LOCKED_POSITION, 1, false) == null)
             {
                 final ByteBuffer holder = ByteBuffer.allocate(32);
                 channel.read(holder, 0);
@@ -498,22 +507,5 @@ public final class DiskStorage implements Storage
         return IS_POSIX ?
             new FileAttribute<?>[]{PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))} :
             new FileAttribute<?>[0];
-    }
-
-    /**
-     * Returns a number that changes with each reboot. If the system provides none, the number is random, so that every
-     * restart of the process is treated as a reboot, which is safe.
-     */
-    static long readBootId()
-    {
-        try
-        {
-            final UUID uuid = UUID.fromString(Files.readString(BOOT_ID).trim());
-            return uuid.getMostSignificantBits() ^ uuid.getLeastSignificantBits();
-        }
-        catch (final IOException | IllegalArgumentException e)
-        {
-            return new SecureRandom().nextLong();
-        }
     }
 }

@@ -23,6 +23,7 @@ class TidyTest
         final List<Finding> findings = new ArrayList<>();
         FILES.forEach(file -> findings.addAll(HouseRules.check(file)));
         FILES.forEach(file -> findings.addAll(AeronRules.check(file)));
+        FILES.forEach(file -> findings.addAll(SystemRules.check(file)));
         findings.addAll(PackageRules.check(FILES));
         findings.addAll(ModuleRules.check(FILES));
 
