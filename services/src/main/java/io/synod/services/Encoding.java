@@ -99,7 +99,7 @@ final class Encoding
             throw new IllegalArgumentException(type.getSimpleName() + " is not a timer's payload in the active " +
                 "version: let the class implement ServiceCallbacks<" + type.getSimpleName() + ">");
         }
-        return schema.has(PayloadCodec.ELEMENT) ?
+        return schema.has(PayloadCodec.ELEMENT) || (isFormat2 && payloads.isChangedByJson(payload)) ?
             payloads.write(payload) : responses.writerFor(timerType).writeValueAsBytes(payload);
     }
 

@@ -4,7 +4,13 @@ package io.synod.services;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -12,6 +18,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Timers are state: their payloads keep every field, and a skipped timer leaves nothing behind. */
@@ -143,5 +151,66 @@ class TimersTest
         assertEquals("'result':false", host.command("{'@renew':['ann',7]}"));
         assertEquals(Host.active(create()).service.tables(), host.service.tables());
         assertEquals(List.of(), host.service.state().calls);
+    }
+
+    record Teams(Set<String> first, Set<String> second)
+    {
+    }
+
+    static final class Planner implements StateTest.Anything, ServiceCallbacks<Teams>
+    {
+        final ServiceContext context;
+        transient Teams planned;
+        transient Teams fired;
+
+        Planner(final ServiceContext context)
+        {
+            this.context = context;
+        }
+
+        @Override
+        public void touch()
+        {
+            context.schedule("teams", context.now(), planned);
+        }
+
+        @Override
+        public void onTimer(final Teams teams)
+        {
+            fired = teams;
+        }
+    }
+
+    private static Teams fired(final Teams planned, final String response)
+    {
+        final Host<Planner> member = Host.active(Service.of(StateTest.Anything.class, Planner::new));
+        member.service.state().planned = planned;
+        final String actual = member.command("{'touch':[]}");
+        assertTrue(actual.contains(response), actual);
+        member.pass(Duration.ofSeconds(1));
+        return member.service.state().fired;
+    }
+
+    @Test
+    void aPayloadKeepsItsSharedObjects()
+    {
+        final Set<String> team = new LinkedHashSet<>();
+        final Teams teams = fired(new Teams(team, team), "");
+        assertSame(teams.first(), teams.second());
+    }
+
+    @Test
+    void aPayloadKeepsItsOrderOrIsRejected()
+    {
+        final Set<String> team = fired(new Teams(new TreeSet<>(Comparator.reverseOrder()), null), "").first();
+        team.addAll(List.of("ann", "bob"));
+        assertEquals(List.of("bob", "ann"), List.copyOf(team));
+        assertNull(fired(new Teams(null, new TreeSet<>(String.CASE_INSENSITIVE_ORDER)), "Teams.second"));
+    }
+
+    @Test
+    void aViewInAPayloadBecomesACopy()
+    {
+        assertEquals(Set.of("ann"), fired(new Teams(new TreeMap<>(Map.of("ann", 1)).keySet(), null), "").first());
     }
 }

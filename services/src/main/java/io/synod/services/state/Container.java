@@ -153,6 +153,16 @@ enum Container
             (this == CUSTOM && !CollectionKind.hasDefinedOrder(value));
     }
 
+    /** Whether a value of this kind puts its items in another order than that of their insertion. */
+    boolean reorders(final Object value)
+    {
+        return switch (this)
+        {
+            case TREE_SET, TREE_MAP, PRIORITY_QUEUE, ENUM_SET, ENUM_MAP, ACCESS_ORDER_MAP -> true;
+            default -> CollectionKind.comparatorOf(value) != null;
+        };
+    }
+
     /** Whether {@link #contentsOf} returns the entries of a map. */
     boolean hasEntries(final Object value)
     {
@@ -173,6 +183,13 @@ enum Container
             case MAP_VIEW, SORTED_MAP_VIEW, NAVIGABLE_MAP_VIEW -> List.of(Internals.VIEWED_MAP.apply(value));
             default -> value instanceof Map<?, ?> map ? map.entrySet() : (Collection<?>)value;
         };
+    }
+
+    /** The items of a value in its own order, which may differ between members. */
+    Stream<?> itemsOf(final Object value)
+    {
+        return !hasEntries(value) ? contentsOf(value).stream() :
+            ((Map<?, ?>)value).entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()));
     }
 
     /** Returns an empty instance of a mutable kind. */

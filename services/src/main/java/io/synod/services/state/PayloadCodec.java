@@ -4,7 +4,11 @@ package io.synod.services.state;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Array;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -15,7 +19,7 @@ import io.synod.services.json.Schema;
 
 /**
  * Stores the payloads of timers as object graphs, so that Jackson's annotations cannot hide or change a field. Payloads
- * without such annotations stay JSON, which needs no proof.
+ * without such annotations stay JSON, unless that would {@linkplain #isChangedByJson change them}.
  */
 public final class PayloadCodec
 {
@@ -55,6 +59,55 @@ public final class PayloadCodec
         return Stream.of(element.getAnnotations()).anyMatch(each ->
             each.annotationType().isAnnotationPresent(JacksonAnnotation.class) ||
             each.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
+    }
+
+    /** Whether a payload has a collection that sorts, a mutable object twice, or an instance of a subclass. */
+    public boolean isChangedByJson(final Object payload)
+    {
+        return !Values.isLeaf(payload) && isChangedByJson(payload, new ObjectNumbers());
+    }
+
+    private boolean isChangedByJson(final Object payload, final ObjectNumbers mutables)
+    {
+        final Deque<Object> pending = new ArrayDeque<>(List.of(payload));
+        for (Object value = pending.poll(); value != null; value = pending.poll())
+        {
+            final Layout.Form form = types.complete.forms().get(value.getClass());
+            final Container kind = Container.of(value);
+            final boolean isMutable;
+            final Stream<?> parts;
+            if (value.getClass().isArray())
+            {
+                isMutable = Array.getLength(value) > 0;
+                parts = value instanceof Object[] items ? Stream.of(items) : Stream.empty();
+            }
+            else if (kind != null && !kind.reorders(value))
+            {
+                isMutable = kind.isMutable();
+                parts = kind.itemsOf(value);
+            }
+            else if (form != null)
+            {
+                isMutable = !form.source().isRecord;
+                parts = activePartsOf(value);
+            }
+            else
+            {
+                return true;
+            }
+            if (isMutable && mutables.meet(value) != ObjectNumbers.NONE)
+            {
+                return true;
+            }
+            parts.filter(part -> !Values.isLeaf(part)).forEach(pending::add);
+        }
+        return false;
+    }
+
+    private Stream<?> activePartsOf(final Object owner)
+    {
+        return Stream.ofNullable(layout.forms().get(owner.getClass())).flatMap(form -> form.parts().stream())
+            .map(part -> part.field().get(owner));
     }
 
     public static boolean hasWritten(final byte[] bytes)
