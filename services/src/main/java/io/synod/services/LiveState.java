@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.json.Schema;
@@ -66,6 +65,7 @@ final class LiveState
     void start()
     {
         context.encoding = newest.encodingOf(0, null);
+        newest.start();
         beginWith(newest.codeOf(0));
     }
 
@@ -75,7 +75,7 @@ final class LiveState
         running = code;
     }
 
-    private static Object loaded(final Object state)
+    static Object loaded(final Object state)
     {
         if (state instanceof ServiceCallbacks<?> callbacks)
         {
@@ -199,10 +199,20 @@ final class LiveState
     {
         if (instance instanceof ManualState manual)
         {
-            return Objects.requireNonNull(manual.snapshot(), "ManualState.snapshot must not return null");
+            return running.manualProof == null ? manual.snapshot() : running.manualProof.snapshot(manual, context);
+        }
+        if (context.isFormat2())
+        {
+            running.checkConstants();
         }
         return context.version == 0 ?
             OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, LiveState::loaded);
+    }
+
+    /** Says why the snapshots are not verified; empty if they are. */
+    String proofNote()
+    {
+        return running.manualProof == null ? "" : running.manualProof.note();
     }
 
     /** Reads the state of the context's version. */

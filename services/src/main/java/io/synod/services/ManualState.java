@@ -11,8 +11,8 @@ import io.synod.ReplicatedStateMachine;
  * class's fields. It still stores the timers, presences and events. The methods follow the rules of {@link
  * ReplicatedStateMachine}.
  * <p>
- * Synod does not verify these snapshots automatically, because a restore into a second instance could overwrite the
- * files of the first. If instances share nothing, use {@code stateMachineFactory} to get a trial restore.
+ * Synod restores each snapshot into a second instance and compares the digests, unless two instances might share
+ * something, such as files. It then logs a warning; use {@code stateMachineFactory} to get a trial restore.
  */
 public interface ManualState
 {

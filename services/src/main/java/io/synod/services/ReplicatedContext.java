@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -233,6 +235,18 @@ final class ReplicatedContext implements ServiceContext
     public boolean isPresent(final String name)
     {
         return presences.has(name);
+    }
+
+    /** Returns a context for another thread, with all that a service can read while it restores a snapshot. */
+    ReplicatedContext copy() throws IOException
+    {
+        final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        presences.writeTo(new DataOutputStream(bytes));
+        final ReplicatedContext copy = new ReplicatedContext(name -> {});
+        copy.version = version;
+        copy.lastSequence = lastSequence;
+        copy.presences.restore(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
+        return copy;
     }
 
     /** Writes all but the encoding and the events. */

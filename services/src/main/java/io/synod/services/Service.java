@@ -473,6 +473,7 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         return List.of(new StateTable("Service " + code.type.service.type.getSimpleName(),
             List.of("Timers", "Presences", "Events kept", "Failures since startup", "Last failure", "Idempotency keys"),
             List.of(Stream.of(context.timers.all().size(), context.presences.count(), context.events.count(),
-                failures.count(), failures.last(), context.outcomes.count()).map(String::valueOf).toList()), ""));
+                failures.count(), failures.last(), context.outcomes.count()).map(String::valueOf).toList()),
+            state.proofNote()));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
+import io.synod.services.state.Constants;
 import io.synod.services.state.InitialValues;
 import io.synod.services.state.MigrationPlan;
 
@@ -26,12 +28,18 @@ final class ServiceCode
     ServiceCode previous;
     MigrationPlan migration;
 
+    /** Null before the start, and unless this is a {@link ManualState}. */
+    ManualProof manualProof;
+
     private final Function<ServiceContext, ?> factory;
     private final ServiceContext context;
 
     /** Stays in its initial state, unless it is a {@link ManualState}, of which there is only one instance. */
     private final Object first;
     private final InitialValues initialValues;
+
+    /** Null before the start, and for a {@link ManualState}. */
+    private Constants.Baseline constants;
 
     ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
     {
@@ -40,6 +48,25 @@ final class ServiceCode
         first = Objects.requireNonNull(factory.apply(context), "the factory must not return null");
         type = ServiceClass.of(service, first.getClass(), this::instance);
         initialValues = new InitialValues(type.stored, first);
+    }
+
+    void start()
+    {
+        constants = type.state == null ? null : type.stored.constants.baseline();
+        manualProof = type.state == null ? new ManualProof(first, context, ManualProof::freeHeap) : null;
+        if (previous != null)
+        {
+            previous.start();
+        }
+    }
+
+    /** Throws if a static field has changed since the start. */
+    void checkConstants() throws IOException
+    {
+        if (constants != null)
+        {
+            constants.check();
+        }
     }
 
     Class<?> implementation()

@@ -4,14 +4,12 @@ package io.synod.services.state;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.synod.ReplicatedStateMachine;
 
@@ -21,19 +19,18 @@ final class GraphCodec implements StateCodec
     private static final int HEAP_PER_KEY = 40;
     private static final Object NULL = new Object();
 
+    private interface SharingCheck
+    {
+        void check(Predicate<Object> isInState) throws IOException;
+    }
+
     private final StateTypes types;
     private final Layout layout;
-    private final List<StoredField> constants;
 
     GraphCodec(final StateTypes types, final Layout layout)
     {
         this.types = types;
         this.layout = layout;
-        constants = types.classes.values().stream()
-            .flatMap(stored -> Stream.concat(Internals.fieldsOf(stored.type), Stream.of(stored.type.getFields())))
-            .filter(field -> Modifier.isStatic(field.getModifiers()) && Modifier.isFinal(field.getModifiers()) &&
-                !Values.isLeafType(field.getType()) && field.trySetAccessible())
-            .map(field -> new StoredField(field.getName(), field, null, true)).toList();
     }
 
     @Override
@@ -73,7 +70,7 @@ final class GraphCodec implements StateCodec
             {
                 HeapReserve.during(reserve ->
                 {
-                    final Object copy = writeAndRead(state, out, instances, reserve);
+                    final Object copy = writeAndRead(state, out, instances, reserve, types.constants::checkUnshared);
                     onLoaded.accept(copy);
                     new Comparison(layout, false, () -> reserve.onProgress(out)).check(state, copy);
                 });
@@ -91,15 +88,19 @@ final class GraphCodec implements StateCodec
     @Override
     public Object copy(final Object state, final Supplier<?> instances, final boolean isNextFormat2) throws IOException
     {
-        final Object copy = writeAndRead(state, OutputStream.nullOutputStream(), instances, new HeapReserve(0));
+        final Object copy = writeAndRead(
+            state, OutputStream.nullOutputStream(), instances, new HeapReserve(0), types.constants::checkOwnUnshared);
         new Comparison(layout, false, () -> {}).withoutOpaqueFields().check(state, copy);
         return copy;
     }
 
     /** The reader pulls each chunk from the writer, so the encoded state is never in memory as a whole. */
     private Object writeAndRead(
-        final Object state, final OutputStream out, final Supplier<?> instances, final HeapReserve reserve)
-        throws IOException
+        final Object state,
+        final OutputStream out,
+        final Supplier<?> instances,
+        final HeapReserve reserve,
+        final SharingCheck constants) throws IOException
     {
         final Queue<Object> encoded = new ArrayDeque<>();
         final GraphWriter writer = new GraphWriter(state, layout, value -> encoded.add(value == null ? NULL : value));
@@ -110,17 +111,7 @@ final class GraphCodec implements StateCodec
             reserve.grow(chunk.limit());
             return chunk;
         })).proving(encoded::remove, () -> reserve.onProgress(out)).read(types.newRoot(instances));
-        final MutableSearch written =
-            new MutableSearch(layout, mutable -> writer.numbers.numberOf(mutable) != ObjectNumbers.NONE);
-        for (final StoredField constant : constants)
-        {
-            if (written.findsIn(constant.get(state)))
-            {
-                throw new IOException("the state refers to the mutable object in the static field " + constant +
-                    ", and a restore would make a second one: store a copy, or use an enum, an immutable " +
-                    "record or List.of");
-            }
-        }
+        constants.check(value -> writer.numbers.numberOf(value) != ObjectNumbers.NONE);
         return copy;
     }
 }

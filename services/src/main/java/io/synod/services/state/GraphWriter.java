@@ -80,7 +80,7 @@ final class GraphWriter implements Input.Chunks
      */
     GraphWriter migrating(final Layout previous)
     {
-        hasIdentity = new MutableSearch(previous, any -> true)::findsIn;
+        hasIdentity = new MutableSearch(previous)::findsIn;
         return this;
     }
 

@@ -44,6 +44,12 @@ final class Internals
             .flatMap(each -> Stream.of(each.getDeclaredFields()));
     }
 
+    /** Reads a static field that is not primitive. Returns null instead of initializing its class. */
+    static Object staticValueOf(final Field field)
+    {
+        return UnsafeApi.getReference(UnsafeApi.staticFieldBase(field), UnsafeApi.staticFieldOffset(field));
+    }
+
     private static Function<Object, Object> reader(final Class<?> type, final String name)
     {
         return reader(fieldsOf(type).filter(field -> field.getName().equals(name)).findFirst().orElseThrow(() ->

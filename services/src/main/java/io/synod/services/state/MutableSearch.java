@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 
 /** Looks through records, views and immutable collections for an object whose identity a restore keeps. */
 final class MutableSearch
@@ -14,15 +13,13 @@ final class MutableSearch
     /** Earlier results, so that asking for each record of a chain, from its end, takes linear time. */
     private final IdentityHashMap<Object, Boolean> results = new IdentityHashMap<>();
     private final Layout layout;
-    private final Predicate<Object> isWanted;
 
-    MutableSearch(final Layout layout, final Predicate<Object> isWanted)
+    MutableSearch(final Layout layout)
     {
         this.layout = layout;
-        this.isWanted = isWanted;
     }
 
-    /** Whether a value is, or holds, a wanted object. It does not look into mutable objects. */
+    /** Whether a value is, or holds, a mutable object. */
     boolean findsIn(final Object value)
     {
         final List<Object> pending = new ArrayList<>();
@@ -31,7 +28,7 @@ final class MutableSearch
         while (!isFound && !pending.isEmpty())
         {
             final Object next = pending.remove(pending.size() - 1);
-            isFound = results.containsKey(next) ? results.get(next) : !unpack(next, pending) && isWanted.test(next);
+            isFound = results.containsKey(next) ? results.get(next) : !unpack(next, pending);
         }
         results.put(value, isFound);
         return isFound;

@@ -35,6 +35,9 @@ public final class StateTypes
 {
     private static final String STORED = Schema.SINCE_FORMAT_2 + "stored ";
 
+    /** Null if the service writes its own snapshots. */
+    public final Constants constants;
+
     final Map<String, StoredClass> classes = new HashMap<>();
 
     /** The service's class; null if it writes its own snapshots. */
@@ -63,6 +66,7 @@ public final class StateTypes
         root = instance == null ? null : TypeFactory.defaultInstance().constructType(instance.getClass());
         Stream.of(root, timer).filter(Objects::nonNull).forEach(this::scan);
         complete = Layout.of(this, name -> true);
+        constants = root == null ? null : new Constants(this);
     }
 
     Place newRoot(final Supplier<?> instances)

@@ -6,6 +6,7 @@
  *   StateTypes --&gt; Layout                      the application's classes, and what one version writes of them
  *   StateCodec --&gt; GraphWriter, GraphReader    the encoding; Container and Values cover the JDK's classes
  *              --&gt; Comparison, HeapReserve     the proof
+ *   Constants, Isolation --&gt; ClassReferences   what the code can reach besides its own objects
  *   MigrationPlan                              a Layout that writes old objects under new names
  * </pre>
  *

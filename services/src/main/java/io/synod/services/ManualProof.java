@@ -1,0 +1,174 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+import io.synod.ReplicatedStateMachine.Snapshot;
+import io.synod.services.state.Isolation;
+
+/**
+ * Restores each snapshot of a {@link ManualState} into a second instance, and compares the digests. It never calls the
+ * application's factory, which may open files or return the live instance. Where a second instance could do harm, it
+ * reports that the snapshots are not verified.
+ */
+final class ManualProof
+{
+    private static final System.Logger LOG = System.getLogger(Service.class.getName());
+
+    /** Objects can take ten times the length of their encoding, and other logs need heap too. */
+    private static final int FREE_HEAP_PER_BYTE = 20;
+
+    private final Class<?> type;
+    private final LongSupplier freeHeap;
+
+    /** Null if there must be no second instance. */
+    private final Function<ServiceContext, Object> instances;
+
+    /** Why the last snapshot was not verified; null if it was. */
+    private volatile String obstacle;
+    private volatile boolean hasWarned;
+
+    /** {@code first} is as the factory has returned it for {@code context}. */
+    ManualProof(final Object first, final ServiceContext context, final LongSupplier freeHeap)
+    {
+        this.freeHeap = freeHeap;
+        type = first.getClass();
+        obstacle = Isolation.obstacleIn(type).orElseGet(() -> isReproducible(first, context) ? null :
+            "a constructor that takes nothing or the ServiceContext does not create what its factory does");
+        instances = obstacle == null ? Constructors.factoryOf(ManualState.class, type) : null;
+    }
+
+    private boolean isReproducible(final Object first, final ServiceContext context)
+    {
+        try
+        {
+            return Isolation.areAlike(first, Constructors.factoryOf(ManualState.class, type).apply(context));
+        }
+        catch (final IllegalArgumentException needsArguments)
+        {
+            return false;
+        }
+    }
+
+    static long freeHeap()
+    {
+        final Runtime runtime = Runtime.getRuntime();
+        return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
+    }
+
+    /** Empty if the snapshots are verified. */
+    String note()
+    {
+        final String reason = obstacle;
+        return reason == null ? "" : "The service does not verify the snapshots of " + type.getName() + ", because " +
+            reason + ". Use a trial restore (stateMachineFactory or allowsTrial), or test them in a simulation.";
+    }
+
+    /** Returns a snapshot whose {@code writeTo} throws if its bytes do not restore. */
+    Snapshot snapshot(final ManualState state, final ReplicatedContext context) throws IOException
+    {
+        if (instances == null)
+        {
+            warnOnce();
+            return take(state);
+        }
+        return new Proven(context.copy(), state.digest(), take(state));
+    }
+
+    private static Snapshot take(final ManualState state)
+    {
+        return Objects.requireNonNull(state.snapshot(), "ManualState.snapshot must not return null");
+    }
+
+    private void warnOnce()
+    {
+        if (!hasWarned)
+        {
+            hasWarned = true;
+            LOG.log(System.Logger.Level.WARNING, note());
+        }
+    }
+
+    private final class Proven implements Snapshot
+    {
+        private final ServiceContext context;
+        private final long digest;
+        private final Snapshot snapshot;
+
+        Proven(final ServiceContext context, final long digest, final Snapshot snapshot)
+        {
+            this.context = context;
+            this.digest = digest;
+            this.snapshot = snapshot;
+        }
+
+        @Override
+        public void writeTo(final OutputStream out) throws IOException
+        {
+            final Recording bytes = new Recording(out, freeHeap.getAsLong() / FREE_HEAP_PER_BYTE);
+            snapshot.writeTo(bytes);
+            if (bytes.isWhole() && tryVerify(bytes.replay()))
+            {
+                obstacle = null;
+            }
+            else
+            {
+                obstacle = "the heap has no space for a second copy of the state";
+                warnOnce();
+            }
+        }
+
+        /** Returns false if the heap is too small. */
+        private boolean tryVerify(final InputStream in) throws IOException
+        {
+            final long restoredDigest;
+            try
+            {
+                final ManualState copy = (ManualState)LiveState.loaded(instances.apply(context));
+                copy.restore(in);
+                LiveState.loaded(copy);
+                restoredDigest = copy.digest();
+            }
+            catch (final OutOfMemoryError ex)
+            {
+                return false;
+            }
+            catch (final IOException | RuntimeException ex)
+            {
+                throw failure("throws " + ex, ex);
+            }
+            if (in.available() > 0)
+            {
+                throw failure("does not read all of the snapshot", null);
+            }
+            if (restoredDigest != digest)
+            {
+                throw failure("gives another digest than the live state has", null);
+            }
+            return true;
+        }
+
+        private IOException failure(final String finding, final Exception cause)
+        {
+            return new IOException(type.getSimpleName() + ".restore " + finding +
+                ": fix snapshot() or restore(), and flush every stream that the snapshot is written to", cause);
+        }
+
+        @Override
+        public boolean isFrozen()
+        {
+            return snapshot.isFrozen();
+        }
+
+        @Override
+        public void close()
+        {
+            snapshot.close();
+        }
+    }
+}

@@ -1,0 +1,177 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services.state;
+
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The static fields that a service's code uses, and the fields of its enums. No snapshot has them, so they must not
+ * change, and the state must not share a mutable object with them. Fields that are transient or made for several
+ * threads are exempt, because they hold caches, settings and metrics.
+ */
+public final class Constants
+{
+    private final StateTypes types;
+
+    /** The static fields of the state's classes, which include the constants of its enums. */
+    private final List<Field> own;
+
+    /** Those, and the final ones that their code uses, directly or through other classes of the application. */
+    private final Set<Field> used = new LinkedHashSet<>();
+
+    Constants(final StateTypes types)
+    {
+        this.types = types;
+        final List<Class<?>> classes = types.classes.values().stream().<Class<?>>map(stored -> stored.type)
+            .filter(type -> !Internals.isOfJdk(type)).toList();
+        own = classes.stream().flatMap(ClassReferences::fieldsOf).distinct()
+            .filter(field -> Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
+            .toList();
+        used.addAll(own);
+        final String domain = ClassReferences.domainOf(types.root.getRawClass());
+        ClassReferences.from(classes, type -> ClassReferences.domainOf(type).equals(domain)).stream()
+            .flatMap(references -> references.statics.stream())
+            .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).forEach(used::add);
+    }
+
+    private static boolean isWatched(final Field field)
+    {
+        return (field.getModifiers() & (Modifier.TRANSIENT | Modifier.VOLATILE)) == 0 && !field.isSynthetic() &&
+            !Internals.isOfJdk(field.getDeclaringClass());
+    }
+
+    /** Throws if a constant leads to an object that {@code isInState} accepts. */
+    void checkUnshared(final Predicate<Object> isInState) throws IOException
+    {
+        checkUnshared(used, isInState);
+    }
+
+    /** For an activation. Other classes may hold what differs between members, and must not affect its outcome. */
+    void checkOwnUnshared(final Predicate<Object> isInState) throws IOException
+    {
+        checkUnshared(own, isInState);
+    }
+
+    private void checkUnshared(final Iterable<Field> fields, final Predicate<Object> isInState) throws IOException
+    {
+        for (final Field field : fields)
+        {
+            if (!field.getType().isPrimitive() && dataIn(Internals.staticValueOf(field)).stream().anyMatch(isInState))
+            {
+                throw new IOException("the state refers to a mutable object in " + nameOf(field) + ", and a restore " +
+                    "would make a second one: store a copy, or use an enum, an immutable record or List.of");
+            }
+        }
+    }
+
+    /** Records the present values of the static fields of the state's classes. */
+    public Baseline baseline()
+    {
+        return new Baseline();
+    }
+
+    /** Values that must not change. */
+    public final class Baseline
+    {
+        private final List<List<Object>> values = own.stream().map(this::valuesOf).toList();
+
+        private Baseline()
+        {
+        }
+
+        private List<Object> valuesOf(final Field field)
+        {
+            return dataIn(read(field, null));
+        }
+
+        /** Throws, and names the field, if a value has changed. */
+        public void check() throws IOException
+        {
+            for (int i = 0; i < own.size(); i++)
+            {
+                final List<Object> before = values.get(i);
+                final List<Object> now = valuesOf(own.get(i));
+                if (before.size() != now.size() ||
+                    !IntStream.range(0, now.size()).allMatch(at -> Values.isSame(before.get(at), now.get(at))))
+                {
+                    throw new IOException(nameOf(own.get(i)) + " has changed since startup, and no snapshot has " +
+                        "it: move it into the state, or declare the field transient if no command depends on it");
+                }
+            }
+        }
+    }
+
+    private static String nameOf(final Field field)
+    {
+        return (field.isEnumConstant() ? "a field of the enum constant " : "the static field ") +
+            field.getDeclaringClass().getSimpleName() + "." + field.getName();
+    }
+
+    /** Lists a value and all that it holds, as far as those are data: not a logger, a node or the service itself. */
+    private List<Object> dataIn(final Object value)
+    {
+        final List<Object> data = new ArrayList<>();
+        final ObjectNumbers met = new ObjectNumbers();
+        Stream.of(value).filter(this::isData).forEach(data::add);
+        for (int i = 0; i < data.size(); i++)
+        {
+            if (Values.tagOf(data.get(i)) == null && met.meet(data.get(i)) == ObjectNumbers.NONE)
+            {
+                partsOf(data.get(i)).filter(this::isData).forEach(data::add);
+            }
+        }
+        return data;
+    }
+
+    private boolean isData(final Object value)
+    {
+        return value != null && !types.root.hasRawClass(value.getClass()) && (Values.isLeaf(value) ||
+            value instanceof Record || value.getClass().isArray() || Container.of(value) != null ||
+            types.find(value.getClass()) != null);
+    }
+
+    private Stream<?> partsOf(final Object value)
+    {
+        final Class<?> type = value.getClass();
+        if (type.isArray())
+        {
+            return value instanceof Object[] items ?
+                Stream.of(items) : Stream.of(Arrays.deepHashCode(new Object[] {value}));
+        }
+        final Container kind = Container.of(value);
+        if (kind != null)
+        {
+            return isForThreads(type) ? Stream.empty() : kind.itemsOf(value);
+        }
+        final StoredClass stored = types.find(type);
+        return stored != null && stored.json != null ? Stream.empty() : Internals.fieldsOf(type)
+            .filter(field -> !Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
+            .map(field -> read(field, value));
+    }
+
+    private static boolean isForThreads(final Class<?> container)
+    {
+        return !container.getPackageName().equals("java.util") || container.getSimpleName().startsWith("Synchronized");
+    }
+
+    private static Object read(final Field field, final Object owner)
+    {
+        try
+        {
+            return field.get(owner);
+        }
+        catch (final IllegalAccessException ex)
+        {
+            throw new StateException("open the package of " + field + " to Synod", ex);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.services;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+import org.junit.jupiter.api.Test;
+
+import io.synod.ReplicatedStateMachine.Snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+/** The snapshots of a {@link ManualState} are verified, unless a second instance could do harm. */
+class ManualProofTest
+{
+    enum Bug
+    {
+        NONE, NO_FLUSH, OMISSION, SURPLUS
+    }
+
+    static class Counter implements StateTest.Anything, ManualState
+    {
+        final Map<String, Long> index = new HashMap<>();
+        Bug bug = Bug.NONE;
+        long count;
+
+        @Override
+        public void touch()
+        {
+            index.put("count " + count, count++);
+        }
+
+        @Override
+        public Snapshot snapshot()
+        {
+            final long frozen = bug == Bug.OMISSION ? 0 : count;
+            return out ->
+            {
+                new DataOutputStream(bug == Bug.NO_FLUSH ? new BufferedOutputStream(out) : out).writeLong(frozen);
+                out.write(new byte[bug == Bug.SURPLUS ? 1 : 0]);
+            };
+        }
+
+        @Override
+        public void restore(final InputStream in) throws IOException
+        {
+            try (DataInputStream data = new DataInputStream(in))
+            {
+                count = data.readLong();
+            }
+        }
+
+        @Override
+        public long digest()
+        {
+            return count;
+        }
+    }
+
+    static final class OnDisk extends Counter
+    {
+        @Override
+        public void touch()
+        {
+            count = Disk.exists() ? 1 : 2;
+        }
+    }
+
+    static final class Disk
+    {
+        static boolean exists()
+        {
+            return Files.exists(Path.of("counter"));
+        }
+    }
+
+    static final class Registered extends Counter
+    {
+        static final List<Counter> ALL = new ArrayList<>();
+
+        Registered()
+        {
+            ALL.add(this);
+        }
+    }
+
+    private static Host<Counter> host(final Supplier<Counter> factory, final Bug bug)
+    {
+        final Host<Counter> host = Host.active(Service.of(StateTest.Anything.class, factory));
+        host.command("{'touch':[]}");
+        host.service.state().bug = bug;
+        return host;
+    }
+
+    private static void assertContains(final Object text, final String part)
+    {
+        assertTrue(text.toString().contains(part), text::toString);
+    }
+
+    @Test
+    void aSnapshotThatDoesNotRestoreFailsEvenAfterAGoodOne() throws IOException
+    {
+        final Host<Counter> host = host(Counter::new, Bug.NONE);
+        host.snapshot();
+        Map.of(Bug.NO_FLUSH, "throws java.io.EOF", Bug.OMISSION, "gives another digest", Bug.SURPLUS, "does not read")
+            .forEach((bug, finding) ->
+            {
+                host.service.state().bug = bug;
+                assertContains(assertThrows(IOException.class, host::snapshot), "Counter.restore " + finding);
+            });
+    }
+
+    @Test
+    void aProofLeavesTheLiveInstanceAloneWhileCommandsContinue() throws IOException
+    {
+        final Counter only = new Counter();
+        final Host<Counter> host = host(() -> only, Bug.NONE);
+        try (Snapshot snapshot = host.service.snapshot())
+        {
+            host.command("{'touch':[]}");
+            snapshot.writeTo(OutputStream.nullOutputStream());
+        }
+        assertEquals(2, only.count);
+    }
+
+    private static void assertUnverified(final Supplier<Counter> factory, final String reason) throws IOException
+    {
+        final Host<Counter> host = host(factory, Bug.OMISSION);
+        host.snapshot();
+        assertContains(host.service.tables(), reason);
+    }
+
+    @Test
+    void aClassThatMayShareSomethingGetsNoSecondInstanceAndIsReported() throws IOException
+    {
+        assertUnverified(OnDisk::new, "it uses java.nio.file.");
+        Registered.ALL.clear();
+        assertUnverified(Registered::new, "it uses the static field Registered.ALL");
+        assertEquals(1, Registered.ALL.size());
+
+        final Counter configured = new Counter();
+        configured.index.put("ann", 1L);
+        assertUnverified(() -> configured, "does not create what its factory does");
+    }
+
+    @Test
+    void aStateThatFitsTheHeapOnlyOnceKeepsItsSnapshotsAndIsReported() throws IOException
+    {
+        final ReplicatedContext context = new ReplicatedContext(name -> {});
+        final ManualProof proof = new ManualProof(new Counter(), context, () -> Long.BYTES);
+        final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        proof.snapshot(new Counter(), context).writeTo(out);
+        assertEquals(Long.BYTES, out.size());
+        assertContains(proof.note(), "the heap has no space");
+    }
+}
