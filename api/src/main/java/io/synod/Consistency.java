@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod;
 
+import io.synod.annotation.Internal;
+
 /** How fresh the result of an {@link OrderedLog#query} must be. */
 public final class Consistency
 {
@@ -35,6 +37,19 @@ public final class Consistency
             throw new IllegalArgumentException("sequence=" + sequence + " must be >= 1");
         }
         return new Consistency(sequence);
+    }
+
+    /**
+     * Like {@link #LOCAL}, for data that only some members have. The query goes first to one of the members that the
+     * client is connected to.
+     *
+     * @param rank the member's place among those, from 0; a higher rank starts over at the first. The {@link
+     *             #leastSequence} is {@code -2 - rank}.
+     */
+    @Internal
+    public static Consistency localAt(final int rank)
+    {
+        return new Consistency(-2L - rank);
     }
 
     /**

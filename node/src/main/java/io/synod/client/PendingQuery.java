@@ -20,6 +20,9 @@ final class PendingQuery
     private byte[] array = {};
     long id;
     long leastSequence;
+
+    /** See {@link io.synod.Consistency#localAt}; negative for any other query. */
+    long rank;
     long sentNs;
     int sentTo;
     boolean isWaiting;

@@ -97,7 +97,8 @@ public final class QueryCore
         query.copyFrom(buffer, offset, length);
         lastId++;
         query.id = lastId;
-        query.leastSequence = leastSequence;
+        query.rank = leastSequence < AnswerLimits.LATEST ? AnswerLimits.LATEST - 1 - leastSequence : -1;
+        query.leastSequence = query.rank < 0 ? leastSequence : 0;
         query.sentTo = Members.NOBODY;
         query.isWaiting = true;
         query.isRunning = false;
@@ -281,9 +282,23 @@ public final class QueryCore
      */
     private int reader(final PendingQuery query)
     {
+        if (query.rank >= 0 && query.sentTo == Members.NOBODY)
+        {
+            return servingAt(query.rank);
+        }
         final int other = query.sentTo == Members.NOBODY ? Members.NOBODY :
             members.nextServing(query.sentTo, members.behind(query.leastSequence) | members.stuck());
         return other == Members.NOBODY ? reader() : other;
+    }
+
+    private int servingAt(final long rank)
+    {
+        int member = members.nextServing(Members.NOBODY, MemberSet.EMPTY);
+        for (long i = 0; i < rank; i++)
+        {
+            member = members.nextServing(member, MemberSet.EMPTY);
+        }
+        return member;
     }
 
     private int reader()

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.AckHandler;
 import io.synod.AnswerHandler;
 import io.synod.Appender;
+import io.synod.Consistency;
 import io.synod.protocol.Ballot;
 import io.synod.transport.client.AnswerLimits;
 import io.synod.transport.client.AnswerPart;
@@ -290,5 +291,17 @@ final class QueryCoreTest
             said.words.clear();
         }
         assertEquals(3 * 4096, answers.size());
+    }
+
+    @Test
+    void ranksReachEachMemberAsLocalQueries()
+    {
+        for (int rank = 0; rank < 3; rank++)
+        {
+            core.queries().ask(Consistency.localAt(rank).leastSequence(), TEXT, 0, 8);
+            core.work();
+            core.onMachineAnswer(rank % 2, nonce(), 10, TEXT, 0, 8);
+        }
+        assertEquals(List.of("0: ask 0", "1: ask 0", "0: ask 0"), asked());
     }
 }

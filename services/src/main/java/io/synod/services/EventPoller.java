@@ -106,6 +106,7 @@ final class EventPoller
     {
         private final Map<String, List<KeyedStream>> byKey = new HashMap<>();
         private final List<KeyedStream> streams = new ArrayList<>();
+        private final MemberSearch search = new MemberSearch();
 
         /** The query for the current keys; null if they have changed. */
         private byte[] query;
@@ -155,7 +156,7 @@ final class EventPoller
             try
             {
                 final CompletableFuture<?> unused =
-                    log.query(EventQuery.withPosition(query, after), Consistency.LINEARIZABLE, (response, failure) ->
+                    log.query(EventQuery.withPosition(query, after), search.consistency(), (response, failure) ->
                     {
                         thread.execute(() -> onResponse(number, response, failure));
                         return CompletableFuture.completedFuture(null);
@@ -197,18 +198,58 @@ final class EventPoller
 
         private void onPage(final EventPage page)
         {
-            if (byKey.size() > 1 && page.through() < page.floor())
+            final boolean isTruncated = page.through() < page.floor();
+            if (search.isActive())
+            {
+                onSearched(page);
+            }
+            else if (isTruncated && isShared)
             {
                 split();
-                return;
             }
-            streams.forEach(stream -> stream.check(page));
+            else if (isTruncated && search.start())
+            {
+                leave();
+                poll();
+            }
+            else
+            {
+                streams.forEach(stream -> stream.check(page));
+                deliver(page);
+                share(page);
+                poll();
+            }
+        }
+
+        /** A group that searches has one stream. Only the leader's word ends it, since other members may lag. */
+        private void onSearched(final EventPage page)
+        {
+            final long position = streams.get(0).position();
+            if (page.floor() <= position && position < page.through())
+            {
+                deliver(page);
+                poll();
+            }
+            else
+            {
+                search.onMiss();
+                pollLater();
+            }
+        }
+
+        private void deliver(final EventPage page)
+        {
+            search.onProgress(page);
             for (final EventPage.Item item : page.items())
             {
                 (item.key().isEmpty() ? streams : byKey.getOrDefault(item.key(), List.of()))
                     .forEach(stream -> stream.deliver(item));
             }
             streams.forEach(stream -> stream.advance(page.through()));
+        }
+
+        private void share(final EventPage page)
+        {
             if (isShared)
             {
                 absorbJoiners();
@@ -218,7 +259,6 @@ final class EventPoller
                 isShared = groups.stream().noneMatch(group -> group.hasSpaceFor(this));
                 (isShared ? groups : joiners).add(this);
             }
-            poll();
         }
 
         /** Some key has lost events, and the page does not tell which. So each stream asks for itself. */
@@ -253,20 +293,25 @@ final class EventPoller
             final Reason reason = Causes.reasonOf(failure);
             if (reason.isTransient())
             {
-                final long number = polls;
-                final Future<?> unused = thread.schedule(() ->
-                {
-                    if (number == polls)
-                    {
-                        poll();
-                    }
-                }, RETRY_MS, TimeUnit.MILLISECONDS);
+                pollLater();
             }
             else
             {
                 streams.forEach(stream -> stream.stop(reason == Reason.CLOSED ? null : failure));
                 leave();
             }
+        }
+
+        private void pollLater()
+        {
+            final long number = polls;
+            final Future<?> unused = thread.schedule(() ->
+            {
+                if (number == polls)
+                {
+                    poll();
+                }
+            }, RETRY_MS, TimeUnit.MILLISECONDS);
         }
 
         private void leave()

@@ -178,6 +178,30 @@ class ClusterTest
     }
 
     @Test
+    void aListenerGetsEventsThatOnlyAFollowerStillHas() throws Exception
+    {
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(3)::option)
+            .stateMachine(() -> Alarms.create().withEventBuffer(1)).start())
+        {
+            cluster.restart(cluster.awaitLeader() == 2 ? 1 : 2, Alarms::create);
+            final ServiceClient<Alarms> client =
+                ServiceClient.of(Alarms.class, cluster.newClient()).withTimeout(PATIENCE);
+            final BlockingQueue<Alarms.Rang> received = new LinkedBlockingQueue<>();
+            final EventStream stream = client.listen("ann", Alarms.Rang.class, event -> received.add(event.value()));
+            int number = 0;
+            for (final int burst : List.of(3000, 1, 100))
+            {
+                client.blocking().set("ann", burst);
+                for (int i = 0; i < burst; i++)
+                {
+                    assertEquals(new Alarms.Rang(++number), next(received));
+                }
+            }
+            assertFalse(stream.completion().isDone());
+        }
+    }
+
+    @Test
     void aKeyThatLosesEventsEndsNoOtherStreamOfItsClient() throws Exception
     {
         try (LocalCluster cluster =
