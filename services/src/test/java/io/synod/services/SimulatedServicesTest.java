@@ -93,6 +93,31 @@ class SimulatedServicesTest
         assertTrue(failure.contains("at the end of seed 1 depends on the order of Set.of, Map.of"), failure);
     }
 
+    interface Ranking extends StateTest.Anything
+    {
+        @Query
+        String first();
+    }
+
+    static final class FirstInAQuery implements Ranking
+    {
+        @Override
+        public String first()
+        {
+            return Set.of("ann", "bob").iterator().next();
+        }
+    }
+
+    @Test
+    void aQueryThatDependsOnTheOrderOfSetOfIsFound()
+    {
+        final Simulation<?> simulation = Simulation.of(() -> Service.of(Ranking.class, FirstInAQuery::new))
+            .clients(1, random -> Service.encode(Ranking.class, Ranking::touch))
+            .questions(1, random -> Service.encode(Ranking.class, Ranking::first)).commands(5);
+        final String failure = assertThrows(AssertionError.class, () -> simulation.run(Seeds.of(1))).getMessage();
+        assertTrue(failure.contains("the result of the query") && failure.contains("order of Set.of"), failure);
+    }
+
     @Test
     void addingFieldsAndMethodsIsCompatible()
     {

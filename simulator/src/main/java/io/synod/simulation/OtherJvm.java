@@ -10,6 +10,7 @@ import java.io.ObjectOutputStream;
 import java.io.Serializable;
 import java.net.URI;
 import java.net.URLClassLoader;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.ReplicatedStateMachine;
@@ -40,21 +42,35 @@ final class OtherJvm
     private static final int MAX_STEPS = 1000;
     private static final long TIMEOUT_SECONDS = 300;
 
-    /** A timer if {@code command} is null. */
+    /** A timer if {@code command} is null. The queries follow it. */
     @SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
-    private record Step(long sequence, long timerId, long timeNs, byte[] command) implements Serializable
+    private record Step(long sequence, long timerId, long timeNs, byte[] command, List<byte[]> queries)
+        implements Serializable
     {
-        static Step of(final Event event)
+        static Step of(final Event event, final long sequence, final List<ByteBuffer> queries)
         {
-            return new Step(event.sequence(), event.timerId(), event.timeNs(),
-                event.isCommand() ? event.bytes().byteArray() : null);
+            return new Step(sequence, event.timerId(), event.timeNs(),
+                event.isCommand() ? event.bytes().byteArray() : null, queries.stream().map(ByteBuffer::array).toList());
         }
 
-        Event event()
+        void replay(final MachineInstance<?> instance, final long seed, final List<Check> checks)
         {
-            return command == null ? Event.ofTimer(timerId, timeNs) :
+            final Event event = command == null ? Event.ofTimer(timerId, timeNs) :
                 new Event(sequence, 1, 0, timeNs, new UnsafeBuffer(command), false, new CallBuffer(false), null);
+            checks.add(new Check("the outcome of " + (command == null ? "a timer" : Texts.ofBytes(command)) +
+                " with seed " + seed, instance.apply(event, null, false).digest()));
+            for (final byte[] text : queries)
+            {
+                final Query query = new Query(sequence, timeNs, new UnsafeBuffer(text), 0, text.length);
+                checks.add(new Check("the result of the query " + Texts.ofBytes(text) + " with seed " + seed,
+                    Objects.hashCode(instance.ask(query).answer())));
+            }
         }
+    }
+
+    private record Query(long sequence, long timeNs, DirectBuffer buffer, int offset, int length)
+        implements ReplicatedStateMachine.Query
+    {
     }
 
     /** A hash of something that members must agree on. */
@@ -74,9 +90,7 @@ final class OtherJvm
                 final Versioned code = (Versioned)instance.machine;
                 instance.apply(Event.ofActivation(0, code.version(), code.schema(), 1), null, false);
                 checks.add(new Check("its initial state", instance.snapshot().hashCode()));
-                steps.forEach(step -> checks.add(new Check("the outcome of " +
-                    (step.command == null ? "a timer" : Texts.ofBytes(step.command)) + " with seed " + seed,
-                    instance.apply(step.event(), null, false).digest())));
+                steps.forEach(step -> step.replay(instance, seed, checks));
                 checks.add(new Check("its state at the end of seed " + seed, instance.snapshot().hashCode()));
             });
             return checks;
@@ -92,8 +106,11 @@ final class OtherJvm
         if (logs.size() < MAX_LOGS && run.machine() instanceof Versioned code && code.serviceBuild() != null)
         {
             build = code.serviceBuild();
-            logs.put(seed, IntStream.range(0, Math.min(run.size(), MAX_STEPS)).mapToObj(run::event)
-                .filter(event -> event.activation() == null && !event.isRestored()).map(Step::of).toList());
+            final Map<Integer, List<ByteBuffer>> queries = run.queries();
+            logs.put(seed, IntStream.range(0, Math.min(run.size(), MAX_STEPS))
+                .filter(i -> run.event(i).activation() == null && !run.event(i).isRestored())
+                .mapToObj(i -> Step.of(run.event(i), run.sequenceAt(i + 1), queries.getOrDefault(i + 1, List.of())))
+                .toList());
         }
     }
 

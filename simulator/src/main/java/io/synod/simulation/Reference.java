@@ -3,10 +3,12 @@ package io.synod.simulation;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.machine.MachineVersions;
@@ -73,6 +75,14 @@ final class Reference<M extends ReplicatedStateMachine>
     QueryOutcome ask(final ReplicatedStateMachine.Query query)
     {
         return second.ask(query);
+    }
+
+    /** The queries that members have answered at once, by the number of events before them. */
+    Map<Integer, List<ByteBuffer>> queries()
+    {
+        return reactions.keySet().stream().filter(key -> key.delay != WatchedQuery.Delay.GRANTED)
+            .sorted(Comparator.comparing(QueryKey::text))
+            .collect(Collectors.groupingBy(QueryKey::index, Collectors.mapping(QueryKey::text, Collectors.toList())));
     }
 
     int size()
