@@ -33,6 +33,7 @@ final class MachineWatch
     private final MachineHealth health;
     private final Replica replica;
     private final ReplicaView view;
+    private final LeaderRotation rotation;
     /** Gets the connection and the nonce of a query that runs for long, so that its client does not resend it. */
     private final LongLongConsumer onSlowQuery;
     private long checkedNs = Long.MIN_VALUE / 2;
@@ -60,12 +61,13 @@ final class MachineWatch
         this.replica = replica;
         health = mailbox.health();
         view = replica.view();
+        rotation = new LeaderRotation(replica, this::successor, LeaderRotation.PERIOD_NS);
     }
 
     /** Whether the state machine keeps up with the log. */
     boolean isReady()
     {
-        if (isPaused)
+        if (isPaused || rotation.isYielding())
         {
             return false;
         }
@@ -112,6 +114,7 @@ final class MachineWatch
         }
         measure(Math.min(nowNs - checkedNs, MAX_STEP_NS), waitsForClient);
         checkedNs = nowNs;
+        rotation.work(needsRotation());
         final long nonce = health.queryNonce;
         if (callNs > 0 && nonce != 0)
         {
@@ -135,6 +138,12 @@ final class MachineWatch
         backoff = isStuck ? backoff : Math.min(backoff + 1, MAX_BACKOFF);
         replica.handOver(successor);
         return 1;
+    }
+
+    private boolean needsRotation()
+    {
+        return health.hashes != null && MemberSet.size(health.members) > 2 &&
+            mailbox.snapshots().services().isAnyLarge();
     }
 
     private void measure(final long stepNs, final boolean waitsForClient)
@@ -181,6 +190,7 @@ final class MachineWatch
         {
             return CHECK_INTERVAL_NS;
         }
-        return isReady() && health.calls().progress() < 0 ? Replica.UNTIL_WOKEN : MAX_STEP_NS / 2;
+        final long idleNs = needsRotation() ? rotation.restNs() : Replica.UNTIL_WOKEN;
+        return isReady() && health.calls().progress() < 0 ? idleNs : MAX_STEP_NS / 2;
     }
 }
