@@ -6,6 +6,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 import io.synod.ReplicatedStateMachine;
@@ -24,6 +25,7 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
     /** "SYNODSV" and the version of the format. */
     private static final long FORMAT_1 = 0x53594e4f44535601L;
     private static final long FORMAT_2 = FORMAT_1 + 1;
+    private static final System.Logger LOG = System.getLogger(ServiceSnapshot.class.getName());
 
     static ServiceSnapshot take(final ReplicatedContext context, final LiveState state) throws IOException
     {
@@ -66,9 +68,12 @@ record ServiceSnapshot(byte[] head, ReplicatedStateMachine.Snapshot events, Repl
     @Override
     public void writeTo(final OutputStream out) throws IOException
     {
+        final long startNs = System.nanoTime();
         out.write(head);
         events.writeTo(out);
         state.writeTo(out);
+        LOG.log(System.Logger.Level.DEBUG,
+            () -> "wrote a snapshot in " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
     }
 
     @Override

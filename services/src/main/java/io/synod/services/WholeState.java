@@ -2,6 +2,7 @@
 package io.synod.services;
 
 import java.io.IOException;
+import java.util.concurrent.TimeUnit;
 
 import io.synod.support.ServiceState;
 
@@ -138,8 +139,10 @@ final class WholeState implements ServiceState
     public long hash(final Runnable onProgress)
     {
         final StateHash hash = new StateHash(Long.MAX_VALUE, onProgress);
+        final long startNs = System.nanoTime();
         final boolean isWhole = encode(hash);
-        LOG.log(System.Logger.Level.DEBUG, () -> "hashed a state of about " + heapBytes + " bytes of heap");
+        LOG.log(System.Logger.Level.DEBUG, () -> "hashed a state of about " + heapBytes + " bytes of heap in " +
+            TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms");
         return isWhole ? hash.value() : 0;
     }
 }

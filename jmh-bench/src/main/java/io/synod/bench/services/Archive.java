@@ -3,9 +3,6 @@ package io.synod.bench.services;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.logging.ConsoleHandler;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 
 import io.synod.services.Command;
 import io.synod.services.Query;
@@ -32,10 +29,7 @@ public interface Archive
 
     static Service<State> create()
     {
-        final ConsoleHandler handler = new ConsoleHandler();
-        handler.setLevel(Level.FINE);
-        State.HASHES.addHandler(handler);
-        State.HASHES.setLevel(Level.FINE);
+        Timeline.printLog();
         return Service.of(Archive.class, State::new);
     }
 
@@ -49,8 +43,6 @@ public interface Archive
     /** The implementation. */
     final class State implements Archive
     {
-        private static final Logger HASHES = Logger.getLogger("io.synod.services.WholeState");
-
         private final Map<Long, Item> items = new TreeMap<>();
 
         @Override

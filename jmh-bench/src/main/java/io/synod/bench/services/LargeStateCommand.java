@@ -14,6 +14,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
@@ -72,7 +73,13 @@ public final class LargeStateCommand implements Callable<Integer>
         KINDS.stream().<Histogram>map(kind -> new ConcurrentHistogram(2)).toList();
     private final AtomicLong failures = new AtomicLong();
     private final AtomicLong recentLongestUs = new AtomicLong();
+    private final AtomicReference<Call> longest = new AtomicReference<>(new Call(0, 0, 0, 0));
     private volatile boolean isLoading = true;
+
+    /** {@code lateUs} is how long after its due time this process began to send it. */
+    private record Call(int kind, long latencyUs, long lateUs, long endMs)
+    {
+    }
 
     @Override
     public Integer call() throws Exception
@@ -88,20 +95,24 @@ public final class LargeStateCommand implements Callable<Integer>
             .option("retention.snapshotInterval", Long.toString((long)rate * PADDING.length() * seconds / 2))
             .jvmOptions("-Xms" + heap, "-Xmx" + heap, "-XX:TieredStopAtLevel=4", "-XX:-UseSerialGC", "-XX:+UseG1GC")
             // With the default goal, a collection alone could take most of the allowed time.
-            .jvmOptions("-XX:MaxGCPauseMillis=50")
+            .jvmOptions("-XX:MaxGCPauseMillis=50", Timeline.GC_OPTION)
             .start())
         {
             final ServiceClient<Archive> client =
                 ServiceClient.of(Archive.class, cluster.newClient()).withTimeout(PATIENCE);
+            // Starting a client takes CPU time here and on each member, so it must precede the measurement.
+            final ClusterAdmin admin = cluster.newClient().admin();
+            admin.status(PATIENCE);
             fill(client, items);
             print("%,d items, %d MB of state, -Xmx%s, %,d calls/s", items, megabytes, heap, rate);
 
             final FutureTask<Void> load = new FutureTask<>(() -> load(client, items));
             Daemon.start("load", load);
             Thread.sleep(WARM_UP.toMillis());
-            final boolean isComplete = awaitUpkeep(cluster, cluster.newClient().admin());
+            final boolean isComplete = awaitUpkeep(cluster, admin);
             isLoading = false;
             load.get();
+            printLongest(cluster);
             return printResult(isComplete);
         }
     }
@@ -132,6 +143,7 @@ public final class LargeStateCommand implements Callable<Integer>
         {
             final long dueNs = startNs + sent * 1_000_000_000L / rate;
             LockSupport.parkNanos(dueNs - System.nanoTime());
+            final long lateUs = Math.max(0, System.nanoTime() - dueNs) / 1000;
             final int kind = Math.min(sent % CALLS_PER_QUERY, readers.size());
             // A member that still applies the last fills has only the first items.
             final long id = random.nextInt(kind < readers.size() ? ITEMS_PER_COMMAND : items);
@@ -146,6 +158,8 @@ public final class LargeStateCommand implements Callable<Integer>
                     final long latencyUs = Math.max(0, System.nanoTime() - dueNs) / 1000;
                     latenciesUs.get(kind).recordValue(latencyUs);
                     recentLongestUs.accumulateAndGet(latencyUs, Math::max);
+                    longest.accumulateAndGet(new Call(kind, latencyUs, lateUs, System.currentTimeMillis()),
+                        (known, next) -> next.latencyUs > known.latencyUs ? next : known);
                 }
                 completed.release();
             });
@@ -192,6 +206,20 @@ public final class LargeStateCommand implements Callable<Integer>
     private long longestUs()
     {
         return latenciesUs.stream().mapToLong(Histogram::getMaxValue).max().orElseThrow();
+    }
+
+    private void printLongest(final ProcessCluster cluster)
+    {
+        final Call call = longest.get();
+        print("the longest call, one of the %s, took %d ms, and was sent %d ms late. From its start:",
+            KINDS.get(call.kind), call.latencyUs / 1000, call.lateUs / 1000);
+        for (int id = 0; id < MEMBERS; id++)
+        {
+            final List<String> events =
+                Timeline.during(call.endMs - call.latencyUs / 1000, call.endMs, cluster.output(id));
+            print("  member %d:%n    %s", id,
+                events.isEmpty() ? "nothing logged" : String.join(System.lineSeparator() + "    ", events));
+        }
     }
 
     private int printResult(final boolean isComplete)
