@@ -8,8 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.services.ServiceScripts;
+import io.synod.services.StateScripts;
 
-/** Breaks the rules of callers, idempotency keys and bursts of events. */
+/** Breaks the rules of callers, idempotency keys, bursts of events, proofs of snapshots and large states. */
 @Tag("once")
 @Tag("slow")
 final class ServiceMutantTest
@@ -42,9 +43,43 @@ final class ServiceMutantTest
         Mutant.of("A key's loss counts for its whole bucket", RULE, "services/events/KeyPositions.java",
             "hashes[bucket] == hash ? newest[bucket] : others[bucket]", "newest[bucket]"));
 
+    private static final String STATE = "service-state.md";
+    private static final String COMPARISON = "services/state/Comparison.java";
+    private static final String MANUAL = "services/ManualProof.java";
+    private static final String WHOLE = "services/WholeState.java";
+    private static final List<Mutant> OF_STATES = List.of(
+        Mutant.of("A snapshot is not compared", STATE, "services/state/GraphCodec.java",
+            "reserve.onProgress(out)).check(state, copy);", "reserve.onProgress(out));"),
+        Mutant.of("A snapshot of format 1 is not compared", STATE, "services/state/JsonCodec.java",
+            "reserve::check).check(state, copy);", "reserve::check);"),
+        Mutant.of("A proof ignores values", STATE, COMPARISON,
+            "require(Objects.equals(live, restored),", "require(true,"),
+        Mutant.of("A proof ignores what is shared", STATE, COMPARISON,
+            "number == restoredNumbers.meet(restored)", "true"),
+        Mutant.of("A proof ignores changed keys", STATE, COMPARISON, "if (isHashed && ", "if (false && "),
+        Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
+        Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
+            "checkUnshared(used,", "checkUnshared(own,"),
+        Mutant.of("A manual snapshot may change the digest", STATE, MANUAL, "restoredDigest != digest", "false"),
+        Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.available() > 0", "false"),
+        Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
+            "!isOwn.test(each) || ", ""),
+        Mutant.of("Every payload without annotations is JSON", STATE, "services/Encoding.java",
+            "payloads.isChangedByJson(payload)", "false"),
+        Mutant.of("All members hash a large state", STATE, WHOLE,
+            "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "Long.MAX_VALUE"),
+        Mutant.of("Format 1 omits a large state from its digest", STATE, WHOLE,
+            "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "MAX_SMALL_LENGTH"),
+        Mutant.of("Few commands cannot make a state large", STATE, WHOLE,
+            "!encode(probe) && probe.isTooLong()", "false"),
+        Mutant.of("An outdated measurement sets the limit", STATE, "services/Brake.java", "> measuredSequence", "> 0"),
+        Mutant.of("A snapshot forgets the limit", STATE, "services/Brake.java",
+            "Blocks.write(out, order);", "Blocks.write(out, new byte[0]);"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
-        return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2));
+        return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
+            MutantGroup.of(StateScripts.class, OF_STATES, 5));
     }
 }

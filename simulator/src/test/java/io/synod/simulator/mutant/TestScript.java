@@ -16,13 +16,14 @@ import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the {@link Test} methods of unit tests as the simulation of a {@link MutantGroup}, for rules that random
  * schedules do not reach. Of JUnit's other features, it supports
- * only {@link BeforeEach} and fields with {@link TempDir}.
+ * only {@link BeforeEach} and fields with {@link TempDir}. It omits methods with a {@link Tag}, which are slow.
  */
 public final class TestScript
 {
@@ -66,6 +67,7 @@ public final class TestScript
         final Method[] methods = test.getDeclaredMethods();
         AccessibleObject.setAccessible(methods, true);
         return Stream.of(methods).filter(method -> method.isAnnotationPresent(annotation))
+            .filter(method -> !method.isAnnotationPresent(Tag.class))
             .sorted(Comparator.comparing(Method::getName)).toList();
     }
 
