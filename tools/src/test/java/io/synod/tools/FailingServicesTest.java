@@ -6,6 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -22,9 +23,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.agrona.IoUtil;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Consistency;
 import io.synod.LogOptions;
@@ -67,7 +70,7 @@ final class FailingServicesTest
     }
 
     /** Cannot write a negative sum. */
-    public static final class Sum implements Counter, ManualState
+    public static class Sum implements Counter, ManualState
     {
         private final LongConsumer trap;
         private long sum;
@@ -118,6 +121,34 @@ final class FailingServicesTest
         {
             return sum;
         }
+    }
+
+    /** Takes no snapshot, so that a restored member must replay the bad command. */
+    private static final class Replayed extends Sum
+    {
+        Replayed(final Phaser allMembers)
+        {
+            super(failingWith(allMembers));
+        }
+
+        @Override
+        public ReplicatedStateMachine.Snapshot snapshot()
+        {
+            throw new UnsupportedOperationException();
+        }
+    }
+
+    /** If two members stopped at once, the third might never learn that the command was decided. */
+    private static LongConsumer failingWith(final Phaser allMembers)
+    {
+        return amount ->
+        {
+            if (amount == BAD)
+            {
+                allMembers.arriveAndAwaitAdvance();
+                throw new StackOverflowError();
+            }
+        };
     }
 
     private record Kind(String name, Supplier<ReplicatedStateMachine> factory) implements MachineKind
@@ -207,17 +238,8 @@ final class FailingServicesTest
     @Test
     void oneCommandSkipsAnErrorOnMembersThatHaveStoppedOrAreDown() throws Exception
     {
-        // If two members stopped at once, the third might never learn that the command was decided.
         final Phaser allMembers = new Phaser(3);
-        final LongConsumer trap = amount ->
-        {
-            if (amount == BAD)
-            {
-                allMembers.arriveAndAwaitAdvance();
-                throw new StackOverflowError();
-            }
-        };
-        try (LocalCluster cluster = start(3, sums(trap)))
+        try (LocalCluster cluster = start(3, sums(failingWith(allMembers))))
         {
             final SynodClient client = cluster.newClient();
             final OrderedLog named = createNamed(cluster, client);
@@ -242,6 +264,48 @@ final class FailingServicesTest
             cluster.restart(2);
             awaitOutput(cluster, "doctor", "^0 ");
             assertTrue(Files.readString(cluster.directory(2).resolve("skipped")).startsWith("command 2 in slot"));
+        }
+    }
+
+    @Test
+    void aRestoredClusterSkipsWhatItsBackupHasSkipped(@TempDir final Path directory) throws Exception
+    {
+        final Path backup = directory.resolve("backup");
+        final Phaser allMembers = new Phaser(3);
+        try (LocalCluster cluster = start(3, () -> Service.of(Counter.class, () -> new Replayed(allMembers))))
+        {
+            final SynodClient client = cluster.newClient();
+            final OrderedLog named = createNamed(cluster, client);
+            final Future<?> inNamed = sendBadCommand(named);
+            awaitOutput(cluster, "skip 2 --log named", "^0 command 2 is skipped on members 0, 1, 2");
+            assertSkipped(inNamed, named);
+
+            final CountDownLatch stopped = new CountDownLatch(3);
+            IntStream.range(0, 3).forEach(id -> cluster.node(id).onFault(stopped::countDown));
+            final Future<?> inMain = sendBadCommand(client);
+            assertTrue(stopped.await(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+            allMembers.forceTermination();
+            IntStream.range(0, 3).forEach(cluster::stop);
+            final FutureTask<String> skip = new FutureTask<>(() -> synod(cluster, "skip 2 --timeout 60s"));
+            new Thread(skip).start();
+            IntStream.range(0, 3).forEach(cluster::restart);
+            assertTrue(skip.get().startsWith("0 "), skip.get());
+            assertSkipped(inMain, client);
+            awaitOutput(cluster, "backup " + backup, "^0 ");
+
+            client.close();
+            IntStream.range(0, 3).forEach(cluster::stop);
+            for (int id = 0; id < 3; id++)
+            {
+                IoUtil.delete(cluster.directory(id).toFile(), false);
+                final String out = synod(cluster, "restore " + backup + " --set segmentLength=16m --id " + id +
+                    " --dir " + cluster.directory(id));
+                assertTrue(out.startsWith("0 "), out);
+            }
+            IntStream.range(0, 3).forEach(cluster::restart);
+            final SynodClient restored = cluster.newClient();
+            assertEquals(3, counterOf(restored).add(1));
+            assertEquals(3, counterOf(restored.log("named")).add(1));
         }
     }
 
