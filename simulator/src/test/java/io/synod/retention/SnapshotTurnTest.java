@@ -58,7 +58,8 @@ final class SnapshotTurnTest
     @Test
     void aPeerThatIsNeverReadyDelaysASnapshotOnlyForAWhileAndTheLeaderStillHandsOver()
     {
-        cluster.replica(2).applicationReady(false);
+        cluster.run(200 * STEP_NS);
+        cluster.replica((cluster.leader() + 1) % 3).applicationReady(false);
         cluster.run(200 * STEP_NS);
         final Replica leader = cluster.replica(cluster.leader());
         final SnapshotTurn turn = new SnapshotTurn(leader);
