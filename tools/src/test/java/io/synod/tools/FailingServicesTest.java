@@ -268,6 +268,7 @@ final class FailingServicesTest
     }
 
     @Test
+    @Tag("release")
     void aRestoredClusterSkipsWhatItsBackupHasSkipped(@TempDir final Path directory) throws Exception
     {
         final Path backup = directory.resolve("backup");
