@@ -13,6 +13,7 @@ import java.util.List;
 import io.synod.ReplicatedStateMachine;
 import io.synod.services.json.Schema;
 import io.synod.services.state.StateTypes;
+import io.synod.support.TemporaryFiles;
 
 /** The instance that runs the active version of a service. It is replaced at a restore, and at some activations. */
 @SuppressWarnings("ReferenceEquality")
@@ -174,7 +175,7 @@ final class LiveState
     private void handOver(final ManualState old, final ManualState next, final int oldVersion) throws IOException
     {
         final int active = context.version;
-        final Path file = Files.createTempFile("synod-migration", null);
+        final Path file = Files.createTempFile(TemporaryFiles.directory(), "synod-migration", null);
         context.version = Math.min(active, oldVersion);
         try
         {
