@@ -13,6 +13,7 @@
  * <li>error policies: {@code io.synod.Attempts}, {@code io.synod.ErrorReports}, {@code ErrorPolicy.target}
  * <li>waiting for several subscriptions: {@code Subscription.beginWait}, {@code Subscription.endWait}
  * <li>machine kinds: {@code MachineKind.keepsCommands}, {@code MachineKind.holdsStateInHeap}
+ * <li>queries to one member: {@code Consistency.localAt}
  * <li>producers: {@code ProducerOptions.withLongAppends}
  * <li>the cluster: {@code NamedLogs.isUpgraded}, {@code NamedLogs.isUpgradedTo}, {@code NamedLogs.simulatedClock}
  * <li>state machines that contain others: {@code ReplicatedStateMachine.digestParts},
