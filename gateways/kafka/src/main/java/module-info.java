@@ -13,7 +13,8 @@ module io.synod.kafka
     requires com.github.luben.zstd_jni;
     requires java.management;
     requires org.lz4.java;
-    requires org.xerial.snappy;
+    // Static, as in io.synod.partitions.
+    requires static org.xerial.snappy;
 
     exports io.synod.kafka;
 }
