@@ -45,6 +45,7 @@
         <module>paxos-core</module>
         <module>log-store</module>
         <module>transport-aeron</module>
+        <module>transport-aeron/relocated</module>
         <module>node</module>
         <module>simulator</module>
         <module>state-machines</module>

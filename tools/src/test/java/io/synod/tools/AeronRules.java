@@ -27,7 +27,14 @@ final class AeronRules
     static List<Finding> check(final SourceFile file)
     {
         final List<Finding> findings = new ArrayList<>();
-        if (file.isMain() && !"module-info.java".equals(file.fileName()) && !DRIVER_PACKAGE.equals(file.packageName()))
+        if (file.isMain() && !file.path().startsWith("transport") && !file.path().startsWith("jmh-bench/"))
+        {
+            findings.addAll(file.findAll(USES_AERON, "a class of Aeron, which synod-transport-relocated renames",
+                "use it only in transport-aeron"));
+            findings.addAll(file.findAll(file.text(), CLASS_NAME, "reflection on Aeron", INSTEAD));
+        }
+        else if (file.isMain() && !"module-info.java".equals(file.fileName()) &&
+            !DRIVER_PACKAGE.equals(file.packageName()))
         {
             final Pattern forbidden = file.path().startsWith("jmh-bench/") ? DRIVER_BEYOND_LAUNCH : DRIVER;
             findings.addAll(file.findAll(forbidden, "a class of Aeron's driver", INSTEAD));

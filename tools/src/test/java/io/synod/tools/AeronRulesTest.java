@@ -11,6 +11,7 @@ class AeronRulesTest
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "1 | node/src/main      | runtime          | import io.aeron.driver.MediaDriver;",
+        "1 | node/src/main      | runtime          | import io.aeron.Aeron;",
         "1 | transport/src/main | transport.aeron  | import static io.aeron.driver.Configuration.mtuLength;",
         "1 | transport/src/main | transport.aeron  | Class.forName(\"io.aeron.LogBuffersFactory\");",
         "1 | transport/src/main | transport.aeron  | io.aeron.Aeron.class.getDeclaredField(name);",

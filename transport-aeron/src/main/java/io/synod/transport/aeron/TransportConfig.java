@@ -23,7 +23,7 @@ import io.synod.transport.driver.SealedSockets;
  * @param driverMode           where the media driver runs.
  * @param driverDirectory      the media driver's directory; with {@link DriverMode#EXTERNAL}, the running driver's. If
  *                             empty, a private directory is created at launch: in {@code /dev/shm} if that has 512 MiB
- *                             free, and otherwise in {@code java.io.tmpdir}. Its name consists of {@code synod}, the
+ *                             free, and otherwise among the temporary files. Its name consists of {@code synod}, the
  *                             user name, the process id and a random suffix. It is deleted on close, or by a later
  *                             launch if the process was killed. If a directory is given, a lock file with the same name
  *                             plus {@code .lock} remains next to it.

@@ -57,6 +57,7 @@ final class AeronDefaults
             .useWindowsHighResTimer(false)
             .timerIntervalNs(Configuration.DEFAULT_TIMER_INTERVAL_NS)
             .sendToStatusMessagePollRatio(Configuration.SEND_TO_STATUS_POLL_RATIO_DEFAULT)
+            // The compiler copies the default of Aeron 1.51. That of 1.52 is lower.
             .resourceFreeLimit(Configuration.RESOURCE_FREE_LIMIT_DEFAULT)
             .conductorCycleThresholdNs(Configuration.CONDUCTOR_CYCLE_THRESHOLD_DEFAULT_NS)
             .senderCycleThresholdNs(Configuration.SENDER_CYCLE_THRESHOLD_DEFAULT_NS)
