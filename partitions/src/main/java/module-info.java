@@ -17,6 +17,7 @@ module io.synod.partitions
     exports io.synod.topics.compaction to io.synod.kafka, io.synod.tools;
     exports io.synod.topics.format to io.synod.kafka, io.synod.tools;
     exports io.synod.topics.lag to io.synod.tools;
+    exports io.synod.topics.reading to io.synod.kafka;
     exports io.synod.topics.transactional to io.synod.kafka, io.synod.tools;
 
     provides io.synod.MachineKind with

@@ -3,18 +3,14 @@ package io.synod.topics;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
-import java.util.function.Function;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
 import io.synod.ErrorReports;
@@ -32,37 +28,33 @@ import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.compaction.TombstonesRemovedException;
-import io.synod.topics.format.FragmentReader;
 import io.synod.topics.format.GroupKeys;
 import io.synod.topics.format.GroupOffset;
 import io.synod.topics.format.LargeRecord;
-import io.synod.topics.format.Placeholders;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.transactional.IsolatedSubscription;
+import io.synod.topics.reading.Isolation;
+import io.synod.topics.reading.PartitionCursor;
+import io.synod.topics.reading.PartitionSource;
+import io.synod.topics.reading.Progress;
+import io.synod.topics.reading.RecordSink;
 
 /**
  * Reads the commands of one assigned partition for its {@link PartitionReader}, starting at the assignment's offset.
  * Commands stay buffered until the offset moves past them.
  */
-final class PartitionFeed implements CommandHandler
+final class PartitionFeed implements RecordSink
 {
     /** No log reaches this sequence, so a seek to it or beyond is meant to pause the partition. */
     private static final long PAUSE = 1L << 56;
-    /** A fetch stops once it has read this many bytes. It checks after every {@link #FETCH_STEP} commands. */
+    /** A fetch stops once it has buffered this many bytes. It could otherwise load a whole backlog. */
     private static final long MAX_FETCH_BYTES = 4 << 20;
-    private static final int FETCH_STEP = 16;
     /** The memory for the pages of all partitions of a compacted topic, each of which has two. */
     private static final int PAGES_BYTES = 16 << 20;
     private static final int MIN_PAGE_BYTES = 16 << 10;
 
-    /** For the payload of a {@link StoredBatch}, {@code batchRecords} is how many of its last records are wanted. */
     @SuppressWarnings("ArrayRecordComponent")
-    record Command(long sequence, long timeNs, byte[] bytes, int batchRecords)
+    record Command(long sequence, long timeNs, byte[] bytes)
     {
-        Command(final long sequence, final long timeNs, final byte[] bytes)
-        {
-            this(sequence, timeNs, bytes, 0);
-        }
     }
 
     private final Topic topic;
@@ -71,25 +63,17 @@ final class PartitionFeed implements CommandHandler
     private final ErrorReports reports;
     private final Runnable wake;
     private final Queue<Command> commands = new ArrayDeque<>();
-    /**
-     * The commands from the stub of a {@link LargeRecord} on, which wait until its fragments are read; or from the
-     * payload of a {@link StoredBatch} on, which wait until there is memory for its records.
-     */
-    private final Queue<Command> waiting = new ArrayDeque<>();
     private final boolean isCompacted;
-    private Subscription subscription;
-    /** The same as the subscription while the feed reads records that the journal no longer has; otherwise null. */
-    private CompactedReader pages;
-    private Placeholders placeholders = new Placeholders();
+    private PartitionCursor cursor;
+    private Progress progress = Progress.WAITING;
     /** The lookup of the partition's end that shows whether the payload of the placeholders exists, or null. */
     private CompletableFuture<Long> cutCheck;
-    /** Not null while commands are waiting for fragments. */
-    private FragmentReader fragments;
     /**
      * The pending lookup of the partition's end, or null. It is started when retention has deleted the next record and
      * the consumer is configured to skip to the end.
      */
     private CompletableFuture<Long> end;
+    private int fetchLimit;
     private long fetchedBytes;
     private long expandedBytes;
     /** The sequence and time of the last skipped command: a fragment, a marker or an aborted record. */
@@ -125,17 +109,13 @@ final class PartitionFeed implements CommandHandler
     /** The subscription to wait for; null if the feed would not read from it now. */
     Subscription awaited()
     {
-        if (!commands.isEmpty() || end != null)
-        {
-            return null;
-        }
-        return fragments == null ? subscription : fragments.subscription();
+        return commands.isEmpty() && end == null && cursor != null ? cursor.awaited() : null;
     }
 
-    /** Whether a fetch would buffer commands even if nothing more arrives. */
+    /** Whether a fetch may buffer commands even if nothing more arrives. */
     boolean isReady()
     {
-        return commands.isEmpty() && !waiting.isEmpty() && fragments == null && end == null;
+        return commands.isEmpty() && progress != Progress.WAITING;
     }
 
     void restart()
@@ -145,35 +125,21 @@ final class PartitionFeed implements CommandHandler
         subscribe(assignment.offset());
     }
 
-    /** Throws {@link PartitionException} if the next command cannot be read. */
+    /** Refills the empty buffer. Throws {@link PartitionException} if the next command cannot be read. */
     void fetch(final int limit)
     {
+        fetchLimit = limit;
+        fetchedBytes = 0;
         expandedBytes = 0;
         try
         {
-            admitWaiting();
             if (end != null)
             {
                 skipToEnd();
             }
-            else if (fragments != null)
+            else
             {
-                readLargeRecord();
-            }
-            else if (pages != null)
-            {
-                readPages(limit);
-            }
-            else if (waiting.isEmpty() && read(limit) == 0)
-            {
-                onIdle();
-            }
-            admitWaiting();
-            if (commands.isEmpty() && waiting.isEmpty() && skippedSequence > 0 &&
-                skippedSequence >= assignment.nextSequence())
-            {
-                // No record may ever follow the skipped commands, and the lag must not count them.
-                assignment.advancePast(skippedSequence, skippedTimeNs);
+                read();
             }
         }
         catch (final LogTruncatedException ex)
@@ -190,210 +156,132 @@ final class PartitionFeed implements CommandHandler
         }
     }
 
-    private int read(final int limit)
+    private void read()
     {
-        final long from = subscription.nextSequence();
+        passSkipped();
+        poll(fetchLimit);
+        if (commands.isEmpty() && progress == Progress.MORE && cursor.isInBatch())
+        {
+            poll(StoredBatch.MAX_RECORDS);
+        }
+        if (commands.isEmpty() && progress == Progress.WAITING)
+        {
+            onIdle();
+        }
+    }
+
+    private void poll(final int limit)
+    {
+        final long from = cursor.nextSequence();
+        // After a failure, there is nothing to continue with.
+        progress = Progress.WAITING;
         try
         {
-            return poll(limit);
+            progress = cursor.poll(limit);
         }
         finally
         {
-            if (isCompacted)
+            if (isCompacted && cursor.nextSequence() > from)
             {
                 final Scan scan = assignment.scan();
-                final long next = subscription.nextSequence();
-                assignment.scan(
-                    pages == null ? scan.afterJournal(from, next) : scan.after(from, next, pages.cleanThrough()));
+                assignment.scan(scan.after(from, cursor.nextSequence(), cursor.tokenAfter(from, scan.tokenAt(from))));
             }
         }
+        passSkipped();
     }
 
-    /** Reads commands up to a byte limit. On an embedded member, one poll could otherwise load a whole backlog. */
-    private int poll(final int limit)
+    /** Moves the offset past skipped and removed commands. No record may ever follow, and they are no lag. */
+    private void passSkipped()
     {
-        fetchedBytes = 0;
-        int total = 0;
-        int step = FETCH_STEP;
-        int count = step;
-        while (count == step && (total < limit || hasOnlyPlaceholders()) && fetchedBytes < MAX_FETCH_BYTES)
+        if (commands.isEmpty() && skippedSequence >= Math.max(1, assignment.nextSequence()))
         {
-            step = total < limit ? Math.min(FETCH_STEP, limit - total) : FETCH_STEP;
-            count = subscription.poll(step);
-            total += count;
+            assignment.advancePast(skippedSequence, skippedTimeNs);
         }
-        return total;
-    }
-
-    private void readPages(final int limit)
-    {
-        if (read(limit) > 0)
+        if (commands.isEmpty() && cursor.isInPages() && cursor.nextSequence() > Math.max(1, assignment.nextSequence()))
         {
-            return;
+            assignment.advanceTo(cursor.nextSequence());
         }
-        if (pages.nextSequence() > Math.max(1, assignment.nextSequence()))
-        {
-            // No record may ever follow the removed ones, and the lag must not count them.
-            assignment.advanceTo(pages.nextSequence());
-        }
-        if (pages.isDone())
-        {
-            subscribe(assignment.offset());
-            wake.run();
-        }
-    }
-
-    /** Continues at the offset, because all that is buffered beyond it may lack its other commands. */
-    private void openPages(final LogTruncatedException truncation)
-    {
-        close();
-        final GroupOffset offset = assignment.offset();
-        final KnownPartitions known = topic.known();
-        final int pageBytes = Math.min(CompactedReader.MAX_PAGE_BYTES, PAGES_BYTES / 2 / known.logs().size());
-        pages = new CompactedReader(log(), new CompactedReader.Settings(Math.max(MIN_PAGE_BYTES, pageBytes),
-            () -> Compaction.isStrict(known.info().options()), () -> true, known.clock(), false), offset.sequence(),
-            truncation.firstSequence(), assignment.scan().tokenAt(offset.sequence()), this::onCompacted);
-        pages.verify(offset.position());
-        subscription = pages;
-        wake.run();
-    }
-
-    private void onCompacted(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-        final int length)
-    {
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        commands.add(new Command(sequence, timeNs, bytes));
-        fetchedBytes += length;
-        expandedBytes += length;
-    }
-
-    private boolean hasOnlyPlaceholders()
-    {
-        return placeholders.count() > 0 && commands.isEmpty() && waiting.isEmpty();
     }
 
     private void onIdle()
     {
-        if (subscription.isClosed())
+        if (cursor.isClosed())
         {
             throw new SynodException(Reason.CLOSED, "the client or node of " + topic + " was closed");
         }
-        if (placeholders.count() == 0 || (cutCheck != null && !cutCheck.isDone()))
+        if (!cursor.isInBatch() || (cutCheck != null && !cutCheck.isDone()))
         {
             return;
         }
-        if (cutCheck == null || cutCheck.isCompletedExceptionally() ||
-            cutCheck.join() < placeholders.first() + placeholders.count())
+        if (cutCheck == null || cutCheck.isCompletedExceptionally() || cutCheck.join() < cursor.receivedLimit())
         {
             cutCheck = log().endSequence();
             final Future<?> unused = cutCheck.thenRun(wake);
         }
-        else if (placeholders.areCutOffBy(cutCheck.join()))
+        else
         {
-            addOrphans(placeholders.count());
+            cursor.onEnd(cutCheck.join());
+            progress = commands.isEmpty() ? Progress.WAITING : Progress.MORE;
         }
     }
 
     @Override
-    public void onCommand(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+    public boolean onRecord(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        if (isFull())
+        {
+            return false;
+        }
+        commands.add(new Command(sequence, timeNs, copy(buffer, offset, length)));
+        fetchedBytes += length;
+        expandedBytes += cursor.isInPages() ? length : 0;
+        return true;
+    }
+
+    @Override
+    public boolean onBatch(
+        final long sequence, final long timeNs, final int count, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        fetchedBytes += length;
-        addOrphans(placeholders.orphansBefore(sequence, timeNs, buffer, offset, length));
-        if (StoredBatch.isPlaceholder(length))
+        if (isFull())
         {
-            placeholders.add(sequence, timeNs);
-            return;
+            return false;
         }
-        if (LargeRecord.isFragment(buffer, offset, length) || IsolatedSubscription.isHidden(buffer, offset, length))
+        long next = sequence - count + 1;
+        for (final byte[] record : StoredBatch.singleCommands(copy(buffer, offset, length), count))
         {
-            skippedSequence = sequence;
-            skippedTimeNs = timeNs;
-        }
-        else
-        {
-            final byte[] bytes = new byte[length];
-            buffer.getBytes(offset, bytes);
-            final int batchRecords =
-                placeholders.isCompletedBy(sequence, buffer, offset, length) ? placeholders.count() + 1 : 0;
-            final boolean isReady =
-                waiting.isEmpty() && batchRecords == 0 && LargeRecord.ofStub(sequence, buffer, offset, length) == null;
-            (isReady ? commands : waiting).add(new Command(sequence, timeNs, bytes, batchRecords));
-        }
-        placeholders.onTaken(sequence);
-    }
-
-    /** Passes empty commands on as they are, so that the reader reports them as undecodable. */
-    private void addOrphans(final int count)
-    {
-        for (int index = 0; index < count; index++)
-        {
-            (waiting.isEmpty() ? commands : waiting)
-                .add(new Command(placeholders.removeOrphan(), placeholders.timeNs(), new byte[0]));
-        }
-    }
-
-    /** Buffers the waiting commands up to the next stub, and subscribes to that stub's fragments. */
-    private void admitWaiting()
-    {
-        while (fragments == null && !waiting.isEmpty() && expandedBytes < MAX_FETCH_BYTES)
-        {
-            final Command next = waiting.peek();
-            final LargeRecord large =
-                LargeRecord.ofStub(next.sequence, new UnsafeBuffer(next.bytes), 0, next.bytes.length);
-            if (next.batchRecords > 0)
-            {
-                expand(next);
-                waiting.remove();
-            }
-            else if (large == null)
-            {
-                commands.add(waiting.remove());
-            }
-            else if (large.firstSequence() < oldestSequence)
-            {
-                // Retention had deleted this record before the feed started.
-                waiting.remove();
-            }
-            else
-            {
-                fragments = new FragmentReader(log(), large, next.sequence);
-            }
-        }
-    }
-
-    private void expand(final Command payload)
-    {
-        long sequence = payload.sequence - payload.batchRecords;
-        for (final byte[] record : StoredBatch.singleCommands(payload.bytes, payload.batchRecords))
-        {
-            commands.add(new Command(++sequence, payload.timeNs, record));
+            commands.add(new Command(next++, timeNs, record));
+            fetchedBytes += record.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
             expandedBytes += record.length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
         }
+        return true;
     }
 
-    private void readLargeRecord()
+    private boolean isFull()
     {
-        final Command stub = waiting.peek();
-        final byte[] bytes;
-        try
-        {
-            bytes = fragments.poll();
-        }
-        catch (final LogTruncatedException ex)
-        {
-            throw new LogTruncatedException(stub.sequence, Math.max(stub.sequence + 1, ex.firstSequence()));
-        }
-        if (bytes != null)
-        {
-            fragments.close();
-            fragments = null;
-            waiting.remove();
-            commands.add(new Command(stub.sequence, stub.timeNs, bytes));
-        }
+        return commands.size() >= fetchLimit || fetchedBytes >= MAX_FETCH_BYTES;
+    }
+
+    private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        return bytes;
+    }
+
+    @Override
+    public void onSkipped(final long sequence, final long timeNs)
+    {
+        skippedSequence = sequence;
+        skippedTimeNs = timeNs;
+    }
+
+    /** A record is not missed if retention had deleted its first fragment before the feed started. */
+    @Override
+    public boolean wantsLarge(final long sequence, final long timeNs, final LargeRecord stub)
+    {
+        return stub.firstSequence() >= oldestSequence;
     }
 
     private void onInvalid(final PositionException invalid)
@@ -411,17 +299,12 @@ final class PartitionFeed implements CommandHandler
 
     private void onTruncated(final LogTruncatedException truncation)
     {
-        admitWaiting();
         if (!commands.isEmpty())
         {
             // The next fetch reports the truncation again, after the buffered commands are delivered.
             return;
         }
-        if (isCompacted && pages == null)
-        {
-            openPages(truncation);
-        }
-        else if (assignment.nextSequence() == GroupKeys.BEGINNING)
+        if (assignment.nextSequence() == GroupKeys.BEGINNING)
         {
             subscribe(GroupOffset.of(LogPosition.UNKNOWN_LOG, truncation.firstSequence()));
             oldestSequence = truncation.firstSequence();
@@ -429,9 +312,7 @@ final class PartitionFeed implements CommandHandler
         }
         else if (whenOvertaken.isEmpty())
         {
-            throw PartitionException.truncated(topic, assignment.partition(),
-                placeholders.count() == 0 || !waiting.isEmpty() ? truncation :
-                new LogTruncatedException(placeholders.first(), truncation.firstSequence()));
+            throw PartitionException.truncated(topic, assignment.partition(), truncation);
         }
         else if (whenOvertaken.get().kind() == Start.Kind.NOW)
         {
@@ -512,16 +393,10 @@ final class PartitionFeed implements CommandHandler
         subscribe(offset, !offset.mayBeAhead() || offset.sequence() < PAUSE);
     }
 
-    @SuppressWarnings("deprecation") // An application's older OrderedLog would ignore the position of a Start.
     private void subscribe(final GroupOffset offset, final boolean isChecked)
     {
         close();
-        final OrderedLog log = log();
-        final boolean isTarget = AtomicAppender.isTarget(topic.known().info().options());
-        final Function<CommandHandler, Subscription> open = handler -> isChecked ?
-            log.subscribe(offset.position(), handler) : log.subscribe(offset.sequence(), handler);
-        subscription = isTarget ?
-            open.apply(AtomicAppender.unwrap(log, this)) : IsolatedSubscription.committed(open, log::subscribe, this);
+        cursor = new PartitionCursor(new Source(offset, isChecked), offset.sequence(), Isolation.COMMITTED, this);
         assignment.onSubscribed();
     }
 
@@ -532,20 +407,75 @@ final class PartitionFeed implements CommandHandler
 
     boolean isOpen()
     {
-        return subscription != null;
+        return cursor != null;
     }
 
     void close()
     {
-        final List<AutoCloseable> ended = Arrays.asList(subscription, fragments);
-        subscription = null;
-        pages = null;
-        fragments = null;
-        waiting.clear();
-        placeholders = new Placeholders();
+        final PartitionCursor ended = cursor;
+        cursor = null;
+        progress = Progress.WAITING;
         cutCheck = null;
         skippedSequence = 0;
         oldestSequence = 0;
-        CloseHelper.closeAll(ended);
+        CloseHelper.close(ended);
+    }
+
+    /** Opens the journal and the pages at the offset, which shows whether a restore has replaced earlier records. */
+    private final class Source implements PartitionSource
+    {
+        private final OrderedLog log = log();
+        private final GroupOffset start;
+        private final boolean isStartChecked;
+
+        Source(final GroupOffset start, final boolean isStartChecked)
+        {
+            this.start = start;
+            this.isStartChecked = isStartChecked;
+        }
+
+        @Override
+        public Subscription subscribe(final long sequence, final CommandHandler handler)
+        {
+            return log.subscribe(sequence, unwrapped(handler));
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // An application's older OrderedLog would ignore the position of a Start.
+        public Subscription resume(final long sequence, final CommandHandler handler)
+        {
+            if (sequence != start.sequence())
+            {
+                return log.subscribe(assignment.offset().position(), unwrapped(handler));
+            }
+            return isStartChecked ? log.subscribe(start.position(), unwrapped(handler)) : subscribe(sequence, handler);
+        }
+
+        private CommandHandler unwrapped(final CommandHandler handler)
+        {
+            final boolean isTarget = AtomicAppender.isTarget(topic.known().info().options());
+            return isTarget ? AtomicAppender.unwrap(log, handler) : handler;
+        }
+
+        @Override
+        public boolean isCompacted()
+        {
+            return isCompacted;
+        }
+
+        @Override
+        public CompactedReader openPages(final long sequence, final long limitSequence, final CommandHandler handler)
+        {
+            final GroupOffset offset = assignment.offset();
+            final KnownPartitions known = topic.known();
+            final int pageBytes = Math.max(
+                MIN_PAGE_BYTES, Math.min(CompactedReader.MAX_PAGE_BYTES, PAGES_BYTES / 2 / known.logs().size()));
+            final CompactedReader.Settings settings = new CompactedReader.Settings(
+                pageBytes, () -> Compaction.isStrict(known.info().options()), this::hasMemory, known.clock(), false);
+            final CompactedReader pages = new CompactedReader(
+                log, settings, offset.sequence(), limitSequence, assignment.scan().tokenAt(offset.sequence()), handler);
+            pages.verify(offset.position());
+            return pages;
+        }
     }
 }

@@ -268,7 +268,8 @@ class CompactedFeedTest
         log.add(batch("a", "b", "c"));
         final Reader reader = at(1);
         reader.feed.restart();
-        reader.feed.onCommand(1, log.timeOf(1), 0, new UnsafeBuffer(new byte[0]), 0, 0);
+        log.delayFrom(2);
+        reader.feed.fetch(1);
         log.compact();
 
         assertEquals("1:a=1 2:b=1 3:c=1", reader.drain());

@@ -38,6 +38,7 @@ final class CompactedLogFake implements OrderedLog
     private final List<Entry> journal = new ArrayList<>();
     private final CompactedMachine machine;
     private long firstSequence = 1;
+    private long arrivedLimit = Long.MAX_VALUE;
     private long nowNs = TimeUnit.DAYS.toNanos(1);
 
     CompactedLogFake(final Path directory, final LogOptions options)
@@ -82,6 +83,12 @@ final class CompactedLogFake implements OrderedLog
         return journal.get(sequence - 1).timeNs;
     }
 
+    /** Makes subscriptions wait at a sequence, as if that command were still on its way. */
+    void delayFrom(final long sequence)
+    {
+        arrivedLimit = sequence;
+    }
+
     void truncateBefore(final long sequence)
     {
         firstSequence = sequence;
@@ -124,7 +131,7 @@ final class CompactedLogFake implements OrderedLog
                     throw new LogTruncatedException(next, firstSequence);
                 }
                 int count = 0;
-                for (; count < limit && next < end(); count++, next++)
+                for (; count < limit && next < Math.min(end(), arrivedLimit); count++, next++)
                 {
                     final Entry entry = journal.get((int)next - 1);
                     handler.onCommand(next, entry.timeNs, 0, new UnsafeBuffer(entry.bytes), 0, entry.bytes.length);

@@ -48,10 +48,4 @@ public record Scan(long fromSequence, long nextSequence, long cleanThrough)
         return covers(from) && kept <= cleanThrough ?
             new Scan(fromSequence, Math.max(nextSequence, next), kept) : new Scan(from, next, token);
     }
-
-    /** Like {@link #after}, for a read of the journal, where any later record may replace one. */
-    public Scan afterJournal(final long from, final long next)
-    {
-        return after(from, next, Math.min(from, tokenAt(from)));
-    }
 }

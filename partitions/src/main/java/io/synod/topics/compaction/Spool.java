@@ -8,9 +8,9 @@ import io.synod.ReplicatedStateMachine;
 import io.synod.messaging.codec.FieldReader;
 import io.synod.support.FieldWriter;
 import io.synod.topics.format.LargeRecord;
-import io.synod.topics.format.Placeholders;
+import io.synod.topics.format.PartitionDecoder;
+import io.synod.topics.format.PartitionItem;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TransactionTag;
 
 /**
  * Turns commands into the entries of raw segments, without decompressing them. It takes over everything for which a
@@ -26,12 +26,12 @@ final class Spool
         void add(long sequence, long timeNs, int kind, long transaction, DirectBuffer bytes);
     }
 
-    private static final DirectBuffer EMPTY = new UnsafeBuffer(Segment.NO_BYTES);
+    private static final int NO_ENTRY = Integer.MIN_VALUE;
 
     final Outcomes outcomes = new Outcomes();
     final FragmentRuns runs;
 
-    private final Placeholders placeholders = new Placeholders();
+    private final PartitionDecoder decoder = new PartitionDecoder(this::onItem);
     private final UnsafeBuffer bytes = new UnsafeBuffer(Segment.NO_BYTES);
     private final Sink sink;
     /** The sequence of the first command. It is above 1 in a partition that was converted after a truncation. */
@@ -59,60 +59,50 @@ final class Spool
         {
             startAt(sequence);
         }
-        for (int count = placeholders.orphansBefore(sequence, timeNs, buffer, offset, length); count > 0; count--)
+        if (sequence != nextSequence && decoder.heldCount() == 0)
         {
-            final long orphanNs = placeholders.timeNs();
-            sink.add(placeholders.removeOrphan(), orphanNs, SegmentWriter.SINGLE, SegmentWriter.NO_TRANSACTION, EMPTY);
-        }
-        if (sequence != nextSequence)
-        {
-            // An operator has made the member skip a command.
-            placeholders.onTaken(sequence - 1);
+            // An operator has made the member skip a command. If that was the first, the decoder would see no gap.
+            decoder.resumeAfter(sequence - 1);
         }
         nextSequence = sequence + 1;
-        if (StoredBatch.isPlaceholder(length))
-        {
-            placeholders.add(sequence, timeNs);
-            return;
-        }
-        if (TransactionTag.isMarker(buffer, offset, length))
-        {
-            outcomes.onMarker(TransactionTag.read(buffer, offset), TransactionTag.isCommit(buffer, offset), sequence);
-        }
-        else
-        {
-            add(sequence, timeNs, buffer, offset, length);
-        }
-        placeholders.onTaken(sequence);
+        decoder.offer(sequence, timeNs, buffer, offset, length);
     }
 
-    private void add(
-        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    private boolean onItem(final PartitionItem item)
     {
-        final int tag = TransactionTag.lengthIn(buffer, offset, length);
+        if (item.kind() == PartitionItem.Kind.MARKER)
+        {
+            outcomes.onMarker(item.tag(), item.isCommit(), item.sequence());
+            return true;
+        }
         final long transaction =
-            tag == 0 ? SegmentWriter.NO_TRANSACTION : outcomes.onTagged(TransactionTag.read(buffer, offset), sequence);
-        bytes.wrap(buffer, offset + tag, length - tag);
-        final LargeRecord stub = LargeRecord.ofStub(sequence, bytes, 0, length - tag);
-        if (LargeRecord.isFragment(buffer, offset, length))
+            item.tag() == null ? SegmentWriter.NO_TRANSACTION : outcomes.onTagged(item.tag(), item.sequence());
+        bytes.wrap(item.buffer(), item.offset(), item.length());
+        final int kind = switch (item.kind())
         {
-            if (runs.onFragment(sequence, timeNs, bytes))
-            {
-                sink.add(sequence, timeNs, SegmentWriter.FRAGMENT, transaction, bytes);
-            }
-        }
-        else if (stub == null)
+            case RECORD -> SegmentWriter.SINGLE;
+            case BATCH -> item.count();
+            case FRAGMENT -> runs.onFragment(item.sequence(), item.timeNs(), bytes) ? SegmentWriter.FRAGMENT : NO_ENTRY;
+            case STUB -> onStub(item.stub());
+            case MARKER -> NO_ENTRY;
+        };
+        if (kind != NO_ENTRY)
         {
-            final boolean isBatch = placeholders.isCompletedBy(sequence, buffer, offset, length);
-            sink.add(sequence, timeNs, isBatch ? placeholders.count() + 1 : SegmentWriter.SINGLE, transaction, bytes);
-        }
-        else if (stub.firstSequence() >= originSequence)
-        {
-            sink.add(
-                sequence, timeNs, runs.onStub(stub) ? SegmentWriter.STUB : SegmentWriter.SINGLE, transaction, bytes);
+            sink.add(item.sequence(), item.timeNs(), kind, transaction, bytes);
         }
         // The journal may unmap the command.
         bytes.wrap(Segment.NO_BYTES);
+        return true;
+    }
+
+    /** Returns the kind of the stub's entry. */
+    private int onStub(final LargeRecord stub)
+    {
+        if (stub.firstSequence() < originSequence)
+        {
+            return NO_ENTRY;
+        }
+        return runs.onStub(stub) ? SegmentWriter.STUB : SegmentWriter.SINGLE;
     }
 
     long originSequence()
@@ -123,13 +113,13 @@ final class Spool
     /** The sink has received everything before this sequence. Placeholders wait for the command after them. */
     long endSequence()
     {
-        return nextSequence - placeholders.count();
+        return nextSequence - decoder.heldCount();
     }
 
     void write(final FieldWriter out)
     {
-        out.writeLong(originSequence).writeLong(nextSequence).writeInt(placeholders.count())
-            .writeLong(placeholders.timeNs());
+        out.writeLong(originSequence).writeLong(nextSequence).writeInt(decoder.heldCount())
+            .writeLong(decoder.heldTimeNs());
         outcomes.write(out);
         runs.write(out);
     }
@@ -143,11 +133,11 @@ final class Spool
         FieldReader.require(count >= 0 && count < StoredBatch.MAX_RECORDS, "there are too many placeholders");
         if (nextSequence - count > originSequence)
         {
-            placeholders.onTaken(nextSequence - count - 1);
+            decoder.resumeAfter(nextSequence - count - 1);
         }
-        for (int left = count; left > 0; left--)
+        if (count > 0)
         {
-            placeholders.add(nextSequence - left, timeNs);
+            decoder.offerEmpty(nextSequence - count, count, timeNs);
         }
         outcomes.read(in);
         runs.read(in);

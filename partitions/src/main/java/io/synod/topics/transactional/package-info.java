@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 /**
- * What Kafka's transactions store, and how readers of a partition learn their outcomes.
+ * What Kafka's transactions store.
  *
  * <p>May import {@code io.synod.topics.format}, {@code io.synod.messaging.codec} and {@code io.synod}.
  */

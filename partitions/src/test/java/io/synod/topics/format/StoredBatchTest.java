@@ -2,13 +2,13 @@
 package io.synod.topics.format;
 
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Random;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import org.agrona.concurrent.UnsafeBuffer;
@@ -29,7 +29,7 @@ class StoredBatchTest
         "000000000001" + "00000000000000070000000000000009" + "ffffffffffffffffffffffffffff00000002" +
         "0e00000001026100" + "0e00040201026200";
 
-    private final Placeholders placeholders = new Placeholders();
+    private final List<String> items = new ArrayList<>();
 
     private static RecordFormat record(final long timestampMs, final String value)
     {
@@ -138,16 +138,25 @@ class StoredBatchTest
             () -> RecordFormat.decode(payload, 0, payload.capacity())).getMessage().contains("later release"));
     }
 
-    private int orphansBefore(final long sequence, final long timeNs, final UnsafeBuffer command)
+    /** Returns a decoder that has started with the empty commands 5 to 7. */
+    private PartitionDecoder decoder()
     {
-        return placeholders.orphansBefore(sequence, timeNs, command, 0, command.capacity());
+        items.clear();
+        final PartitionDecoder decoder =
+            new PartitionDecoder(item -> items.add(item.length() == 0 ? "orphan" : item.kind().name()));
+        decoder.offerEmpty(5, 3, 1);
+        return decoder;
+    }
+
+    private long orphansBefore(final long sequence, final long timeNs, final UnsafeBuffer command)
+    {
+        decoder().offer(sequence, timeNs, command, 0, command.capacity());
+        return items.stream().filter("orphan"::equals).count();
     }
 
     @Test
     void anEmptyCommandIsAnOrphanUnlessAPayloadInItsEntryCountsIt()
     {
-        LongStream.of(5, 6, 7).forEach(sequence -> placeholders.add(sequence, 1));
-
         assertEquals(0, orphansBefore(8, 1, new UnsafeBuffer(new byte[0])));
         assertEquals(0, orphansBefore(8, 1, payloadOf(4)));
         assertEquals(0, orphansBefore(8, 1, payloadOf(8)), "the reader has started inside the batch");
@@ -156,16 +165,22 @@ class StoredBatchTest
         assertEquals(3, orphansBefore(9, 1, payloadOf(5)));
         assertEquals(3, orphansBefore(8, 1, payloadOf(9)));
         assertEquals(3, orphansBefore(8, 1, new UnsafeBuffer(record(1, "v").encode())));
-        assertTrue(placeholders.areCutOffBy(8));
-        assertFalse(placeholders.areCutOffBy(9));
+        decoder().onEnd(8);
+        assertEquals(3, items.size());
+        decoder().onEnd(9);
+        assertEquals(0, items.size());
     }
 
     @Test
     void aPayloadCannotTakeTheSequenceOfAnotherCommand()
     {
-        placeholders.onTaken(5);
-        placeholders.add(6, 1);
-        assertTrue(placeholders.isCompletedBy(7, payloadOf(2), 0, payloadOf(2).capacity()));
-        assertFalse(placeholders.isCompletedBy(7, payloadOf(3), 0, payloadOf(3).capacity()));
+        final PartitionDecoder decoder = decoder();
+        decoder.offer(8, 1, payloadOf(4), 0, payloadOf(4).capacity());
+        decoder.offerEmpty(9, 1, 1);
+        decoder.offer(10, 1, payloadOf(2), 0, payloadOf(2).capacity());
+        decoder.offerEmpty(11, 1, 1);
+        decoder.offer(12, 1, payloadOf(3), 0, payloadOf(3).capacity());
+        decoder.offer(14, 1, payloadOf(2), 0, payloadOf(2).capacity());
+        assertEquals(List.of("BATCH", "BATCH", "orphan", "RECORD", "RECORD"), items);
     }
 }

@@ -86,7 +86,8 @@ class TransactionFormatsTest
         }
         IntStream.range(0, RUNS).forEach(run -> others.add(bytes(random.nextInt(40))));
 
-        others.forEach(other -> assertFalse(IsolatedSubscription.isHidden(at(1, other), 1, other.length),
+        others.forEach(other -> assertFalse(TransactionTag.isTagged(at(1, other), 1, other.length) ||
+            TransactionTag.isMarker(at(1, other), 1, other.length),
             () -> HexFormat.of().formatHex(other)));
     }
 

@@ -2,6 +2,7 @@
 package io.synod.tools.data;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import org.agrona.CloseHelper;
@@ -12,9 +13,9 @@ import io.synod.CommandHandler;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.tools.cli.CommandText;
-import io.synod.topics.format.Placeholders;
+import io.synod.topics.format.PartitionDecoder;
+import io.synod.topics.format.PartitionItem;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TransactionTag;
 
 /**
  * Replaces each command of a partition's {@link StoredBatch} with its record. A second subscription reads ahead to the
@@ -38,9 +39,9 @@ final class BatchLookahead implements CommandHandler
     /** The placeholder at which the first subscription waits; 0 if there is none. */
     private long wanted;
     private Subscription ahead;
-    private Placeholders placeholders;
+    private PartitionDecoder decoder;
     /** What to print for the commands from {@code first} on. */
-    private List<byte[]> records = List.of();
+    private final List<byte[]> records = new ArrayList<>();
     private long first;
 
     BatchLookahead(final OrderedLog log, final CommandHandler printer)
@@ -73,20 +74,16 @@ final class BatchLookahead implements CommandHandler
                 CloseHelper.close(ahead);
                 ahead = log.subscribe(wanted, this::onAhead);
             }
-            placeholders = new Placeholders();
         }
     }
 
     private void readAhead(final Duration timeout, final long endSequence) throws InterruptedException
     {
         int count = 1;
-        while (wanted > 0 && count > 0 && !placeholders.areCutOffBy(endSequence))
+        while (wanted > 0 && count > 0)
         {
             count = ahead.poll(1, timeout);
-        }
-        if (wanted > 0 && placeholders.areCutOffBy(endSequence))
-        {
-            onFound(StoredBatch.commands(new byte[0], placeholders.count()));
+            decoder.onEnd(endSequence);
         }
     }
 
@@ -94,36 +91,22 @@ final class BatchLookahead implements CommandHandler
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        final int orphans = placeholders.orphansBefore(sequence, timeNs, buffer, offset, length);
-        if (orphans > 0)
-        {
-            onFound(StoredBatch.commands(new byte[0], orphans));
-        }
-        else if (StoredBatch.isPlaceholder(length))
-        {
-            placeholders.add(sequence, timeNs);
-        }
-        else
-        {
-            onFound(recordsOf(buffer, offset, length, placeholders.count() + 1));
-        }
+        decoder.offer(sequence, timeNs, buffer, offset, length);
     }
 
-    /** Returns the last records of a payload. If it has a transaction's tag, each of them gets that. */
-    private static List<byte[]> recordsOf(
-        final DirectBuffer buffer, final int offset, final int length, final int count)
+    /** Adds what to print for each command of an item. If a batch has a transaction's tag, each record gets that. */
+    private boolean onItem(final PartitionItem item)
     {
-        final int tag = TransactionTag.lengthIn(buffer, offset, length);
-        final List<byte[]> singles =
-            StoredBatch.singleCommands(CommandText.bytes(buffer, offset + tag, length - tag), count);
-        return tag == 0 ? singles : singles.stream().map(TransactionTag.read(buffer, offset)::wrap).toList();
-    }
-
-    private void onFound(final List<byte[]> found)
-    {
-        records = found;
-        first = wanted;
+        if (item.sequence() - item.count() + 1 == first + records.size())
+        {
+            final byte[] bytes = CommandText.bytes(item.buffer(), item.offset(), item.length());
+            final List<byte[]> singles = item.kind() == PartitionItem.Kind.BATCH ?
+                StoredBatch.singleCommands(bytes, item.count()) : List.of(bytes);
+            final boolean isTagged = item.tag() != null && item.kind() != PartitionItem.Kind.MARKER;
+            singles.forEach(single -> records.add(isTagged ? item.tag().wrap(single) : single));
+        }
         wanted = 0;
+        return true;
     }
 
     @Override
@@ -131,22 +114,19 @@ final class BatchLookahead implements CommandHandler
         final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
         final int length)
     {
-        final byte[] record;
-        if (sequence >= first && sequence - first < records.size())
+        if (sequence < first || sequence - first >= records.size())
         {
-            record = records.get((int)(sequence - first));
+            records.clear();
+            first = sequence;
+            decoder = new PartitionDecoder(this::onItem);
+            if (StoredBatch.isPlaceholder(length))
+            {
+                wanted = sequence;
+                throw new AtPlaceholder();
+            }
+            decoder.offer(sequence, timeNs, buffer, offset, length);
         }
-        else if (StoredBatch.isPlaceholder(length))
-        {
-            wanted = sequence;
-            throw new AtPlaceholder();
-        }
-        else
-        {
-            final int tag = TransactionTag.lengthIn(buffer, offset, length);
-            record = StoredBatch.isPayload(buffer, offset + tag, length - tag) ?
-                recordsOf(buffer, offset, length, 1).get(0) : CommandText.bytes(buffer, offset, length);
-        }
+        final byte[] record = records.get((int)(sequence - first));
         printer.onCommand(sequence, timeNs, sessionId, new UnsafeBuffer(record), 0, record.length);
     }
 

@@ -4,11 +4,8 @@ package io.synod.kafka.records;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.apache.kafka.common.protocol.Errors;
@@ -22,43 +19,23 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.spi.LocalJournal;
+import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
-import io.synod.topics.format.LargeRecord;
-import io.synod.topics.format.Placeholders;
-import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TransactionTag;
-import io.synod.topics.transactional.IsolatedSubscription;
+import io.synod.topics.reading.Isolation;
+import io.synod.topics.reading.PartitionCursor;
+import io.synod.topics.reading.PartitionSource;
+import io.synod.topics.reading.Progress;
+import io.synod.topics.reading.RecordSink;
 
-/** A subscription to one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
-final class Cursor implements CommandHandler, AutoCloseable
+/** A position in one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
+final class Cursor implements PartitionSource, RecordSink, AutoCloseable
 {
     private static final int POLL_LIMIT = 1024;
     /** Bounds a read that passes only aborted records, which would otherwise delay all other fetches. */
     private static final int MAX_POLLS = 256;
-
-    /** Thrown to stop a poll. The subscription delivers the same command again at the next poll. */
-    private static final class Full extends RuntimeException
-    {
-        @SuppressWarnings("StaticAssignmentOfThrowable") // It has no stack trace and no other state.
-        static final Full INSTANCE = new Full();
-
-        private Full()
-        {
-            super(null, null, false, false);
-        }
-    }
-
-    /** Like {@link Full}, for a large record that must be loaded first. */
-    private static final class AtStub extends RuntimeException
-    {
-        AtStub()
-        {
-            super(null, null, false, false);
-        }
-    }
 
     /** Takes what a cursor reads, at its {@link #currentOffset}. Each method returns false to decline. */
     interface Sink
@@ -88,18 +65,11 @@ final class Cursor implements CommandHandler, AutoCloseable
     private final boolean isCompacted;
     private final long startOffset;
     private final Sources sources;
-    private Placeholders placeholders;
-    /** Null while the cursor reads {@link #pages}. */
-    private IsolatedSubscription subscription;
-    /** Not null while the cursor reads the records of a compacted partition that its journal no longer has. */
-    private CompactedReader pages;
-    /** What the pages have taken from the budget. */
-    private long pageBytes;
-    /** The token, while there are no pages. */
+    private final PartitionCursor reader;
+    /** What the reader has taken from the budget. */
+    private long chargedBytes;
     private long cleanThrough;
     private boolean hasMissedTombstones;
-    /** Not null while the subscription's next command is the stub of a large record. */
-    private LargeRead large;
     private CompletableFuture<Long> endSequence;
     private Sink sink;
     private long currentOffset;
@@ -116,28 +86,40 @@ final class Cursor implements CommandHandler, AutoCloseable
         this.sources = sources;
         isCompacted = Compaction.isOn(partition.info().options());
         startOffset = offset;
-        open(offset + 1, 0);
+        final Isolation isolation = isReadCommitted ? Isolation.COMMITTED : Isolation.UNCOMMITTED;
+        reader = new PartitionCursor(this, offset + 1, isolation, this);
     }
 
-    /** Continues at a sequence. A compacted partition's journal is known to start at {@code journalStart} or later. */
-    private void open(final long sequence, final long journalStart)
+    @Override
+    public Subscription subscribe(final long sequence, final CommandHandler handler)
     {
-        final long limit = Math.max(journalStart,
-            isCompacted ? sources.journal.map(local -> local.state().firstSequence()).orElse(0L) : 0);
-        final long token = cleanThrough();
-        final BiFunction<Long, CommandHandler, Subscription> from =
-            (start, handler) -> PartitionSubscription.open(partition, sources.journal, start, handler);
-        final Function<CommandHandler, Subscription> open = handler -> from.apply(sequence, handler);
-        final IsolatedSubscription opened = sequence < limit ? null : isReadCommitted ?
-            IsolatedSubscription.committed(open, from, this) : IsolatedSubscription.uncommitted(open, this);
-        CloseHelper.closeAll(subscription, pages, large);
-        large = null;
-        placeholders = new Placeholders();
-        cleanThrough = token;
-        subscription = opened;
-        pages = opened != null ? null : new CompactedReader(partition.log(), new CompactedReader.Settings(
-            CompactedReader.MAX_PAGE_BYTES, this::rejectsMissedTombstones, sources.memory::isAvailable,
-            SystemNanoClock.INSTANCE, true), sequence, limit, token, this::onCompacted);
+        return PartitionSubscription.open(partition, sources.journal, sequence, handler);
+    }
+
+    @Override
+    public boolean hasMemory()
+    {
+        return sources.memory.isAvailable();
+    }
+
+    @Override
+    public boolean isCompacted()
+    {
+        return isCompacted;
+    }
+
+    @Override
+    public long journalStart()
+    {
+        return sources.journal.map(local -> local.state().firstSequence()).orElse(0L);
+    }
+
+    @Override
+    public CompactedReader openPages(final long sequence, final long limitSequence, final CommandHandler handler)
+    {
+        final CompactedReader.Settings settings = new CompactedReader.Settings(CompactedReader.MAX_PAGE_BYTES,
+            this::rejectsMissedTombstones, this::hasMemory, SystemNanoClock.INSTANCE, true);
+        return new CompactedReader(partition.log(), settings, sequence, limitSequence, cleanThrough, handler);
     }
 
     private boolean rejectsMissedTombstones()
@@ -157,7 +139,7 @@ final class Cursor implements CommandHandler, AutoCloseable
 
     long cleanThrough()
     {
-        return pages == null ? cleanThrough : pages.cleanThrough();
+        return cleanThrough;
     }
 
     boolean isReadCommitted()
@@ -168,8 +150,7 @@ final class Cursor implements CommandHandler, AutoCloseable
     /** Whether the cursor waits for a transaction that is open at this end of the partition. */
     boolean isHeldAt(final long endOffset)
     {
-        return pages == null ?
-            subscription.isHeldThrough(endOffset + 1) : isReadCommitted && pages.isHeldThrough(endOffset + 1);
+        return reader.isHeldThrough(endOffset + 1);
     }
 
     Partition partition()
@@ -180,26 +161,18 @@ final class Cursor implements CommandHandler, AutoCloseable
     /** The subscription to wait for; null while a large record waits for memory. */
     Subscription awaited()
     {
-        if (pages != null)
-        {
-            return pages;
-        }
-        return large == null ? subscription.awaited() : large.awaited();
+        return reader.awaited();
     }
 
-    boolean hasMemory()
+    boolean holdsMemory()
     {
-        return pageBytes > 0 || (large != null && large.hasMemory());
+        return chargedBytes > 0;
     }
 
     /** The offset at which the next read starts. It stays before a batch until the sink has taken its payload. */
     long nextOffset()
     {
-        if (pages != null)
-        {
-            return pages.nextSequence() - 1;
-        }
-        return (placeholders.count() > 0 ? placeholders.first() : subscription.nextSequence()) - 1;
+        return reader.nextSequence() - 1;
     }
 
     /**
@@ -240,170 +213,88 @@ final class Cursor implements CommandHandler, AutoCloseable
         sink = to;
         try
         {
-            if (pages == null)
+            Progress progress = Progress.MORE;
+            for (int polls = 0; polls < MAX_POLLS && progress == Progress.MORE; polls++)
             {
-                readJournal();
+                progress = poll();
             }
-            return pages == null || readPages();
-        }
-        catch (final Full ex)
-        {
-            return false;
+            if (progress == Progress.WAITING && reader.isClosed())
+            {
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the member is stopping");
+            }
+            return progress != Progress.DECLINED;
         }
         finally
         {
             sink = null;
-            chargePages(pages == null ? 0 : pages.heldBytes());
         }
     }
 
-    private void readJournal()
+    private Progress poll()
     {
+        final long from = reader.nextSequence();
+        final boolean wasInPages = reader.isInPages();
         try
         {
-            int count = POLL_LIMIT;
-            for (int polls = 0; polls < MAX_POLLS && count == POLL_LIMIT && isLoaded(); polls++)
-            {
-                count = pollToStub();
-            }
-            if (count == 0 && subscription.isClosed())
-            {
-                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the member is stopping");
-            }
+            final Progress progress = reader.poll(POLL_LIMIT);
+            // The journal may continue inside a stored batch. Some clients drop its first records only if they precede
+            // the offset of the fetch, so the batch must begin a response.
+            return wasInPages && !reader.isInPages() ? Progress.DECLINED : progress;
         }
-        catch (final LogTruncatedException ex)
+        finally
         {
-            if (!isCompacted)
-            {
-                throw ex;
-            }
-            open(nextOffset() + 1, ex.firstSequence());
+            cleanThrough = reader.tokenAfter(from, cleanThrough);
+            charge(reader.heldBytes());
         }
     }
 
-    private boolean readPages()
+    private void charge(final long bytes)
     {
-        pages.poll(Integer.MAX_VALUE);
-        if (!pages.isDone())
+        if (bytes != chargedBytes)
         {
-            return true;
+            sources.memory.release(chargedBytes - bytes);
+            chargedBytes = bytes;
         }
-        open(pages.nextSequence(), 0);
-        // The journal may continue inside a stored batch. Some clients drop its first records only if they precede
-        // the offset of the fetch, so the batch must begin a response.
-        return false;
-    }
-
-    private void onCompacted(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-        final int length)
-    {
-        currentOffset = sequence - 1;
-        pass(RecordMapping.toRecord(sequence, timeNs, buffer, offset, length));
-    }
-
-    private void chargePages(final long bytes)
-    {
-        if (bytes != pageBytes)
-        {
-            sources.memory.release(pageBytes - bytes);
-            pageBytes = bytes;
-        }
-    }
-
-    private boolean isLoaded()
-    {
-        return large == null || large.poll(partition, isCompacted);
-    }
-
-    private int pollToStub()
-    {
-        try
-        {
-            return subscription.poll(POLL_LIMIT);
-        }
-        catch (final AtStub ex)
-        {
-            return POLL_LIMIT;
-        }
-    }
-
-    @Override
-    public void onCommand(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-        final int length)
-    {
-        currentOffset = sequence - 1;
-        cleanThrough = Math.min(cleanThrough, sequence);
-        if (placeholders.orphansBefore(sequence, timeNs, buffer, offset, length) > 0)
-        {
-            throw orphan();
-        }
-        if (StoredBatch.isPlaceholder(length))
-        {
-            placeholders.add(sequence, timeNs);
-            return;
-        }
-        if (IsolatedSubscription.isHidden(buffer, offset, length))
-        {
-            if (TransactionTag.isMarker(buffer, offset, length) &&
-                !sink.addMarker(timeNs, TransactionTag.isCommit(buffer, offset)))
-            {
-                throw Full.INSTANCE;
-            }
-        }
-        else if (!placeholders.isCompletedBy(sequence, buffer, offset, length))
-        {
-            onSingle(sequence, timeNs, buffer, offset, length);
-        }
-        else if (!sink.addBatch(timeNs, buffer, offset, length))
-        {
-            throw Full.INSTANCE;
-        }
-        placeholders.onTaken(sequence);
     }
 
     /** Throws if the partition has had this end, and the cursor waits there for a payload, which cannot come. */
     void checkEnd(final long endOffset)
     {
-        if (placeholders.areCutOffBy(endOffset + 1))
-        {
-            throw orphan();
-        }
+        reader.onEnd(endOffset + 1);
     }
 
-    private RuntimeException orphan()
-    {
-        return RecordMapping.unreadable(placeholders.first(), RecordFormat.EMPTY_COMMAND);
-    }
-
-    private void onSingle(
+    @Override
+    public boolean onRecord(
         final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
-        final LargeRecord stub = LargeRecord.ofStub(sequence, buffer, offset, length);
-        if (stub != null && large == null)
-        {
-            large = new LargeRead(stub, sequence, timeNs, sources.memory);
-            throw new AtStub();
-        }
-        if (stub != null)
-        {
-            large.record().ifPresent(this::pass);
-            large.close();
-            large = null;
-        }
-        else if (!LargeRecord.isFragment(buffer, offset, length))
-        {
-            pass(RecordMapping.toRecord(sequence, timeNs, buffer, offset, length));
-        }
+        final SimpleRecord record = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length);
+        currentOffset = sequence - 1;
+        return sink.add(record);
     }
 
-    private void pass(final SimpleRecord record)
+    @Override
+    public boolean onBatch(
+        final long sequence, final long timeNs, final int count, final DirectBuffer buffer, final int offset,
+        final int length)
     {
-        if (!sink.add(record))
-        {
-            throw Full.INSTANCE;
-        }
+        currentOffset = sequence - 1;
+        return sink.addBatch(timeNs, buffer, offset, length);
+    }
+
+    @Override
+    public boolean onMarker(final long sequence, final long timeNs, final boolean isCommit)
+    {
+        currentOffset = sequence - 1;
+        return sink.addMarker(timeNs, isCommit);
+    }
+
+    /** An error would reset the consumer: to the start, which leads here again, or past all intact records. */
+    @Override
+    public void onLargeDeleted(final LogTruncatedException truncation)
+    {
+        BackgroundLog.warn("a Kafka consumer skips the large record at offset " + (truncation.wantedSequence() - 1) +
+            " of " + partition.info().name() + ", whose first part has been deleted. If it needs records of that " +
+            "age, raise the topic's retention");
     }
 
     long usedNs()
@@ -423,7 +314,7 @@ final class Cursor implements CommandHandler, AutoCloseable
         {
             endSequence.cancel(false);
         }
-        chargePages(0);
-        CloseHelper.closeAll(subscription, pages, large);
+        charge(0);
+        reader.close();
     }
 }

@@ -103,7 +103,7 @@ final class Cursors implements AutoCloseable
         }
         if (!largeMemory.isAvailable())
         {
-            idle.keySet().stream().filter(each -> each.hasMemory() && nowNs - each.usedNs() >= LARGE_IDLE_NS)
+            idle.keySet().stream().filter(each -> each.holdsMemory() && nowNs - each.usedNs() >= LARGE_IDLE_NS)
                 .toList().forEach(each -> discard(remove(each)));
         }
         return idle.isEmpty() ? IDLE_NS : IDLE_NS - (nowNs - oldest().usedNs());

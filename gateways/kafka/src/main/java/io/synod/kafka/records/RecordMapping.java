@@ -12,10 +12,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.RecordFormat;
-import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TransactionTag;
 
 /** Converts single records from the format of Synod's topics to Kafka's. */
 final class RecordMapping
@@ -24,28 +21,7 @@ final class RecordMapping
     {
     }
 
-    /**
-     * The timestamp of a command's record, or the highest in a stored batch; -1 for a placeholder, a marker, and the
-     * fragment of a large record. Throws as {@link #toRecord} does.
-     */
-    static long timestampOf(
-        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
-    {
-        final LargeRecord large = LargeRecord.ofStub(sequence, buffer, offset, length);
-        if (large != null)
-        {
-            return timestampOf(large.timestampMs(), timeNs);
-        }
-        if (StoredBatch.isPayload(buffer, offset, length))
-        {
-            return StoredBatch.highestTimestampMs(buffer, offset, timeNs);
-        }
-        return StoredBatch.isPlaceholder(length) || LargeRecord.isFragment(buffer, offset, length) ||
-            TransactionTag.isMarker(buffer, offset, length) ?
-            RecordBatch.NO_TIMESTAMP : toRecord(sequence, timeNs, buffer, offset, length).timestamp();
-    }
-
-    private static long timestampOf(final OptionalLong producersMs, final long timeNs)
+    static long timestampOf(final OptionalLong producersMs, final long timeNs)
     {
         // Kafka has no timestamps before 1970.
         return Math.max(RecordBatch.NO_TIMESTAMP, producersMs.orElse(TimeUnit.NANOSECONDS.toMillis(timeNs)));

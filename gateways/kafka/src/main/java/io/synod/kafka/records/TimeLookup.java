@@ -4,7 +4,6 @@ package io.synod.kafka.records;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -13,20 +12,23 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.apache.kafka.common.protocol.Errors;
 
-import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.topics.format.BatchRecords;
+import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TransactionTag;
+import io.synod.topics.reading.Isolation;
+import io.synod.topics.reading.PartitionCursor;
+import io.synod.topics.reading.PartitionSource;
+import io.synod.topics.reading.RecordSink;
 
 /**
  * One search by timestamp in a partition. It reads only those ranges of a {@link TimeIndex} that may contain the
  * answer, and indexes the gaps that it reads. So a search that has timed out is not repeated from the start. It blocks.
  */
-final class TimeLookup implements CommandHandler
+final class TimeLookup implements RecordSink
 {
     /** The result if no record matches. */
     static final Found NOTHING = new Found(-1, -1);
@@ -45,11 +47,11 @@ final class TimeLookup implements CommandHandler
     }
 
     private final TimeIndex index;
-    private final BiFunction<Long, CommandHandler, Subscription> subscribe;
+    private final PartitionSource source;
     private final long endSequence;
     private final BooleanSupplier isOver;
     private long startSequence;
-    private Subscription subscription;
+    private PartitionCursor cursor;
 
     // The range that is being read. A record matches if its timestamp exceeds floorMs.
     private Range range;
@@ -69,11 +71,11 @@ final class TimeLookup implements CommandHandler
      * @param isOver whether the search must give up, with {@code REQUEST_TIMED_OUT}.
      */
     TimeLookup(
-        final TimeIndex index, final BiFunction<Long, CommandHandler, Subscription> subscribe,
+        final TimeIndex index, final PartitionSource source,
         final long startSequence, final long endSequence, final BooleanSupplier isOver)
     {
         this.index = index;
-        this.subscribe = subscribe;
+        this.source = source;
         this.startSequence = startSequence;
         this.endSequence = endSequence;
         this.isOver = isOver;
@@ -143,7 +145,7 @@ final class TimeLookup implements CommandHandler
             }
             finally
             {
-                unsubscribe();
+                closeCursor();
             }
         }
     }
@@ -154,25 +156,28 @@ final class TimeLookup implements CommandHandler
         floorMs = nextFloorMs;
         found = NOTHING;
         beginPart(range.from());
-        if (subscription == null || subscription.nextSequence() > range.from() ||
-            subscription.nextSequence() < range.from() - MAX_PASSED)
+        if (cursor == null || cursor.nextSequence() > range.from() ||
+            cursor.nextSequence() < range.from() - MAX_PASSED)
         {
-            unsubscribe();
-            subscription = subscribe.apply(range.from(), this);
+            closeCursor();
+            // As in Kafka, an aborted record can match too.
+            cursor = new PartitionCursor(source, range.from(), Isolation.UNCOMMITTED, this);
         }
-        while (subscription.nextSequence() < range.limit() && !isFinished())
+        while (cursor.nextSequence() < range.limit() && !isFinished())
         {
             if (isOver.getAsBoolean())
             {
                 throw Errors.REQUEST_TIMED_OUT.exception();
             }
-            if (subscription.poll((int)Math.min(POLL_LIMIT, range.limit() - subscription.nextSequence())) == 0 &&
-                subscription.nextSequence() < range.limit())
+            final long received = cursor.receivedLimit();
+            cursor.poll((int)(received < range.limit() ? Math.min(POLL_LIMIT, range.limit() - received) : POLL_LIMIT));
+            cursor.onEnd(endSequence);
+            if (cursor.receivedLimit() == received && cursor.nextSequence() < range.limit())
             {
                 await();
             }
         }
-        endPart(Math.min(subscription.nextSequence(), range.limit()));
+        endPart(Math.min(cursor.nextSequence(), range.limit()));
         return found;
     }
 
@@ -183,50 +188,83 @@ final class TimeLookup implements CommandHandler
 
     private void await()
     {
-        if (subscription.isClosed() || Thread.currentThread().isInterrupted())
+        if (cursor.isClosed() || Thread.currentThread().isInterrupted())
         {
             throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the member is stopping");
         }
-        Subscription.awaitAny(List.of(subscription), POLL_TIMEOUT);
+        Subscription.awaitAny(List.of(cursor.awaited()), POLL_TIMEOUT);
     }
 
-    private void unsubscribe()
+    private void closeCursor()
     {
-        CloseHelper.close(subscription);
-        subscription = null;
+        CloseHelper.close(cursor);
+        cursor = null;
     }
 
     @Override
-    public void onCommand(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
-        final int length)
+    public boolean onRecord(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
-        // A compacted partition has gaps, so a poll may pass the end of the range.
-        if (sequence < range.from() || sequence >= range.limit())
-        {
-            return;
-        }
-        // As in Kafka, an aborted record can match too.
-        final int tag = TransactionTag.lengthIn(buffer, offset, length);
-        final long highestMs = RecordMapping.timestampOf(sequence, timeNs, buffer, offset + tag, length - tag);
-        if (highestMs > floorMs && StoredBatch.isPayload(buffer, offset + tag, length - tag))
-        {
-            searchBatch(sequence, timeNs, buffer, offset + tag, length - tag);
-        }
-        else
-        {
-            onRecord(sequence, highestMs);
-        }
-        partHighestMs = Math.max(partHighestMs, highestMs);
-        partBytes += length + OrderedLog.ATOMIC_COMMAND_OVERHEAD;
-        if (partBytes >= maxPartBytes)
-        {
-            endPart(sequence + 1);
-        }
         if (isFinished())
         {
-            // This ends the poll after the current command.
-            subscription.close();
+            return false;
+        }
+        if (length > 0 && overlapsRange(sequence, 1))
+        {
+            final long timestampMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+            match(sequence, timestampMs);
+            addToPart(sequence, 1, timestampMs, length);
+        }
+        return true;
+    }
+
+    @Override
+    public boolean onBatch(
+        final long sequence, final long timeNs, final int count, final DirectBuffer buffer, final int offset,
+        final int length)
+    {
+        if (isFinished())
+        {
+            return false;
+        }
+        if (overlapsRange(sequence, count))
+        {
+            final long highestMs = StoredBatch.highestTimestampMs(buffer, offset, timeNs);
+            if (highestMs > floorMs)
+            {
+                searchBatch(sequence, timeNs, buffer, offset, length);
+            }
+            addToPart(sequence, count, highestMs, length);
+        }
+        return true;
+    }
+
+    /** The stub has the timestamp, so no record is loaded. A record is deleted with its first fragment. */
+    @Override
+    public boolean wantsLarge(final long sequence, final long timeNs, final LargeRecord stub)
+    {
+        if (overlapsRange(sequence, 1) && stub.firstSequence() >= startSequence)
+        {
+            final long timestampMs = RecordMapping.timestampOf(stub.timestampMs(), timeNs);
+            match(sequence, timestampMs);
+            addToPart(sequence, 1, timestampMs, stub.length());
+        }
+        return false;
+    }
+
+    /** A poll may begin before the range. It may pass its end too, because a compacted partition has gaps. */
+    private boolean overlapsRange(final long lastSequence, final int count)
+    {
+        return lastSequence >= range.from() && lastSequence - count + 1 < range.limit();
+    }
+
+    private void addToPart(final long lastSequence, final int count, final long highestMs, final int length)
+    {
+        partHighestMs = Math.max(partHighestMs, highestMs);
+        partBytes += length + (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD;
+        if (partBytes >= maxPartBytes)
+        {
+            endPart(Math.min(lastSequence + 1, range.limit()));
         }
     }
 
@@ -239,7 +277,7 @@ final class TimeLookup implements CommandHandler
             final BatchRecords records = StoredBatch.records(buffer, offset, length, timeNs);
             while (!isFinished() && records.next())
             {
-                onRecord(first + records.index(), records.timestampMs());
+                match(first + records.index(), records.timestampMs());
             }
         }
         catch (final IllegalArgumentException ex)
@@ -248,9 +286,9 @@ final class TimeLookup implements CommandHandler
         }
     }
 
-    private void onRecord(final long sequence, final long timestampMs)
+    private void match(final long sequence, final long timestampMs)
     {
-        if (timestampMs > floorMs && sequence >= startSequence)
+        if (timestampMs > floorMs && sequence >= startSequence && sequence < range.limit() && !isFinished())
         {
             found = new Found(sequence - 1, timestampMs);
             floorMs = timestampMs;

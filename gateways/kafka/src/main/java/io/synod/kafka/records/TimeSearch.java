@@ -11,12 +11,14 @@ import java.util.function.BooleanSupplier;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import org.apache.kafka.common.requests.ListOffsetsRequest;
 
+import io.synod.CommandHandler;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.kafka.cluster.Leaders;
 import io.synod.kafka.cluster.Partition;
 import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
+import io.synod.topics.reading.PartitionSource;
 
 /** Runs each {@link TimeLookup} on one of a few threads, with a time limit. */
 final class TimeSearch implements AutoCloseable
@@ -34,6 +36,35 @@ final class TimeSearch implements AutoCloseable
      */
     record Query(Partition partition, int epoch, long timestampMs, TimestampLead lead, BooleanSupplier isAbandoned)
     {
+    }
+
+    /** A compacted partition is read only in pages. */
+    private record Source(Partition partition, Leaders leaders, long endSequence) implements PartitionSource
+    {
+        @Override
+        public Subscription subscribe(final long sequence, final CommandHandler handler)
+        {
+            return PartitionSubscription.open(partition, leaders.localJournal(partition.info()), sequence, handler);
+        }
+
+        @Override
+        public boolean isCompacted()
+        {
+            return Compaction.isOn(partition.info().options());
+        }
+
+        @Override
+        public long journalStart()
+        {
+            return endSequence;
+        }
+
+        @Override
+        public CompactedReader openPages(final long sequence, final long limitSequence, final CommandHandler handler)
+        {
+            return new CompactedReader(partition.log(), PAGES, sequence, limitSequence, 0, handler)
+                .includeUncommitted();
+        }
     }
 
     private final Leaders leaders;
@@ -54,10 +85,7 @@ final class TimeSearch implements AutoCloseable
         final long startNs = System.nanoTime();
         final Partition partition = query.partition;
         final TimeLookup lookup = new TimeLookup(indexes.of(partition.log(), query.epoch),
-            (from, handler) -> Compaction.isOn(partition.info().options()) ?
-                new CompactedReader(partition.log(), PAGES, from, endSequence, 0, handler).includeUncommitted() :
-                PartitionSubscription.open(partition, leaders.localJournal(partition.info()), from, handler),
-            startSequence, endSequence,
+            new Source(partition, leaders, endSequence), startSequence, endSequence,
             () -> System.nanoTime() - startNs > TIMEOUT_NS || query.isAbandoned.getAsBoolean());
         return CompletableFuture.supplyAsync(() -> query.timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
             lookup.findHighest() : lookup.findFirst(query.timestampMs, () -> earliestSequence(query)), threads);

@@ -8,22 +8,22 @@ import java.util.concurrent.Future;
 
 import org.agrona.DirectBuffer;
 
-import io.synod.CommandHandler;
-import io.synod.Subscription;
 import io.synod.simulation.LogsHost;
-import io.synod.topics.transactional.IsolatedSubscription;
+import io.synod.topics.reading.Isolation;
+import io.synod.topics.reading.PartitionCursor;
+import io.synod.topics.reading.RecordSink;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-/** Reads committed records with the production subscription, again and again from a random partition and offset. */
-final class CommittedReader implements CommandHandler
+/** Reads committed records with the production cursor, again and again from a random partition and offset. */
+final class CommittedReader implements RecordSink
 {
     private final LogsHost host;
     private final TransactionLedger ledger;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private ModelPartition partition;
     private int epoch;
-    private Subscription subscription;
+    private PartitionCursor cursor;
     private long next;
 
     private CommittedReader(final LogsHost host)
@@ -46,7 +46,7 @@ final class CommittedReader implements CommandHandler
         epoch = partition.epoch();
         next = 1L + host.random().nextInt((int)partition.end());
         final PartitionLink link = new PartitionLink(partition, host, () -> false, () -> true);
-        subscription = IsolatedSubscription.committed(handler -> link.subscribe(next, handler), link::subscribe, this);
+        cursor = new PartitionCursor(link::subscribe, next, Isolation.COMMITTED, this);
     }
 
     private void poll()
@@ -58,28 +58,43 @@ final class CommittedReader implements CommandHandler
         }
         if (epoch != partition.epoch() || host.random().nextInt(100) == 0)
         {
-            subscription.close();
+            cursor.close();
             subscribe();
         }
-        subscription.poll(1 + host.random().nextInt(20));
+        cursor.poll(1 + host.random().nextInt(20));
         final Future<?> unused = host.after(Duration.ofMillis(host.random().nextInt(60))).thenRun(this::poll);
     }
 
     @Override
-    public void onCommand(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+    public boolean onRecord(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        check(sequence, true);
+        ledger.onRead(buffer, offset);
+        return true;
+    }
+
+    @Override
+    public boolean onBatch(
+        final long sequence, final long timeNs, final int count, final DirectBuffer buffer, final int offset,
         final int length)
     {
+        throw new AssertionError("the log has no batches");
+    }
+
+    @Override
+    public void onSkipped(final long sequence, final long timeNs)
+    {
+        check(sequence, false);
+    }
+
+    private void check(final long sequence, final boolean isVisible)
+    {
         assertEquals(next++, sequence, "T4: the next sequence of a reader");
-        final boolean isHidden = IsolatedSubscription.isHidden(buffer, offset, length);
         if (partition.isRecord(sequence))
         {
-            assertEquals(partition.outcomeOf(sequence), Optional.of(!isHidden),
+            assertEquals(partition.outcomeOf(sequence), Optional.of(isVisible),
                 () -> "T1: whether command " + sequence + " of " + partition.info.name() + " is committed");
-        }
-        if (!isHidden)
-        {
-            ledger.onRead(buffer, offset);
         }
     }
 }

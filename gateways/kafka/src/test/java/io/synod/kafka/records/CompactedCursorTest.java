@@ -228,7 +228,7 @@ class CompactedCursorTest
             read(first, 0);
             read(second, 0);
             assertTrue(read(third, 9));
-            assertTrue(fetched.isEmpty() && first.hasMemory() && !third.hasMemory());
+            assertTrue(fetched.isEmpty() && first.holdsMemory() && !third.holdsMemory());
 
             CloseHelper.closeAll(first, second);
             read(third, 9);

@@ -25,6 +25,7 @@ import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.kafka.records.TimeLookup.Found;
 import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
+import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
@@ -277,6 +278,29 @@ class TimeLookupTest
             TimestampLead.of(TopicLogs.withConfig(LogOptions.defaults(), TimestampLead.CONFIG, "86400001"));
         assertEquals(new Found(100, nextDayMs + 1),
             log.lookup().findFirst(nextDayMs, () -> lead.earliestStorageMs(nextDayMs) <= STORED_MS ? 1 : log.end()));
+    }
+
+    @Test
+    void aLargeRecordIsNotFoundOnceItsFirstFragmentIsDeleted()
+    {
+        final Log log = new Log();
+        final LargeRecord large = new LargeRecord(1, 0, 20, OptionalLong.of(9));
+        log.commands.addAll(List.of(
+            large.startingAt(0).fragment(new byte[20], 0, 26), large.fragment(new byte[20], 10, 26), large.stub()));
+        log.append(1, false, () -> 8);
+        assertEquals(new Found(2, 9), log.lookup().findFirst(5, () -> 1));
+
+        log.truncate(2);
+        assertEquals(new Found(3, 8), log.lookup().findFirst(5, () -> 1));
+        assertEquals(new Found(3, 8), log.lookup().findHighest());
+    }
+
+    @Test
+    void aSearchEndsAtEmptyCommandsWithoutAPayload()
+    {
+        final Log log = logInOrder(3, false);
+        log.commands.add(new byte[0]);
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(9, () -> 1));
     }
 
     @Test

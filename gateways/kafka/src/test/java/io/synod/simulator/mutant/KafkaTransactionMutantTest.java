@@ -26,7 +26,7 @@ class KafkaTransactionMutantTest
     private static final String LOST = "kafka/transactions/LostTransactions.java";
     private static final String CONNECTION = "kafka/transactions/NewestConnection.java";
     private static final String COMMITS = "kafka/groups/OffsetCommits.java";
-    private static final String READER = "topics/transactional/IsolatedSubscription.java";
+    private static final String READER = "topics/reading/JournalWalk.java";
     private static final String READING = "reading";
     private static final String STEPS = "a transaction's steps";
     private static final String LATE = "late batches";
@@ -35,8 +35,8 @@ class KafkaTransactionMutantTest
 
     private static final List<Mutant> FOR_SEEDS = List.of(
         Mutant.of(
-            "A reader does not wait for the marker", READING, READER, "throw new Undecided(tag);", "return true;"),
-        Mutant.of("A reader sees aborted records", READING, READER, "return isVisible;", "return true;"),
+            "A reader does not wait for the marker", READING, READER, "awaitMarker(item) :", "deliver(item) :"),
+        Mutant.of("A reader sees aborted records", READING, READER, ": skip(item);", ": deliver(item);"),
         Mutant.of("A partition's first record is stored too high", READING, "kafka/transactions/Admissions.java",
             "epoch, end)", "epoch, end + 1)"),
         Mutant.of("Markers are written before the decision is stored", STEPS, ENDINGS,

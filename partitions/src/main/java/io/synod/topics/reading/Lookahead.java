@@ -1,9 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.topics.transactional;
+package io.synod.topics.reading;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BiFunction;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -17,7 +16,7 @@ import io.synod.topics.format.TransactionTag;
  * Finds the markers of transactions with a second subscription, which reads ahead of a reader. It remembers the other
  * markers that it passes, up to a limit, so that it usually reads each command once. It never blocks.
  */
-final class Lookahead implements CommandHandler
+final class Lookahead implements CommandHandler, AutoCloseable
 {
     static final int MAX_MARKERS = 4096;
 
@@ -28,7 +27,7 @@ final class Lookahead implements CommandHandler
     private static final int MAX_PASSED = 1024;
     private static final long NONE = Long.MAX_VALUE;
 
-    private final BiFunction<Long, CommandHandler, Subscription> subscribe;
+    private final PartitionSource source;
     /** Whether the next marker after the reader is a commit, by tag. */
     private final Map<TransactionTag, Boolean> outcomes = new HashMap<>();
     private Subscription subscription;
@@ -37,9 +36,9 @@ final class Lookahead implements CommandHandler
     /** The first marker that was passed and is not in {@link #outcomes}. */
     private long forgottenFrom = NONE;
 
-    Lookahead(final BiFunction<Long, CommandHandler, Subscription> subscribe)
+    Lookahead(final PartitionSource source)
     {
-        this.subscribe = subscribe;
+        this.source = source;
     }
 
     /** Whether the transaction at the reader's position is committed; null if that is not known yet. */
@@ -63,7 +62,7 @@ final class Lookahead implements CommandHandler
     {
         close();
         forgottenFrom = NONE;
-        subscription = subscribe.apply(sequence, this);
+        subscription = source.subscribe(sequence, this);
     }
 
     boolean isSearching()
@@ -141,7 +140,8 @@ final class Lookahead implements CommandHandler
         return subscription;
     }
 
-    void close()
+    @Override
+    public void close()
     {
         CloseHelper.close(subscription);
         subscription = null;

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-package io.synod.topics.transactional;
+package io.synod.topics.reading;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -27,9 +27,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-/** Compares the subscription with the rule that the first later marker with a record's tag decides that record. */
+/** Compares a cursor with the rule that the first later marker with a record's tag decides that record. */
 @Tag("once")
-class IsolatedSubscriptionTest
+class IsolationTest implements RecordSink
 {
     private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 150;
     /** Commands do not begin at the start of their buffer. */
@@ -67,6 +67,7 @@ class IsolatedSubscriptionTest
     private long commandsRead;
     private int openSubscriptions;
     private boolean isUnreliable;
+    private Isolation isolation = Isolation.COMMITTED;
 
     @Test
     void aReaderSeesWhatTheFirstLaterMarkerDecides()
@@ -99,9 +100,9 @@ class IsolatedSubscriptionTest
         }
         add(Kind.COMMIT, tag(0));
         end = commands.size() + 1L;
-        try (IsolatedSubscription subscription = committedFrom(1))
+        try (PartitionCursor cursor = committedFrom(1))
         {
-            drain(subscription);
+            drain(cursor);
         }
         assertEquals(end, next);
         assertTrue(commandsRead < 3 * end, commandsRead + " commands were read, of " + end);
@@ -128,11 +129,11 @@ class IsolatedSubscriptionTest
         add(Kind.PLAIN, null);
         add(Kind.RECORD, tag(1));
         add(Kind.COMMIT, tag(1));
-        try (IsolatedSubscription subscription = committedFrom(1))
+        try (PartitionCursor cursor = committedFrom(1))
         {
             for (end = 3; end <= commands.size() + 1; end++)
             {
-                drain(subscription);
+                drain(cursor);
                 first = next == truncatedTo ? truncatedTo : first;
             }
         }
@@ -144,15 +145,13 @@ class IsolatedSubscriptionTest
     {
         generate(1, 300, 4);
         end = commands.size() + 1L;
-        final List<Boolean> hidden = new ArrayList<>();
-        try (Subscription subscription = IsolatedSubscription.uncommitted(handler -> new Source(1, handler),
-            (sequence, timeNs, sessionId, buffer, offset, length) ->
-            hidden.add(IsolatedSubscription.isHidden(buffer, offset, length))))
+        next = 1;
+        isolation = Isolation.UNCOMMITTED;
+        try (PartitionCursor cursor = new PartitionCursor(Source::new, 1, isolation, this))
         {
-            assertEquals(commands.size(), subscription.poll(Integer.MAX_VALUE));
+            cursor.poll(Integer.MAX_VALUE);
         }
-        assertEquals(
-            commands.stream().map(each -> each.kind == Kind.COMMIT || each.kind == Kind.ABORT).toList(), hidden);
+        assertEquals(end, next);
     }
 
     /** Some transactions last for most of the log, some never end, and some get further markers and records. */
@@ -216,7 +215,7 @@ class IsolatedSubscriptionTest
     {
         final int length = commands.size();
         end = 1L + random.nextInt(length);
-        IsolatedSubscription subscription = committedFrom(random.nextBoolean() ? 1 : 1 + random.nextInt((int)end));
+        PartitionCursor cursor = committedFrom(random.nextBoolean() ? 1 : 1 + random.nextInt((int)end));
         while (end <= length)
         {
             end = Math.min(length + 1, end + random.nextInt(length / 5));
@@ -227,34 +226,35 @@ class IsolatedSubscriptionTest
                 isUnreliable = true;
                 for (int polls = random.nextInt(40); polls > 0; polls--)
                 {
-                    pollOnce(subscription, 1 + random.nextInt(length / 20));
+                    pollOnce(cursor, 1 + random.nextInt(length / 20));
                 }
                 isUnreliable = false;
                 if (end > length || random.nextInt(3) == 0)
                 {
-                    drain(subscription);
+                    drain(cursor);
                 }
             }
             catch (final LogTruncatedException ex)
             {
                 assertEquals(List.of(next, first), List.of(ex.wantedSequence(), ex.firstSequence()), run);
                 assertTrue(next < first, run);
-                subscription.close();
-                subscription = committedFrom(first);
+                cursor.close();
+                cursor = committedFrom(first);
             }
         }
-        subscription.close();
+        cursor.close();
         assertEquals(0, openSubscriptions, run);
     }
 
-    private IsolatedSubscription committedFrom(final long sequence)
+    private PartitionCursor committedFrom(final long sequence)
     {
         next = sequence;
-        return IsolatedSubscription.committed(handler -> new Source(sequence, handler), (from, handler) ->
+        isUnreliable = false;
+        return new PartitionCursor((from, handler) ->
         {
             failSometimes(5);
             return new Source(from, handler);
-        }, this::onCommand);
+        }, sequence, isolation, this);
     }
 
     private void failSometimes(final int oneIn)
@@ -265,34 +265,34 @@ class IsolatedSubscriptionTest
         }
     }
 
-    private void pollOnce(final Subscription subscription, final int limit)
+    private void pollOnce(final PartitionCursor cursor, final int limit)
     {
         final long before = next;
         try
         {
-            final int count = subscription.poll(limit);
-            assertEquals(next - before, count, run);
-            assertTrue(count <= limit, run);
+            final Progress progress = cursor.poll(limit);
+            assertEquals(next - before == limit ? Progress.MORE : Progress.WAITING, progress, run);
+            assertTrue(next - before <= limit, run);
         }
         catch (final HandlerFailure ex)
         {
             assertTrue(isUnreliable, run);
         }
-        assertEquals(next, subscription.nextSequence(), run);
+        assertEquals(next, cursor.nextSequence(), run);
     }
 
     /** Reads up to the end, or to a record without a marker. */
-    private void drain(final IsolatedSubscription subscription)
+    private void drain(final PartitionCursor cursor)
     {
         long before;
         do
         {
             before = commandsRead;
-            pollOnce(subscription, 1000);
+            pollOnce(cursor, 1000);
         }
         while (commandsRead > before);
         assertTrue(next == end || outcomeOf(next) == null, run + ": the reader stops at " + next);
-        assertEquals(next < end, subscription.isHeldThrough(end), run);
+        assertEquals(next < end, cursor.isHeldThrough(end), run);
     }
 
     /** Returns the kind of the marker that decides a record, or null; or the kind of any other command. */
@@ -307,20 +307,40 @@ class IsolatedSubscriptionTest
         return marker == null || marker >= end ? null : commands.get(marker.intValue() - 1).kind;
     }
 
-    private void onCommand(
-        final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset,
+    @Override
+    public boolean onRecord(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        final byte[] bytes = new byte[length];
+        buffer.getBytes(offset, bytes);
+        assertArrayEquals(payloadOf(sequence), bytes, run);
+        check(sequence, true);
+        return true;
+    }
+
+    @Override
+    public boolean onBatch(
+        final long sequence, final long timeNs, final int count, final DirectBuffer buffer, final int offset,
         final int length)
+    {
+        throw new AssertionError("the log has no batches");
+    }
+
+    @Override
+    public void onSkipped(final long sequence, final long timeNs)
+    {
+        check(sequence, false);
+    }
+
+    private void check(final long sequence, final boolean isDelivered)
     {
         failSometimes(100);
         assertEquals(next, sequence, run);
         final Kind kind = commands.get((int)sequence - 1).kind;
-        final Kind outcome = outcomeOf(sequence);
+        final Kind outcome = isolation == Isolation.COMMITTED ? outcomeOf(sequence) : Kind.COMMIT;
         assertNotNull(outcome, run);
         final boolean isVisible = kind == Kind.PLAIN || (kind == Kind.RECORD && outcome == Kind.COMMIT);
-        assertEquals(!isVisible, IsolatedSubscription.isHidden(buffer, offset, length), run);
-        final byte[] bytes = new byte[length];
-        buffer.getBytes(offset, bytes);
-        assertArrayEquals(isVisible ? payloadOf(sequence) : bytesOf(sequence), bytes, run);
+        assertEquals(isVisible, isDelivered, run);
         next++;
     }
 
