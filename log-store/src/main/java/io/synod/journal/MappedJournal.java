@@ -51,6 +51,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private final JournalDirectory directory;
     private final SegmentView.Opener opener;
     private final Set<JournalReader> readers = ConcurrentHashMap.newKeySet();
+    private final VerifiedBodies verified = new VerifiedBodies();
     private final LongHashSet damagedBodies;
     private final NavigableMap<Long, Long> harmlessGaps;
     private final DamagedRecords damage;
@@ -502,8 +503,8 @@ public final class MappedJournal extends IndexedRecords implements Journal
     public JournalReader newReader(final int readPositions)
     {
         final SegmentView view = new SegmentView(files, opener, SEGMENTS_PER_READ_POSITION * readPositions);
-        final JournalReader reader = new JournalReader(view, slots,
-            new RecordVerifier(view, incarnation(), SystemNanoClock.INSTANCE), damage.reports, readers::remove);
+        final RecordVerifier verifier = new RecordVerifier(view, incarnation(), SystemNanoClock.INSTANCE, verified);
+        final JournalReader reader = new JournalReader(view, slots, verifier, damage.reports, readers::remove);
         readers.add(reader);
         return reader;
     }

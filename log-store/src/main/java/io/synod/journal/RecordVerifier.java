@@ -18,26 +18,25 @@ final class RecordVerifier
     /** A body up to this length is verified at every read, which costs little more than reading the clock. */
     static final int SHORT_LENGTH = 1024;
 
-    /**
-     * A longer body is not verified again within this time. It is read once for each part that is sent, for each poll
-     * that takes a few of its commands, and for each subscriber.
-     */
-    static final long RECENT_NS = 10_000_000L;
-    private static final int RECENT_COUNT = 16;
-
     private final SegmentView segments;
     private final NanoClock clock;
     private final Incarnation incarnation;
+    private final VerifiedBodies verified;
 
     // Allocated on demand, because a node may have thousands of logs that nobody reads.
     private HeaderChecksum headerChecksum;
     private EntryChecksum entryChecksum;
 
-    /** Pairs of a long body's position and the time at which it was verified, indexed by slot. */
-    private long[] recent;
-
     RecordVerifier(final SegmentView segments, final Incarnation incarnation, final NanoClock clock)
     {
+        this(segments, incarnation, clock, new VerifiedBodies());
+    }
+
+    /** Verifiers with the same clock may share {@code verified}. */
+    RecordVerifier(
+        final SegmentView segments, final Incarnation incarnation, final NanoClock clock, final VerifiedBodies verified)
+    {
+        this.verified = verified;
         this.segments = segments;
         this.incarnation = incarnation;
         this.clock = clock;
@@ -130,7 +129,7 @@ final class RecordVerifier
     /** Makes the next reads verify all bodies. */
     void forget()
     {
-        recent = null;
+        verified.clear();
     }
 
     boolean matches(final Entry entry)
@@ -148,19 +147,16 @@ final class RecordVerifier
         {
             return matches(entry);
         }
-        if (recent == null)
-        {
-            recent = new long[2 * RECENT_COUNT];
-        }
-        final int i = 2 * ((int)entry.slot() & RECENT_COUNT - 1);
         final long nowNs = clock.nanoTime();
-        if (recent[i] == bodyPosition && nowNs - recent[i + 1] < RECENT_NS)
+        if (verified.contains(entry.slot(), bodyPosition, nowNs))
         {
             return true;
         }
         final boolean isIntact = matches(entry);
-        recent[i] = isIntact ? bodyPosition : 0;
-        recent[i + 1] = nowNs;
+        if (isIntact)
+        {
+            verified.add(entry.slot(), bodyPosition, nowNs);
+        }
         return isIntact;
     }
 }

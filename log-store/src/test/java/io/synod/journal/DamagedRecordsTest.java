@@ -121,6 +121,19 @@ class DamagedRecordsTest
     }
 
     @Test
+    void aVerificationCoversOnlyItsOwnBodyAndExpires()
+    {
+        final VerifiedBodies verified = new VerifiedBodies();
+        assertFalse(verified.contains(4, 4096, 0));
+        verified.add(4, 4096, 0);
+        assertTrue(verified.contains(4, 4096, VerifiedBodies.VALID_NS - 1));
+        assertFalse(verified.contains(4, 4096, VerifiedBodies.VALID_NS));
+        assertFalse(verified.contains(4, 8192, 0));
+        verified.add(4, 8192, VerifiedBodies.VALID_NS);
+        assertFalse(verified.contains(4, 4096, VerifiedBodies.VALID_NS));
+    }
+
+    @Test
     void aLongBodyIsVerifiedAgainAfterAShortTime()
     {
         Journals.append(journal, Journals.entry(4, BALLOT, 2 * RecordVerifier.SHORT_LENGTH));
@@ -129,7 +142,7 @@ class DamagedRecordsTest
         flip(journal.positionOf(4) + HEADER_LENGTH + RecordVerifier.SHORT_LENGTH, 1, 1);
 
         assertFalse(reader.read(4, entry));
-        damage.review(nowNs + RecordVerifier.RECENT_NS);
+        damage.review(nowNs + VerifiedBodies.VALID_NS);
         assertFalse(journal.read(4, entry));
     }
 
