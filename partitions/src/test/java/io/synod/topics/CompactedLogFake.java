@@ -21,6 +21,7 @@ import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.Subscription;
 import io.synod.messaging.codec.FieldReader;
+import io.synod.spi.EmptyRunHandler;
 import io.synod.topics.compaction.CompactedMachine;
 import io.synod.topics.compaction.CompactedStatus;
 import io.synod.topics.format.RecordFormat;
@@ -131,10 +132,11 @@ final class CompactedLogFake implements OrderedLog
                     throw new LogTruncatedException(next, firstSequence);
                 }
                 int count = 0;
-                for (; count < limit && next < Math.min(end(), arrivedLimit); count++, next++)
+                while (count < limit && next < Math.min(end(), arrivedLimit))
                 {
-                    final Entry entry = journal.get((int)next - 1);
-                    handler.onCommand(next, entry.timeNs, 0, new UnsafeBuffer(entry.bytes), 0, entry.bytes.length);
+                    final int taken = deliver(next, Math.min(next + limit - count, arrivedLimit), handler);
+                    count += taken;
+                    next += taken;
                 }
                 return count;
             }
@@ -150,6 +152,20 @@ final class CompactedLogFake implements OrderedLog
             {
             }
         };
+    }
+
+    /** Delivers a command, or several empty ones as a member's journal does. */
+    private int deliver(final long sequence, final long limitSequence, final CommandHandler handler)
+    {
+        final Entry entry = journal.get((int)sequence - 1);
+        final long empty = journal.subList((int)sequence - 1, (int)Math.min(end(), limitSequence) - 1).stream()
+            .takeWhile(each -> each.bytes.length == 0 && each.timeNs == entry.timeNs).count();
+        if (empty > 1 && handler instanceof EmptyRunHandler runs)
+        {
+            return runs.onEmptyRun(sequence, (int)empty, entry.timeNs);
+        }
+        handler.onCommand(sequence, entry.timeNs, 0, new UnsafeBuffer(entry.bytes), 0, entry.bytes.length);
+        return 1;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.synod.feed.EntryReader;
 import io.synod.feed.LogCursor;
 import io.synod.handle.WaitingSubscription;
 import io.synod.protocol.Entry;
+import io.synod.spi.EmptyRunHandler;
 import io.synod.spi.JournalSubscription;
 import io.synod.transport.client.BatchCursor;
 
@@ -90,9 +91,8 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
                 .skipTo(cursor.nextSequence());
             while (handed < limit && !use.isClosing() && commands.next())
             {
-                commands.handTo(handler, entry.timeNs());
+                handed += deliver(limit - handed);
                 cursor.moveTo(commands.sequence() + 1);
-                handed++;
             }
         }
         if (handed == 0)
@@ -109,6 +109,19 @@ public final class LocalSubscription extends WaitingSubscription implements Jour
         }
         isDrained = handed < limit;
         return handed;
+    }
+
+    /** Delivers the current command, or up to {@code limit} empty ones, and returns their number. */
+    private int deliver(final int limit)
+    {
+        if (commands.length() == 0 && handler instanceof EmptyRunHandler runs)
+        {
+            final int count = runs.onEmptyRun(commands.sequence(), commands.emptyRun(limit), entry.timeNs());
+            commands.passEmpty(count);
+            return count;
+        }
+        commands.handTo(handler, entry.timeNs());
+        return 1;
     }
 
     private void failUnlessRepairIsLikely()

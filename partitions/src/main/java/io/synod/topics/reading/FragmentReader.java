@@ -16,6 +16,8 @@ import io.synod.topics.format.RecordFormat;
 final class FragmentReader implements AutoCloseable
 {
     private static final int POLL_LIMIT = 16;
+    /** Bounds the work of one step, because a stub may refer to a command that is arbitrarily far back. */
+    private static final int MAX_POLLS = 256;
 
     private final PartitionSource source;
     private final LargeRecord record;
@@ -43,7 +45,7 @@ final class FragmentReader implements AutoCloseable
         try
         {
             int count = subscription == null ? 0 : 1;
-            while (count > 0 && !isDone())
+            for (int polls = 0; polls < MAX_POLLS && count > 0 && !isDone(); polls++)
             {
                 count = subscription.poll(POLL_LIMIT);
             }

@@ -5,9 +5,9 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
-import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.spi.EmptyRunHandler;
 import io.synod.topics.format.PartitionDecoder;
 import io.synod.topics.format.PartitionItem;
 import io.synod.topics.format.TransactionTag;
@@ -16,7 +16,7 @@ import io.synod.topics.format.TransactionTag;
  * The part of a {@link PartitionCursor} that reads the journal. It buffers nothing. Where an item needs a later marker
  * or earlier fragments, it leaves the item in its subscription until a second subscription has found them.
  */
-final class JournalWalk implements CommandHandler, AutoCloseable
+final class JournalWalk implements EmptyRunHandler, AutoCloseable
 {
     private final PartitionSource source;
     private final Isolation isolation;
@@ -112,6 +112,17 @@ final class JournalWalk implements CommandHandler, AutoCloseable
         {
             throw Declined.INSTANCE;
         }
+    }
+
+    @Override
+    public int onEmptyRun(final long firstSequence, final int count, final long timeNs)
+    {
+        final int taken = decoder.offerEmpty(firstSequence, count, timeNs);
+        if (taken == 0)
+        {
+            throw Declined.INSTANCE;
+        }
+        return taken;
     }
 
     private boolean onItem(final PartitionItem item)

@@ -7,16 +7,16 @@ import java.util.Map;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
-import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.spi.EmptyRunHandler;
 import io.synod.topics.format.TransactionTag;
 
 /**
  * Finds the markers of transactions with a second subscription, which reads ahead of a reader. It remembers the other
  * markers that it passes, up to a limit, so that it usually reads each command once. It never blocks.
  */
-final class Lookahead implements CommandHandler, AutoCloseable
+final class Lookahead implements EmptyRunHandler, AutoCloseable
 {
     static final int MAX_MARKERS = 4096;
 
@@ -116,6 +116,12 @@ final class Lookahead implements CommandHandler, AutoCloseable
             return;
         }
         outcomes.put(tag, TransactionTag.isCommit(buffer, offset));
+    }
+
+    @Override
+    public int onEmptyRun(final long firstSequence, final int count, final long timeNs)
+    {
+        return count;
     }
 
     /** Notes that the reader has passed a marker. */

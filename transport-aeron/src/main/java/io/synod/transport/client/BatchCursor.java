@@ -48,6 +48,26 @@ public final class BatchCursor
         return true;
     }
 
+    /** The number of consecutive empty commands from the current one on, up to {@code maxCount}. */
+    public int emptyRun(final int maxCount)
+    {
+        final int most = Math.min(maxCount, (limit - at) / BatchDescriptor.HEADER_LENGTH);
+        int count = 0;
+        while (count < most && BatchDescriptor.length(buffer, at + count * BatchDescriptor.HEADER_LENGTH) == 0)
+        {
+            count++;
+        }
+        return count;
+    }
+
+    /** Moves to the last of the first {@code count} commands of an {@link #emptyRun}. */
+    public void passEmpty(final int count)
+    {
+        next = at + count * BatchDescriptor.HEADER_LENGTH;
+        at = next - BatchDescriptor.HEADER_LENGTH;
+        nextSequence += count - 1;
+    }
+
     /** Skips the commands before a sequence, so that {@link #next} moves to the command with that sequence. */
     public BatchCursor skipTo(final long sequence)
     {

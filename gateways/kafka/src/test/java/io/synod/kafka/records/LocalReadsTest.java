@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
+import org.agrona.DirectBuffer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -24,10 +26,12 @@ import org.junit.jupiter.api.Test;
 import io.synod.Codec;
 import io.synod.LogInfo;
 import io.synod.OrderedLog;
+import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.kafka.KafkaCluster;
 import io.synod.kafka.cluster.Partition;
+import io.synod.spi.EmptyRunHandler;
 import io.synod.topics.Topic;
 import io.synod.topics.Topics;
 
@@ -98,6 +102,38 @@ class LocalReadsTest
             awaitFailure(subscription, Reason.NO_SUCH_LOG);
             assertEquals(List.of(1L), delivered);
         }
+    }
+
+    @Test
+    void deliversEmptyCommandsInRunsWithinTheLimitOfAPoll() throws Exception
+    {
+        final OrderedLog log = cluster.createTopic("runs", 1).partitionLog(0);
+        log.appendAll(Stream.of(0, 0, 0, 0, 0, 0, 0, 0, 48, 0, 0).map(byte[]::new).toList()).get();
+        final List<String> calls = new ArrayList<>();
+        final EmptyRunHandler handler = new EmptyRunHandler()
+        {
+            @Override
+            public int onEmptyRun(final long firstSequence, final int count, final long timeNs)
+            {
+                calls.add(count + " from " + firstSequence);
+                return Math.min(count, 3);
+            }
+
+            @Override
+            public void onCommand(
+                final long sequence, final long timeNs, final long sessionId, final DirectBuffer buffer,
+                final int offset, final int length)
+            {
+                calls.add("command " + sequence);
+            }
+        };
+        try (Subscription subscription = cluster.node(0).localMember().journal(log.logId())
+            .flatMap(journal -> journal.subscribe(2, handler)).orElseThrow())
+        {
+            KafkaCluster.await("the entry", () -> subscription.poll(2) == 2);
+            assertEquals(8, subscription.poll(100));
+        }
+        assertEquals(List.of("2 from 2", "5 from 4", "2 from 7", "command 9", "2 from 10"), calls);
     }
 
     @Test
