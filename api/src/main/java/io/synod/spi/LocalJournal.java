@@ -22,6 +22,12 @@ public interface LocalJournal
     /** The last slot that the leader has reported as decided. */
     long leaderSlot();
 
+    /** What the replica's state machine {@linkplain ReplicaHost#share shares}, if that has this type. */
+    default <T> Optional<T> shared(final Class<T> type)
+    {
+        return Optional.empty();
+    }
+
     /**
      * Subscribes to the commands as they are stored, without the reader of the log's machine kind. Returns empty unless
      * the replica is running. The handler must not block, because the replica cannot close during a poll.

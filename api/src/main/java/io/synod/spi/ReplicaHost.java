@@ -47,6 +47,11 @@ public interface ReplicaHost
     {
     }
 
+    /** Offers a thread-safe object to the gateways of this member, through {@link LocalJournal#shared}. */
+    default void share(final Object view)
+    {
+    }
+
     /** Logs and counts an error that does not stop the replica. */
     void report(Throwable error);
 }

@@ -19,6 +19,7 @@ final class NamedHost implements ReplicaHost
     private final ClusterClock clock;
     private final List<Runnable> optionListeners = new CopyOnWriteArrayList<>();
     private volatile boolean isScratchUsed;
+    private volatile Object shared;
     private volatile String alarm;
     private volatile boolean isStateDamaged;
 
@@ -114,6 +115,18 @@ final class NamedHost implements ReplicaHost
     boolean isStateDamaged()
     {
         return isStateDamaged;
+    }
+
+    @Override
+    public void share(final Object view)
+    {
+        shared = view;
+    }
+
+    /** Null if the state machine shares nothing. */
+    Object shared()
+    {
+        return shared;
     }
 
     @Override

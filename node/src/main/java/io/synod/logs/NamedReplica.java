@@ -325,6 +325,12 @@ public final class NamedReplica
         return host.alarm();
     }
 
+    /** See {@link ReplicaHost#share}; null if there is nothing. */
+    Object shared()
+    {
+        return host.shared();
+    }
+
     /** See {@link ReplicaHost#onDamagedState}. */
     boolean isStateDamaged()
     {

@@ -51,6 +51,12 @@ public record ReplicaJournal(NamedReplica replica, BooleanSupplier hasNodeFailed
     }
 
     @Override
+    public <T> Optional<T> shared(final Class<T> type)
+    {
+        return Optional.ofNullable(replica.shared()).filter(type::isInstance).map(type::cast);
+    }
+
+    @Override
     public Optional<JournalSubscription> subscribe(final long fromSequence, final CommandHandler handler)
     {
         try

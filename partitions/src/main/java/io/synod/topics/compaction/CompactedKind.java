@@ -28,6 +28,10 @@ public final class CompactedKind implements MachineKind
         final Path directory = host == null ? Path.of(System.getProperty("java.io.tmpdir")) : host.scratchDirectory();
         final CompactedMachine machine = new CompactedMachine(directory, context::options, cleaner, host);
         context.onClose(machine::close);
+        if (host != null)
+        {
+            host.share(machine);
+        }
         return machine;
     }
 }

@@ -37,6 +37,11 @@ final class CompactedLog
         }
     }
 
+    /** Immutable segments, and an empty page at their end that describes the state to which they belong. */
+    private record Pinned(List<Segment> segments, Outcomes outcomes, CompactedPage end)
+    {
+    }
+
     private static final int FORMAT = 1;
 
     final SegmentFiles files;
@@ -45,6 +50,7 @@ final class CompactedLog
     private final List<Segment> sealed = new ArrayList<>();
     private final ActiveSegment active;
     private final Spool spool;
+    private final int pageLength;
     private final Pages pages;
     private CleaningTimes times = CleaningTimes.NONE;
     private long horizon;
@@ -56,7 +62,8 @@ final class CompactedLog
         files = new SegmentFiles(parent);
         active = new ActiveSegment(files, cleaner, sealed::add);
         spool = new Spool(timers, active);
-        pages = new Pages(cleaner.limits.pageLength());
+        pageLength = cleaner.limits.pageLength();
+        pages = new Pages(pageLength);
     }
 
     // Called by the applier.
@@ -285,6 +292,41 @@ final class CompactedLog
     }
 
     // Called by any thread.
+
+    /**
+     * Reads a page from the sealed segments that precede all open transactions; empty if they do not cover the
+     * sequence. It reads without the lock, so it delays no command.
+     */
+    Optional<CompactedPage> readSealed(final long fromSequence, final int maxBytes) throws IOException
+    {
+        final Pinned pinned = pinSealed();
+        final CompactedPage end = pinned.end;
+        try (RecordCursor cursor =
+            new RecordCursor(files, pinned.segments, pinned.outcomes, fromSequence, Long.MAX_VALUE))
+        {
+            if (fromSequence < end.firstSequence() || fromSequence >= end.nextSequence())
+            {
+                return Optional.empty();
+            }
+            final Pages.Read read = new Pages(pageLength).read(cursor, fromSequence, 0, maxBytes);
+            return Optional.of(new CompactedPage(read.parts(), read.nextSequence().orElse(end.nextSequence()),
+                read.nextByte(), end.cleanedThrough(), end.horizon(), end.firstSequence(), end.endSequence(), false));
+        }
+        finally
+        {
+            files.unpin();
+        }
+    }
+
+    private synchronized Pinned pinSealed()
+    {
+        final int count = Segment.find(sealed, spool.outcomes.firstOpen());
+        final long limit = count == 0 ? 0 : sealed.get(count - 1).lastSequence() + 1;
+        final Pinned pinned = new Pinned(List.copyOf(sealed.subList(0, count)), decidedOutcomes(), new CompactedPage(
+            List.of(), limit, 0, times.cleanedThrough(), horizon, firstSequence(), spool.endSequence(), false));
+        files.pin();
+        return pinned;
+    }
 
     /** Readers should get the commands up to this sequence from this state, and no longer from the journal. */
     synchronized long supersededThrough()

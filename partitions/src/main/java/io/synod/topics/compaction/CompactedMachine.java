@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import org.agrona.DirectBuffer;
@@ -153,13 +154,32 @@ public final class CompactedMachine implements ReplicatedStateMachine, AutoClose
         }
         catch (final IOException ex)
         {
-            if (ex instanceof DamagedSegmentException damage)
-            {
-                log.onDamage(damage);
-                wake();
-            }
-            throw new UncheckedIOException(ex.getMessage(), ex);
+            throw onReadFailure(log, ex);
         }
+    }
+
+    /** As {@link CompactedLog#readSealed}, for any thread. Throws as {@link #page} does. */
+    Optional<CompactedPage> sealedPage(final long fromSequence, final int maxBytes)
+    {
+        final CompactedLog current = log;
+        try
+        {
+            return current.readSealed(fromSequence, maxBytes);
+        }
+        catch (final IOException ex)
+        {
+            throw onReadFailure(current, ex);
+        }
+    }
+
+    private UncheckedIOException onReadFailure(final CompactedLog state, final IOException failure)
+    {
+        if (failure instanceof DamagedSegmentException damage)
+        {
+            state.onDamage(damage);
+            wake();
+        }
+        return new UncheckedIOException(failure.getMessage(), failure);
     }
 
     /** Serves {@link CompactedStatus#query}. */

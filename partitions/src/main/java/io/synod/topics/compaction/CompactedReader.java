@@ -70,6 +70,7 @@ public final class CompactedReader implements Subscription
     private final boolean isFromBeginning;
     /** The position to verify before the first page. */
     private LogPosition anchor;
+    private LocalPages local = LocalPages.NONE;
     private boolean includesUncommitted;
     private boolean hasPage;
     private long nextSequence;
@@ -122,6 +123,13 @@ public final class CompactedReader implements Subscription
     public CompactedReader includeUncommitted()
     {
         includesUncommitted = true;
+        return this;
+    }
+
+    /** Makes the reader try this member's replica before each query. */
+    public CompactedReader prefer(final LocalPages pages)
+    {
+        local = pages;
         return this;
     }
 
@@ -181,15 +189,29 @@ public final class CompactedReader implements Subscription
         if (request == null && wantsPage() && remainingDelayNs() == 0 &&
             (divided != null || settings.hasMemory.getAsBoolean()))
         {
-            final byte[] query = includesUncommitted ?
-                CompactedPage.uncommittedQuery(askedSequence, askedByte, settings.pageBytes) :
-                CompactedPage.query(askedSequence, askedByte, settings.pageBytes);
-            final Consistency consistency = asksLeader ? Consistency.LINEARIZABLE : Consistency.atLeast(askedSequence);
-            request = (hasPage ? log.queryAsync(query, consistency) :
-                CompactedSearch.check(log, anchor).thenCompose(valid -> log.queryAsync(query, consistency)))
-                .thenApply(CompactedPage::decode);
+            request = hasPage ? load() : CompactedSearch.check(log, anchor).thenCompose(valid -> load());
             final Future<?> unused = request.whenComplete((page, ex) -> LockSupport.unpark(waiter));
         }
+    }
+
+    /** This and {@link #query} may run on another thread. The fields that they read do not change during a request. */
+    private CompletableFuture<CompactedPage> load()
+    {
+        if (asksLeader || includesUncommitted || askedByte > 0)
+        {
+            return query();
+        }
+        return local.read(askedSequence, settings.pageBytes)
+            .thenCompose(page -> page.map(CompletableFuture::completedFuture).orElseGet(this::query));
+    }
+
+    private CompletableFuture<CompactedPage> query()
+    {
+        final byte[] query = includesUncommitted ?
+            CompactedPage.uncommittedQuery(askedSequence, askedByte, settings.pageBytes) :
+            CompactedPage.query(askedSequence, askedByte, settings.pageBytes);
+        return log.queryAsync(query, asksLeader ? Consistency.LINEARIZABLE : Consistency.atLeast(askedSequence))
+            .thenApply(CompactedPage::decode);
     }
 
     private boolean wantsPage()

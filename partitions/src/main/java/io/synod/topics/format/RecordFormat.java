@@ -39,12 +39,12 @@ public record RecordFormat(byte[] key, List<Field> headers, OptionalLong timesta
     public static final String EMPTY_COMMAND = "the command is not a record, but empty: it was appended without a " +
         "producer, or belongs to a batch that is damaged or cut off";
 
-    private static final byte PLAIN = 1;
-    private static final byte EXTENDED = 2;
-    private static final int HAS_TIMESTAMP = 1;
-    private static final int NULL_VALUE = 2;
-    private static final int NULL_LENGTH = -1;
-    private static final int MIN_LENGTH = 1 + 2 * Integer.BYTES;
+    static final byte PLAIN = 1;
+    static final byte EXTENDED = 2;
+    static final int HAS_TIMESTAMP = 1;
+    static final int NULL_VALUE = 2;
+    static final int NULL_LENGTH = -1;
+    static final int MIN_LENGTH = 1 + 2 * Integer.BYTES;
 
     /** A header. Its value may be null. */
     @SuppressWarnings("ArrayRecordComponent")

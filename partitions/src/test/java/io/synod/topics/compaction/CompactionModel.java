@@ -159,8 +159,10 @@ final class CompactionModel
     private boolean readPage(final CheckedReader reader, final ModelReplica replica)
     {
         final int maxBytes = random.nextInt(1000);
-        final CompactedPage page =
-            CompactedPage.decode(replica.machine.page(reader.nextSequence, reader.nextByte, maxBytes).encode());
+        final Optional<CompactedPage> sealed = maxBytes % 2 == 0 && reader.nextByte == 0 ?
+            replica.machine.sealedPage(reader.nextSequence, maxBytes) : Optional.empty();
+        final CompactedPage page = sealed.orElseGet(
+            () -> CompactedPage.decode(replica.machine.page(reader.nextSequence, reader.nextByte, maxBytes).encode()));
         final int length =
             page.records().stream().mapToInt(part -> CompactedPage.PART_OVERHEAD + part.bytes().length).sum();
         assertTrue(length <= cleaner.limits.pageLength() && (length <= maxBytes || page.records().size() == 1));

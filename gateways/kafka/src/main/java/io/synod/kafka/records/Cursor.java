@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.SystemNanoClock;
 import org.apache.kafka.common.protocol.Errors;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 
 import io.synod.CommandHandler;
 import io.synod.LogOptions;
@@ -22,6 +21,7 @@ import io.synod.spi.LocalJournal;
 import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
+import io.synod.topics.compaction.LocalPages;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.format.StoredBatch;
 import io.synod.topics.reading.Isolation;
@@ -33,14 +33,15 @@ import io.synod.topics.reading.RecordSink;
 /** A position in one partition, which successive fetches of a consumer share. Only the fetch thread uses it. */
 final class Cursor implements PartitionSource, RecordSink, AutoCloseable
 {
-    private static final int POLL_LIMIT = 1024;
+    /** Each poll must find its first command in an entry, which may have thousands. */
+    private static final int POLL_LIMIT = 32 << 10;
     /** Bounds a read that passes only aborted records, which would otherwise delay all other fetches. */
-    private static final int MAX_POLLS = 256;
+    private static final int MAX_POLLS = 8;
 
     /** Takes what a cursor reads, at its {@link #currentOffset}. Each method returns false to decline. */
     interface Sink
     {
-        boolean add(SimpleRecord record);
+        boolean add(SingleRecord record);
 
         /** Takes the payload of a {@link StoredBatch}, whose last record has the current offset. */
         boolean addBatch(long timeNs, DirectBuffer buffer, int offset, int length);
@@ -66,6 +67,7 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
     private final long startOffset;
     private final Sources sources;
     private final PartitionCursor reader;
+    private final SingleRecord record = new SingleRecord();
     /** What the reader has taken from the budget. */
     private long chargedBytes;
     private long cleanThrough;
@@ -73,6 +75,7 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
     private CompletableFuture<Long> endSequence;
     private Sink sink;
     private long currentOffset;
+    private int servedBytes;
     private long usedNs;
 
     /** {@code cleanThrough} is the consumer's {@linkplain Scan token}, or 0 if the partition is not compacted. */
@@ -119,7 +122,8 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
     {
         final CompactedReader.Settings settings = new CompactedReader.Settings(CompactedReader.MAX_PAGE_BYTES,
             this::rejectsMissedTombstones, this::hasMemory, SystemNanoClock.INSTANCE, true);
-        return new CompactedReader(partition.log(), settings, sequence, limitSequence, cleanThrough, handler);
+        return new CompactedReader(partition.log(), settings, sequence, limitSequence, cleanThrough, handler)
+            .prefer(LocalPages.of(sources.journal));
     }
 
     private boolean rejectsMissedTombstones()
@@ -227,6 +231,7 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
         finally
         {
             sink = null;
+            record.clear();
         }
     }
 
@@ -267,7 +272,7 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
     public boolean onRecord(
         final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
     {
-        final SimpleRecord record = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length);
+        record.wrap(sequence, timeNs, buffer, offset, length);
         currentOffset = sequence - 1;
         return sink.add(record);
     }
@@ -295,6 +300,17 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
         BackgroundLog.warn("a Kafka consumer skips the large record at offset " + (truncation.wantedSequence() - 1) +
             " of " + partition.info().name() + ", whose first part has been deleted. If it needs records of that " +
             "age, raise the topic's retention");
+    }
+
+    /** The length of the records in the last response. */
+    int servedBytes()
+    {
+        return servedBytes;
+    }
+
+    void servedBytes(final int bytes)
+    {
+        servedBytes = bytes;
     }
 
     long usedNs()

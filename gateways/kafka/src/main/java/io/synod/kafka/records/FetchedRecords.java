@@ -3,103 +3,100 @@ package io.synod.kafka.records;
 
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import org.agrona.DirectBuffer;
-import org.apache.kafka.common.compress.Compression;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.BaseRecords;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
-import org.apache.kafka.common.record.internal.DefaultRecord;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 
 import io.synod.kafka.protocol.PooledRecords;
 import io.synod.topics.format.StoredBatch;
 
 /**
- * The batches of one partition in a Fetch response, all of one leader epoch. Stored batches are copied into
- * pooled direct memory, from which they are sent. Each run of single records between them becomes a batch.
+ * The batches of one partition in a Fetch response, all of one leader epoch. They are copied into pooled direct
+ * memory, from which they are sent. Each run of single records between stored batches becomes a batch.
  */
 final class FetchedRecords
 {
     static final int MARKER_LENGTH = 78;
 
-    private static final int INITIAL_CAPACITY = 512;
-    /** Bounds what a wrong estimate of the final length wastes, which the budget for responses does not count. */
-    private static final int MAX_GROWTH = 16;
     /** A batch stores offsets as differences of 32 bits, and compaction can leave longer gaps. */
     private static final long MAX_SPAN = 1 << 30;
 
     private final int leaderEpoch;
+    private final IntUnaryOperator growth;
+    /** The same memory as {@link #buffer}. */
+    private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private ByteBuffer buffer = ByteBuffer.allocate(0);
-    /** The owner of the buffer's memory; null if the buffer is on the heap. */
+    /** The owner of the buffer's memory; null while there is none. */
     private ByteBuf pooled;
-    /** The open batch of single records, or null. While there is one, it owns the buffer, and may replace it. */
-    private MemoryRecordsBuilder singles;
-    private long singlesOffset;
     /** The offset after the last record or marker. */
     private long nextOffset;
 
-    FetchedRecords(final int leaderEpoch)
+    // The open batch of single records, whose header is not written yet. There is none while its count is 0.
+    private int singlesCount;
+    private int singlesStart;
+    private long singlesOffset;
+    private long baseTimestampMs;
+    private long highestTimestampMs;
+
+    /** {@code growth} returns the capacity for a new buffer that must have at least the given one. */
+    FetchedRecords(final int leaderEpoch, final IntUnaryOperator growth)
     {
         this.leaderEpoch = leaderEpoch;
+        this.growth = growth;
     }
 
     int bytes()
     {
-        return (singles == null ? buffer : singles.buffer()).position();
+        return buffer.position();
     }
 
     /** About how many bytes a record adds to these records, which may be null. */
-    static int lengthOf(final FetchedRecords records, final SimpleRecord record)
+    static int lengthOf(final FetchedRecords records, final SingleRecord record)
     {
-        return (records == null || records.singles == null ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0) +
-            DefaultRecord.sizeInBytes(0, 0, record.key(), record.value(), record.headers());
+        return (records == null || records.singlesCount == 0 ? DefaultRecordBatch.RECORD_BATCH_OVERHEAD : 0) +
+            record.length();
     }
 
-    /** {@code length} is the result of {@link #lengthOf}. */
-    void add(final long offset, final SimpleRecord record, final int length)
+    void add(final long offset, final SingleRecord record)
     {
-        final int needed = length + DefaultRecord.MAX_RECORD_OVERHEAD;
         if (offset - singlesOffset > MAX_SPAN)
         {
             endSingles();
         }
-        if (singles == null)
+        if (singlesCount == 0)
         {
+            reserve(lengthOf(this, record));
+            singlesStart = bytes();
             singlesOffset = offset;
-            if (buffer.remaining() < needed)
-            {
-                moveTo(ByteBuffer.allocate(Math.max(bytes() + needed, Math.max(INITIAL_CAPACITY, 2 * bytes()))));
-            }
-            singles = MemoryRecords.builder(buffer, RecordBatch.MAGIC_VALUE_V2, Compression.NONE,
-                TimestampType.CREATE_TIME, offset, RecordBatch.NO_TIMESTAMP, leaderEpoch);
+            baseTimestampMs = record.timestampMs();
+            highestTimestampMs = baseTimestampMs;
+            buffer.position(singlesStart + DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
         }
-        else if (singles.buffer().remaining() < needed)
-        {
-            // Double the buffer, because the builder itself grows it too slowly for megabyte responses.
-            singles.bufferStream().ensureRemaining(Math.max(bytes(), 2 * length));
-        }
-        singles.appendWithOffset(offset, record);
+        final int delta = (int)(offset - singlesOffset);
+        reserve(record.length(delta, baseTimestampMs));
+        buffer.position(record.write(view, bytes(), delta, baseTimestampMs));
+        highestTimestampMs = Math.max(highestTimestampMs, record.timestampMs());
+        singlesCount++;
         nextOffset = offset + 1;
     }
 
-    /**
-     * Adds the payload of a {@link StoredBatch}.
-     *
-     * @param expectedBytes how long the records will probably become, so that the buffer need not grow again.
-     */
+    /** Adds the payload of a {@link StoredBatch}. */
     void addBatch(
-        final long baseOffset, final long timeNs, final DirectBuffer payload, final int offset, final int length,
-        final int expectedBytes)
+        final long baseOffset, final long timeNs, final DirectBuffer payload, final int offset, final int length)
     {
-        reserve(StoredBatch.kafkaLength(length), expectedBytes);
+        endSingles();
+        reserve(StoredBatch.kafkaLength(length));
         StoredBatch.copyForKafka(payload, offset, length, timeNs, baseOffset, leaderEpoch, buffer);
         nextOffset = baseOffset + StoredBatch.count(payload, offset);
     }
@@ -118,7 +115,8 @@ final class FetchedRecords
 
     private void add(final MemoryRecords batch)
     {
-        reserve(batch.sizeInBytes(), 2 * bytes());
+        endSingles();
+        reserve(batch.sizeInBytes());
         buffer.put(batch.buffer());
     }
 
@@ -133,23 +131,17 @@ final class FetchedRecords
         return MemoryRecords.readableRecords(empty.flip());
     }
 
-    private void reserve(final int length, final int expectedBytes)
+    private void reserve(final int length)
     {
-        endSingles();
-        final int needed = bytes() + length;
-        if (buffer.capacity() < needed)
+        if (buffer.remaining() < length)
         {
-            final int capacity = (int)Math.max(needed, Math.min(expectedBytes, (long)MAX_GROWTH * needed));
+            final int capacity = growth.applyAsInt(bytes() + length);
             final ByteBuf larger = ByteBufAllocator.DEFAULT.directBuffer(capacity, capacity);
-            moveTo(larger.nioBuffer(0, capacity).slice());
+            buffer = larger.nioBuffer(0, capacity).slice().put(buffer.flip());
+            view.wrap(buffer);
+            release();
             pooled = larger;
         }
-    }
-
-    private void moveTo(final ByteBuffer larger)
-    {
-        buffer = larger.put(buffer.flip());
-        release();
     }
 
     /** Frees the pooled memory. Call this unless the result of {@link #build} goes to a connection. */
@@ -164,31 +156,29 @@ final class FetchedRecords
 
     private void endSingles()
     {
-        if (singles != null)
+        if (singlesCount > 0)
         {
-            singles.close();
-            buffer = singles.buffer();
-            singles = null;
-            if (!buffer.isDirect())
-            {
-                release();
-            }
+            final int length = bytes() - singlesStart;
+            DefaultRecordBatch.writeHeader(buffer.slice(singlesStart, length), singlesOffset,
+                (int)(nextOffset - 1 - singlesOffset), length, RecordBatch.MAGIC_VALUE_V2, CompressionType.NONE,
+                TimestampType.CREATE_TIME, baseTimestampMs, highestTimestampMs, RecordBatch.NO_PRODUCER_ID,
+                RecordBatch.NO_PRODUCER_EPOCH, RecordBatch.NO_SEQUENCE, false, false, false, leaderEpoch, singlesCount);
+            singlesCount = 0;
         }
     }
 
     /** Returns the batches, whose range of offsets ends at {@code lastOffset}. */
     BaseRecords build(final long lastOffset)
     {
-        if (singles != null && lastOffset - singlesOffset <= MAX_SPAN)
+        if (singlesCount > 0 && lastOffset - singlesOffset <= MAX_SPAN)
         {
-            singles.overrideLastOffset(lastOffset);
+            nextOffset = lastOffset + 1;
         }
         else if (lastOffset >= nextOffset)
         {
             add(gap(nextOffset, lastOffset));
         }
         endSingles();
-        return pooled == null ?
-            MemoryRecords.readableRecords(buffer.flip()) : new PooledRecords(pooled.writerIndex(buffer.position()));
+        return pooled == null ? MemoryRecords.EMPTY : new PooledRecords(pooled.writerIndex(buffer.position()));
     }
 }

@@ -12,7 +12,6 @@ import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.record.internal.SimpleRecord;
 
 import io.synod.Subscription;
 import io.synod.kafka.cluster.History;
@@ -30,6 +29,8 @@ final class PartitionFetch
     private static final int FIRST_VERSION_WITH_ZSTD = 10;
     /** Later records may be longer than those from which the size of a response is estimated. */
     private static final double SIZE_MARGIN = 1.125;
+    /** Bounds what a wrong estimate wastes, which the budget for responses does not count. */
+    private static final int MAX_GROWTH = 16;
 
     private final String topic;
     private final FetchPartition request;
@@ -46,6 +47,8 @@ final class PartitionFetch
     private long epochEnd = Long.MAX_VALUE;
     private FetchedRecords records;
     private int bytes;
+    /** How many bytes the records may have after the current read. */
+    private int limit;
     private boolean isFull;
     private Errors error = Errors.NONE;
 
@@ -114,12 +117,12 @@ final class PartitionFetch
     int read(final Fetch.Context context, final int remaining, final boolean isFirst)
     {
         final int before = bytes;
-        final int limit = (int)Math.min(request.partitionMaxBytes(), (long)before + remaining);
+        limit = (int)Math.min(request.partitionMaxBytes(), (long)before + remaining);
         try
         {
             if (isWaiting())
             {
-                isFull = !cursor.read(new Collector(context, limit, isFirst));
+                isFull = !cursor.read(new Collector(context, isFirst));
                 cursor.checkEnd(decidedEnd(context));
             }
             if (cursor != null && knowsEnd() && highWatermark(context) < request.fetchOffset())
@@ -138,25 +141,22 @@ final class PartitionFetch
     private final class Collector implements Cursor.Sink
     {
         private final Fetch.Context context;
-        private final int limit;
         private final boolean isFirst;
 
-        Collector(final Fetch.Context context, final int limit, final boolean isFirst)
+        Collector(final Fetch.Context context, final boolean isFirst)
         {
             this.context = context;
-            this.limit = limit;
             this.isFirst = isFirst;
         }
 
         @Override
-        public boolean add(final SimpleRecord record)
+        public boolean add(final SingleRecord record)
         {
-            final int length = FetchedRecords.lengthOf(records, record);
-            if (!admits(length))
+            if (!admits(FetchedRecords.lengthOf(records, record)))
             {
                 return false;
             }
-            records.add(cursor.currentOffset(), record, length);
+            records.add(cursor.currentOffset(), record);
             bytes = records.bytes();
             return true;
         }
@@ -178,10 +178,7 @@ final class PartitionFetch
                 return false;
             }
             final int count = StoredBatch.count(buffer, offset);
-            final long laterRecords = Math.max(0, decidedEnd(context) - cursor.currentOffset() - 1);
-            final long expected = length + (long)(laterRecords * SIZE_MARGIN * length / count);
-            records.addBatch(cursor.currentOffset() + 1 - count, timeNs, buffer, offset, length,
-                (int)Math.min(limit, bytes + Math.max(bytes, Math.min(limit, expected))));
+            records.addBatch(cursor.currentOffset() + 1 - count, timeNs, buffer, offset, length);
             bytes = records.bytes();
             return true;
         }
@@ -198,6 +195,17 @@ final class PartitionFetch
             return true;
         }
 
+        /** Estimates how long the records will become, so that their buffer seldom grows. */
+        private int capacityFor(final int needed)
+        {
+            final double perOffset = (double)needed / (cursor.currentOffset() + 1 - request.fetchOffset());
+            final double later = SIZE_MARGIN * perOffset * (decidedEnd(context) - cursor.currentOffset() - 1);
+            final long plausible = Math.max((long)MAX_GROWTH * needed, (long)(SIZE_MARGIN * cursor.servedBytes()));
+            final long expected = Math.max(2L * bytes, Math.min(plausible, (long)(needed + later)));
+            // Netty pools buffers of up to 1 MiB, which is the clients' default limit. So add no margin to that.
+            return (int)Math.max(needed, Math.min(expected, limit));
+        }
+
         private byte[] uncompressed(final DirectBuffer buffer, final int offset, final int length)
         {
             try
@@ -206,7 +214,7 @@ final class PartitionFetch
             }
             catch (final IllegalArgumentException ex)
             {
-                throw RecordMapping.unreadable(cursor.currentOffset() + 1, ex.getMessage());
+                throw SingleRecord.unreadable(cursor.currentOffset() + 1, ex.getMessage());
             }
         }
 
@@ -225,7 +233,7 @@ final class PartitionFetch
             {
                 final int epoch = history.epochs().epochAt(cursor.currentOffset());
                 epochEnd = history.epochs().endOf(epoch);
-                records = new FetchedRecords(context.leaders().reported(epoch));
+                records = new FetchedRecords(context.leaders().reported(epoch), this::capacityFor);
             }
             return true;
         }
@@ -350,6 +358,7 @@ final class PartitionFetch
             client.onServed(
                 partition.info().id(), from, scan.after(from, cursor.nextOffset() + 1, cursor.cleanThrough()));
         }
+        cursor.servedBytes(bytes);
         context.cursors().giveBack(cursor, nowNs);
         cursor = null;
         return data;

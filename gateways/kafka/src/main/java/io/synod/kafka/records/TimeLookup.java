@@ -46,6 +46,7 @@ final class TimeLookup implements RecordSink
         }
     }
 
+    private final SingleRecord record = new SingleRecord();
     private final TimeIndex index;
     private final PartitionSource source;
     private final long endSequence;
@@ -211,7 +212,7 @@ final class TimeLookup implements RecordSink
         }
         if (length > 0 && overlapsRange(sequence, 1))
         {
-            final long timestampMs = RecordMapping.toRecord(sequence, timeNs, buffer, offset, length).timestamp();
+            final long timestampMs = record.wrap(sequence, timeNs, buffer, offset, length).timestampMs();
             match(sequence, timestampMs);
             addToPart(sequence, 1, timestampMs, length);
         }
@@ -245,7 +246,7 @@ final class TimeLookup implements RecordSink
     {
         if (overlapsRange(sequence, 1) && stub.firstSequence() >= startSequence)
         {
-            final long timestampMs = RecordMapping.timestampOf(stub.timestampMs(), timeNs);
+            final long timestampMs = SingleRecord.timestampOf(stub, timeNs);
             match(sequence, timestampMs);
             addToPart(sequence, 1, timestampMs, stub.length());
         }
@@ -282,7 +283,7 @@ final class TimeLookup implements RecordSink
         }
         catch (final IllegalArgumentException ex)
         {
-            throw Errors.CORRUPT_MESSAGE.exception("offset " + (sequence - 1) + " cannot be read: " + ex.getMessage());
+            throw SingleRecord.unreadable(sequence, ex.getMessage());
         }
     }
 

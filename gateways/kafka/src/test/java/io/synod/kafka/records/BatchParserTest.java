@@ -100,7 +100,7 @@ class BatchParserTest
             final List<List<byte[]>> entries = parser.parse(batchOf(type, records), VERSION, NOW_MS, false).entries();
 
             assertEquals(List.of(records), entries.stream().flatMap(List::stream).map(command ->
-                RecordMapping.toRecord(1, 0, new UnsafeBuffer(command), 0, command.length))
+                SingleRecordTest.served(SingleRecordTest.wrap(command)))
                 .toList(), "seed " + seed);
             for (final List<byte[]> entry : entries)
             {
@@ -120,7 +120,7 @@ class BatchParserTest
             if (!StoredBatch.isPayload(last, 0, last.capacity()))
             {
                 entry.forEach(command ->
-                    records.add(RecordMapping.toRecord(1, 0, new UnsafeBuffer(command), 0, command.length)));
+                    records.add(SingleRecordTest.served(SingleRecordTest.wrap(command))));
                 continue;
             }
             final ByteBuffer out = ByteBuffer.allocate(StoredBatch.kafkaLength(last.capacity()));

@@ -1,15 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.records;
 
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -34,6 +40,8 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.kafka.protocol.PooledRecords;
 import io.synod.messaging.codec.FieldReader;
+import io.synod.spi.LocalJournal;
+import io.synod.spi.LocalReplica;
 import io.synod.topics.compaction.CompactedMachine;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
@@ -55,6 +63,7 @@ class CompactedCursorTest
     private final List<byte[]> journal = new ArrayList<>();
     private final List<String> fetched = new ArrayList<>();
     private final MemoryBudget memory = new MemoryBudget(1 << 20);
+    private final AtomicInteger queries = new AtomicInteger();
     private CompactedMachine machine;
     private Partition partition;
     private long firstSequence = 1;
@@ -104,6 +113,7 @@ class CompactedCursorTest
         {
             final FieldReader in = new FieldReader(query);
             in.readByte();
+            queries.incrementAndGet();
             return CompletableFuture.completedFuture(machine.page(in.readLong(), in.readInt(), in.readInt()).encode());
         }
 
@@ -162,8 +172,9 @@ class CompactedCursorTest
         return cursor.read(new Cursor.Sink()
         {
             @Override
-            public boolean add(final SimpleRecord record)
+            public boolean add(final SingleRecord single)
             {
+                final SimpleRecord record = SingleRecordTest.served(single);
                 return fetched.size() < maxRecords &&
                     fetched.add(cursor.currentOffset() + ":" + StandardCharsets.UTF_8.decode(record.key()));
             }
@@ -238,12 +249,62 @@ class CompactedCursorTest
     }
 
     @Test
+    void pagesComeFromTheLocalReplicaUnlessItLagsOrIsDamaged(@TempDir final Path directory) throws IOException
+    {
+        add(record("a", 1).encode());
+        add(record("b", 1).encode());
+        try (CompactedMachine local = CompactedMachine.offline(directory, OPTIONS, 1))
+        {
+            for (int sequence = 1; sequence <= 2; sequence++)
+            {
+                final byte[] command = journal.get(sequence - 1);
+                local.apply(sequence, 1, new UnsafeBuffer(command), 0, command.length);
+                local.compact(2);
+                assertEquals(2 - sequence, queriesWith(local));
+            }
+            try (Stream<Path> paths = Files.walk(directory))
+            {
+                for (final Path file : paths.filter(Files::isRegularFile).toList())
+                {
+                    Files.write(file, new byte[(int)Files.size(file)]);
+                }
+            }
+            assertEquals(1, queriesWith(local));
+            assertTrue(local.status().toString().contains("is damaged"));
+        }
+    }
+
+    /** Fetches two records that the journal no longer has, and returns how many queries that takes. */
+    private int queriesWith(final CompactedMachine local)
+    {
+        final LocalJournal replica = (LocalJournal)Proxy.newProxyInstance(getClass().getClassLoader(),
+            new Class<?>[] {LocalJournal.class}, (proxy, method, arguments) -> switch (method.getName())
+            {
+                case "isRunning" -> true;
+                case "state" -> new LocalReplica(0, 1, 3, 2);
+                case "shared" -> Optional.of(local);
+                default -> Optional.empty();
+            });
+        fetched.clear();
+        try (Cursor cursor =
+            new Cursor(partition, 0, true, Scan.NEW, new Cursor.Sources(Optional.of(replica), memory, () -> OPTIONS)))
+        {
+            while (read(cursor, 9))
+            {
+                Subscription.awaitAny(List.of(cursor.awaited()), Duration.ofSeconds(10));
+            }
+        }
+        assertEquals(List.of("0:a", "1:b"), fetched);
+        return queries.getAndSet(0);
+    }
+
+    @Test
     void offsetsMayBeFurtherApartThanABatchCanExpress()
     {
         final long far = 1L << 33;
-        final FetchedRecords records = new FetchedRecords(0);
-        final SimpleRecord record = new SimpleRecord(new byte[1]);
-        List.of(0L, far).forEach(offset -> records.add(offset, record, FetchedRecords.lengthOf(records, record)));
+        final FetchedRecords records = new FetchedRecords(0, needed -> needed);
+        final SingleRecord record = SingleRecordTest.wrap(record("k", 1).encode());
+        List.of(0L, far).forEach(offset -> records.add(offset, record));
         final BaseRecords built = records.build(2 * far);
 
         final List<Long> ends = new ArrayList<>();

@@ -185,7 +185,7 @@ class KafkaBatchesFuzzTest extends FuzzTarget
         batch.entries().forEach(commands::addAll);
         batch.large().forEach(large -> commands.set(large.index(), large.command()));
         final long nowNs = TimeUnit.MILLISECONDS.toNanos(NOW_MS);
-        final FetchedRecords response = new FetchedRecords(1);
+        final FetchedRecords response = new FetchedRecords(1, needed -> 2 * needed);
         try
         {
             for (int offset = 0; offset < commands.size(); offset++)
@@ -194,12 +194,11 @@ class KafkaBatchesFuzzTest extends FuzzTarget
                 final int length = command.capacity();
                 if (StoredBatch.isPayload(command, 0, length))
                 {
-                    response.addBatch(offset + 1L - StoredBatch.count(command, 0), nowNs, command, 0, length, 0);
+                    response.addBatch(offset + 1L - StoredBatch.count(command, 0), nowNs, command, 0, length);
                 }
                 else if (!StoredBatch.isPlaceholder(length))
                 {
-                    final SimpleRecord record = RecordMapping.toRecord(offset + 1L, nowNs, command, 0, length);
-                    response.add(offset, record, FetchedRecords.lengthOf(response, record));
+                    response.add(offset, new SingleRecord().wrap(offset + 1L, nowNs, command, 0, length));
                 }
             }
             final BaseRecords built = response.build(commands.size() - 1L);
