@@ -5,7 +5,9 @@ module io.synod.partitions
     requires transitive io.synod.machines;
     requires com.github.luben.zstd_jni;
     requires org.lz4.java;
-    requires org.xerial.snappy;
+    // Static, because the older version that kafka-clients brings has another module name. Java resolves and reads
+    // all automatic modules together with lz4-java.
+    requires static org.xerial.snappy;
 
     exports io.synod.messaging;
     exports io.synod.topics;
