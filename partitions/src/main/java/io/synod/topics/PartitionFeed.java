@@ -73,7 +73,8 @@ final class PartitionFeed implements RecordSink
      * the consumer is configured to skip to the end.
      */
     private CompletableFuture<Long> end;
-    private int fetchLimit;
+    /** Whether the current poll only completes a batch, beyond the limit of its fetch. */
+    private boolean isCompletingBatch;
     private long fetchedBytes;
     private long expandedBytes;
     /** The sequence and time of the last skipped command: a fragment, a marker or an aborted record. */
@@ -128,7 +129,7 @@ final class PartitionFeed implements RecordSink
     /** Refills the empty buffer. Throws {@link PartitionException} if the next command cannot be read. */
     void fetch(final int limit)
     {
-        fetchLimit = limit;
+        isCompletingBatch = false;
         fetchedBytes = 0;
         expandedBytes = 0;
         try
@@ -139,7 +140,7 @@ final class PartitionFeed implements RecordSink
             }
             else
             {
-                read();
+                read(limit);
             }
         }
         catch (final LogTruncatedException ex)
@@ -156,12 +157,13 @@ final class PartitionFeed implements RecordSink
         }
     }
 
-    private void read()
+    private void read(final int limit)
     {
         passSkipped();
-        poll(fetchLimit);
+        poll(limit);
         if (commands.isEmpty() && progress == Progress.MORE && cursor.isInBatch())
         {
+            isCompletingBatch = true;
             poll(StoredBatch.MAX_RECORDS);
         }
         if (commands.isEmpty() && progress == Progress.WAITING)
@@ -260,7 +262,7 @@ final class PartitionFeed implements RecordSink
 
     private boolean isFull()
     {
-        return commands.size() >= fetchLimit || fetchedBytes >= MAX_FETCH_BYTES;
+        return (isCompletingBatch && !commands.isEmpty()) || fetchedBytes >= MAX_FETCH_BYTES;
     }
 
     private static byte[] copy(final DirectBuffer buffer, final int offset, final int length)
