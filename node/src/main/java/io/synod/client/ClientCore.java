@@ -39,6 +39,7 @@ public final class ClientCore extends MemberCore
     private final SessionRequest sessionRequest;
     private final PendingCommands commands;
     private final RequestSender sender;
+    private final SessionDoubt doubt;
     private final QueryCore queries;
     private final AdminRequests admin;
     private final LongAnswers longAnswers = new LongAnswers();
@@ -75,6 +76,7 @@ public final class ClientCore extends MemberCore
         commands =
             new PendingCommands(members, links, times.retryIntervalNs(), maxRequests, maxBytes, maxCommandLength);
         sender = commands.sender();
+        doubt = new SessionDoubt(members, links, sender, times);
         queries = new QueryCore(members, links, times, nearest);
         admin = new AdminRequests(members, links, seed);
     }
@@ -176,6 +178,18 @@ public final class ClientCore extends MemberCore
         onTime(now, NO_COMMANDS, NO_QUERIES);
     }
 
+    /** Call this with the wall clock's time after passing members' messages, and before {@link #work}. */
+    public void onHeard(final long timeMs)
+    {
+        doubt.onHeard(timeMs);
+    }
+
+    /** Call this with the wall clock's time before offering commands, in case the machine has just woken from sleep. */
+    public void checkSilence(final long timeMs)
+    {
+        doubt.check(timeMs);
+    }
+
     public int work()
     {
         return members.work(sessionId(), sender.ackedThrough()) + queries.work() + admin.work(nowNs) + workForSession();
@@ -188,6 +202,7 @@ public final class ClientCore extends MemberCore
             knownChanges = members.changes();
             commands.rewind();
             sessionRequest.clearRetryTimer();
+            doubt.askAgain();
         }
         if (members.leader() == Members.NOBODY || !isSessionWanted)
         {
@@ -197,6 +212,7 @@ public final class ClientCore extends MemberCore
         {
             return producer == null ? sessionRequest.open(links.outbox(members.leader()), nowNs) : openProducer();
         }
+        doubt.work(nowNs);
         final int asked = commands.retry();
         final long refusal = commands.refusalOfFirst();
         return asked + (refusal != 0 ? refuseFirst(refusal) : flush());
@@ -308,6 +324,7 @@ public final class ClientCore extends MemberCore
         {
             queries.onReconnected(memberId);
         }
+        doubt.onMemberState(memberId, state, nowNs);
     }
 
     @Override

@@ -21,6 +21,7 @@ final class RequestSender
     private final RetryAllowance allowance;
     private long sessionId;
     private long sessionBase;
+    private boolean isHeld;
     private long nextToSend = 1;
     /** The greatest id of a request that was sent in this session. */
     private long sentThrough;
@@ -60,7 +61,24 @@ final class RequestSender
     void end()
     {
         sessionId = 0;
+        isHeld = false;
         allowance.onResend();
+    }
+
+    /** Sends nothing until {@link #resume}, or the next session. */
+    void hold()
+    {
+        isHeld = true;
+    }
+
+    void resume()
+    {
+        isHeld = false;
+    }
+
+    boolean isHeld()
+    {
+        return isHeld;
     }
 
     /** 0 if there is no session. */
@@ -205,7 +223,7 @@ final class RequestSender
     /** Sends one frame with as many requests as fit. False if none may be sent now. */
     private boolean sendNext(final int maxCommandLength, final long nowNs)
     {
-        if (members.leader() == Members.NOBODY || sessionId == 0)
+        if (members.leader() == Members.NOBODY || sessionId == 0 || isHeld)
         {
             return false;
         }

@@ -62,6 +62,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
     private boolean isAppender;
     private boolean areCommandsWaiting;
     private boolean isLookup;
+    private boolean isSilenceChecked;
     /** When {@link #prepareClose} asked to close the session; 0 if it has not. */
     private long preparedNs;
 
@@ -190,6 +191,7 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
+            checkSilence();
             return core.producer() == null ? core.offerAll(commands, 0, commands.capacity(), count) :
                 core.produce(firstNumber, commands, 0, commands.capacity(), count);
         }
@@ -224,11 +226,22 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
         }
         try
         {
+            checkSilence();
             return deferred.isFull() ? BACK_PRESSURED : request.add(core, leastSequence, buffer, offset, length);
         }
         finally
         {
             endUse();
+        }
+    }
+
+    /** Reads the clock only for the first offer after a poll. */
+    private void checkSilence()
+    {
+        if (!isSilenceChecked)
+        {
+            isSilenceChecked = true;
+            core.checkSilence(System.currentTimeMillis());
         }
     }
 
@@ -266,7 +279,13 @@ public final class RemoteClient extends ExclusiveHandle implements Appender
             connection.markPolledUntil(nowNs);
         }
         core.onTime(nowNs, handler, answerHandler);
-        final int workCount = sent + connection.pollReplies() + core.work();
+        isSilenceChecked = false;
+        final int received = connection.pollReplies();
+        if (received > 0)
+        {
+            core.onHeard(System.currentTimeMillis());
+        }
+        final int workCount = sent + received + core.work();
         if (connection.waits().isDue(nowNs))
         {
             watchWait(nowNs);
