@@ -52,7 +52,7 @@ final class GroupMember
     private static final int HELD_ATTEMPTS_PER_WARNING = 30;
     private static final long WATCHDOG_MS = 250;
     private static final long REPORT_MS = 1000;
-    private static final long LAST_COMMIT_S = 5;
+    private static final long LAST_COMMIT_NS = TimeUnit.SECONDS.toNanos(5);
 
     private final Topic topic;
     private final Store store;
@@ -398,15 +398,15 @@ final class GroupMember
     }
 
     /** Commits for the last time, and leaves the group. */
-    void close()
+    void close(final long timeoutNs)
     {
         // End the lease explicitly. Closing the store would end it too, but the caller's next requests could then reach
         // the cluster before the lease ends.
         final HeldLease last = lease;
         try (store; live; last)
         {
-            final Throwable failure =
-                commitLast().orTimeout(LAST_COMMIT_S, TimeUnit.SECONDS).handle((done, ex) -> ex).join();
+            final Throwable failure = commitLast().orTimeout(Math.min(timeoutNs, LAST_COMMIT_NS), TimeUnit.NANOSECONDS)
+                .handle((done, ex) -> ex).join();
             if (failure != null && Causes.reasonOf(failure) != Reason.NO_SUCH_LOG)
             {
                 System.getLogger("io.synod").log(System.Logger.Level.WARNING, "a consumer of " + topic +

@@ -168,12 +168,17 @@ public final class TopicConsumer implements AutoCloseable
     /** Releases the lock, but first finishes a close that a callback or another thread has begun. */
     private void unlock()
     {
+        unlock(Long.MAX_VALUE);
+    }
+
+    private void unlock(final long commitTimeoutNs)
+    {
         try
         {
             if (readers.isStopped() && !isReleased)
             {
                 isReleased = true;
-                release();
+                release(commitTimeoutNs);
             }
         }
         finally
@@ -182,7 +187,7 @@ public final class TopicConsumer implements AutoCloseable
         }
     }
 
-    private void release()
+    private void release(final long commitTimeoutNs)
     {
         try
         {
@@ -194,7 +199,7 @@ public final class TopicConsumer implements AutoCloseable
             }
             else
             {
-                member.close();
+                member.close(commitTimeoutNs);
             }
         }
         finally
@@ -215,7 +220,7 @@ public final class TopicConsumer implements AutoCloseable
         }
     }
 
-    /** Like {@link #close}, but gives up on a handler at the deadline, and never throws. */
+    /** Like {@link #close}, but gives up on a handler and on the last commit at the deadline, and never throws. */
     void finishClose(final long deadlineNs)
     {
         boolean isInterrupted = Thread.interrupted();
@@ -223,7 +228,7 @@ public final class TopicConsumer implements AutoCloseable
         {
             if (!lock.isHeldByCurrentThread() && lock.tryLock(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS))
             {
-                unlock();
+                unlock(deadlineNs - System.nanoTime());
             }
         }
         catch (final InterruptedException ex)

@@ -58,6 +58,8 @@ public final class NamedSubscription extends WaitingSubscription
     private boolean isReadingFromPeers;
     private long savedNs;
     private long workedNs;
+    /** Since when a position has been waiting to be saved, while the connection was polled without a pause. */
+    private long unsavedSinceNs = System.nanoTime();
 
     /**
      * {@code fromSequence} is the lowest sequence to start at, and {@code reader} opens a plain subscription at a
@@ -178,9 +180,14 @@ public final class NamedSubscription extends WaitingSubscription
     private int work(final long nowNs)
     {
         TransportStoppedException.throwIfFaulted(fault.get());
+        final boolean wasPaused = nowNs - workedNs > times.retryIntervalNs();
         workedNs = nowNs;
         core.onTime(nowNs);
         final int workCount = connection.work() + connection.pollReplies() + core.work();
+        if (wasPaused || !position.isWaiting())
+        {
+            unsavedSinceNs = nowNs;
+        }
         if (connection.waits().isDue(nowNs))
         {
             final long obstacle = position.isWaiting() ? core.members().obstacle() : 0;
@@ -371,11 +378,14 @@ public final class NamedSubscription extends WaitingSubscription
     /** Saves the position, with a short timeout. If no leader responds, the previously saved position remains. */
     private void saveAtClose()
     {
-        final long startNs = System.nanoTime();
+        final long nowNs = System.nanoTime();
+        // Count the time already spent without a leader. Otherwise each of many subscriptions would wait in turn.
+        final boolean isStuck = core.members().obstacle() != 0 && nowNs - workedNs <= times.retryIntervalNs();
+        final long startNs = isStuck ? unsavedSinceNs : nowNs;
         final IdleStrategy idle = new BackoffIdleStrategy();
         if (commands != null && commands.nextSequence() > position.savedSequence())
         {
-            save(startNs);
+            save(nowNs);
         }
         while (commands != null && position.isWaiting() && fault.get() == null && !connection.hasFailed() &&
             System.nanoTime() - startNs < 2 * times.retryIntervalNs())
