@@ -317,7 +317,7 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         if (link.commands == null)
         {
             link.commands = isNamedLog() ? commands.join(link.owner, link.channel, link.commandsStreamId) :
-                commands.openAlone(link.channel, link.commandsStreamId);
+                commands.joinDedicated(link.owner, link.channel, link.commandsStreamId);
             if (link.commands == null)
             {
                 return null;
@@ -333,9 +333,14 @@ public final class AeronResponseLinks implements ResponseLinks, Feeds, AutoClose
         order((feeds, backups) -> feeds.unsubscribe(connectionId, subscriptionId));
     }
 
-    /** Closes the streams that the feeder has given back. */
+    /** Leaves the streams that the feeder has given back. The main log also closes the node's unused streams. */
     public int work()
     {
+        if (!isNamedLog())
+        {
+            replies.closeUnused();
+            commands.closeUnused();
+        }
         int workCount = 0;
         for (ReplyStreams.Shared gone = forgotten.poll(); gone != null; gone = forgotten.poll())
         {

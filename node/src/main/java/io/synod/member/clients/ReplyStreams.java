@@ -2,18 +2,25 @@
 package io.synod.member.clients;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 import io.synod.transport.aeron.ResponseLink;
 
 /**
  * Manages a node's outgoing streams to clients. A node has one instance for responses, and one for subscription data.
  * Each instance opens one stream per client process. All connections of that process share the stream.
+ * <p>
+ * A stream stays open for a moment after its last connection, so that the process's next connection can reuse it. Aeron
+ * takes seconds to free a closed stream, so shared memory would otherwise grow with the rate of new connections.
  */
 final class ReplyStreams
 {
     /** A failed stream is opened again at most once a second: each attempt may do a DNS lookup. */
     private static final long REOPEN_AFTER_NS = 1_000_000_000L;
+    private static final long KEEP_UNUSED_NS = 2_000_000_000L;
+    private static final long SWEEP_INTERVAL_NS = 100_000_000L;
 
     /** The stream for all connections that name the same channel and stream id. */
     static final class Shared
@@ -22,6 +29,7 @@ final class ReplyStreams
         private final String key;
         private final long openedNs;
         private int connections;
+        private long leftNs;
 
         private Shared(final String key, final ResponseLink stream, final long openedNs)
         {
@@ -41,6 +49,8 @@ final class ReplyStreams
     private final Opener opener;
     private final int termLength;
     private final Map<String, Shared> byKey = new HashMap<>();
+    private final Set<Shared> unused = new HashSet<>();
+    private long sweptNs = System.nanoTime();
 
     ReplyStreams(final Opener opener, final int termLength)
     {
@@ -51,7 +61,17 @@ final class ReplyStreams
     /** Adds a connection to a stream, which is opened if needed. Returns null if the stream is rejected. */
     Shared join(final long owner, final String channel, final int streamId)
     {
-        final String key = owner + " " + streamId + " " + channel;
+        return join(owner + " " + streamId + " " + channel, channel, streamId);
+    }
+
+    /** As {@link #join}, for the main log. Its feeder has a separate thread, so named logs must not get its streams. */
+    Shared joinDedicated(final long owner, final String channel, final int streamId)
+    {
+        return join("main " + owner + " " + streamId + " " + channel, channel, streamId);
+    }
+
+    private Shared join(final String key, final String channel, final int streamId)
+    {
         Shared shared = byKey.get(key);
         final long nowNs = System.nanoTime();
         if (shared == null || shared.stream.isFailed() && nowNs - shared.openedNs >= REOPEN_AFTER_NS)
@@ -66,30 +86,42 @@ final class ReplyStreams
             byKey.put(key, shared);
         }
         shared.connections++;
+        unused.remove(shared);
         return shared;
     }
 
-    /** Opens a stream that no other connection shares. Returns null if the stream is rejected. */
-    Shared openAlone(final String channel, final int streamId)
-    {
-        final ResponseLink stream = opener.open(channel, streamId, termLength);
-        if (stream == null)
-        {
-            return null;
-        }
-        final Shared alone = new Shared("", stream, System.nanoTime());
-        alone.connections++;
-        return alone;
-    }
-
-    /** Removes a connection from a stream, and closes the stream if no connection is left. */
+    /** Removes a connection from a stream. No other thread may send for that connection any more. */
     void leave(final Shared shared)
     {
         shared.connections--;
-        if (shared.connections == 0)
+        shared.leftNs = System.nanoTime();
+        if (shared.connections == 0 && !closeIfUseless(shared, shared.leftNs))
         {
-            byKey.remove(shared.key, shared);
-            shared.stream.close();
+            unused.add(shared);
         }
+    }
+
+    /** Closes the streams that no connection has reused in time. */
+    void closeUnused()
+    {
+        if (!unused.isEmpty() && System.nanoTime() - sweptNs >= SWEEP_INTERVAL_NS)
+        {
+            sweptNs = System.nanoTime();
+            unused.removeIf(shared -> closeIfUseless(shared, sweptNs));
+        }
+    }
+
+    private boolean closeIfUseless(final Shared shared, final long nowNs)
+    {
+        final boolean isGone = shared.stream.isFailed() ||
+            !shared.stream.isConnected() && nowNs - shared.openedNs >= REOPEN_AFTER_NS;
+        if (!isGone && nowNs - shared.leftNs < KEEP_UNUSED_NS)
+        {
+            return false;
+        }
+        byKey.remove(shared.key, shared);
+        shared.stream.close();
+
+        return true;
     }
 }
