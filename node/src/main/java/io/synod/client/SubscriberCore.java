@@ -30,7 +30,10 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
     private final Truncations truncations;
     private final CommandHandler handler;
     private final BatchCursor cursor = new BatchCursor();
-    private final ExpandableDirectByteBuffer assembly = new ExpandableDirectByteBuffer();
+    /** Null until an entry arrives in parts, and after {@link #trim}. */
+    private ExpandableDirectByteBuffer assembly;
+    /** The sequence after the entry in {@link #assembly}. */
+    private long assembledLimit;
     private long assembledSequence;
     private int assembledLength;
     private long nextSequence;
@@ -232,6 +235,28 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         return 1;
     }
 
+    /** Asks the member to stop sending. Unlike a Disconnect message, this one does not wait behind commands. */
+    public void unsubscribe()
+    {
+        if (isSubscribed)
+        {
+            isSubscribed = false;
+            links.outbox(serving).sendUnsubscribe(subscriptionId);
+        }
+    }
+
+    /** Frees the memory of long entries, unless one is still being received or delivered. Not for a handler. */
+    public void trim()
+    {
+        cursor.clear();
+        if (!isSubscribed || nextSequence >= assembledLimit)
+        {
+            assembly = null;
+            assembledSequence = 0;
+            assembledLength = 0;
+        }
+    }
+
     public long nextSequence()
     {
         return nextSequence;
@@ -304,6 +329,8 @@ public final class SubscriberCore extends MemberCore implements CommandsInbox
         }
         if (end > assembledLength)
         {
+            assembly = assembly == null ? new ExpandableDirectByteBuffer() : assembly;
+            assembledLimit = part.firstSequence() + part.commandCount();
             assembly.putBytes(part.partOffset(), part.buffer(), part.offset(), part.length());
             assembledLength = end;
             progressNs = nowNs;

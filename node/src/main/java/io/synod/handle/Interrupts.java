@@ -2,9 +2,6 @@
 package io.synod.handle;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-
-import org.agrona.LangUtil;
 
 import io.synod.support.Daemon;
 
@@ -44,13 +41,6 @@ public final class Interrupts
             action.run();
             return;
         }
-        try
-        {
-            done.join();
-        }
-        catch (final CompletionException ex)
-        {
-            LangUtil.rethrowUnchecked(ex.getCause());
-        }
+        VirtualThreads.join(done);
     }
 }

@@ -212,4 +212,21 @@ final class SubscriberCoreTest
 
         assertEquals(List.of(1L, 2L), read);
     }
+
+    @Test
+    void trimmingKeepsAnEntryUntilItIsDelivered()
+    {
+        core.onCommands(0, 1, head(FIRST));
+        core.trim();
+        pass(1, 1);
+        assertFalse(core.onCommands(0, 1, tail(FIRST)));
+        core.trim();
+        pass(1, ALL);
+        core.onCommands(0, 1, tail(FIRST));
+        core.trim();
+        core.onCommands(0, 1, head(SECOND));
+        core.onCommands(0, 1, tail(SECOND));
+
+        assertEquals(List.of(1L, 2L, 3L, 4L), read);
+    }
 }

@@ -102,7 +102,18 @@ final class Namespaces implements AutoCloseable
         return id + "m" + member;
     }
 
-    private String address(final int member)
+    void removeAddress(final int member)
+    {
+        run("ip", "-n", namespace(member), "addr", "flush", "dev", "eth0");
+    }
+
+    /** {@code host} is the last number of the address. */
+    void addAddress(final int member, final int host)
+    {
+        run("ip", "-n", namespace(member), "addr", "add", subnet + host + "/24", "dev", "eth0");
+    }
+
+    String address(final int member)
     {
         return subnet + (10 + member);
     }

@@ -1,15 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.node;
 
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -133,6 +138,34 @@ class SharedStreamsTest
                 assertEquals(Reason.CLUSTER_REPLACED,
                     assertThrows(SynodException.class, () -> read(all.get(2), 1)).reason());
             }
+        }
+    }
+
+    /** A lone subscription reads from its inbox, or from the buffer in which it joins the parts of a long entry. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdleOrClosedSubscriptionFreesTheBuffersOfItsStream(final boolean isClosed) throws Exception
+    {
+        final List<WeakReference<Object>> buffers = new ArrayList<>();
+        try (Bus bus = new Bus(directory))
+        {
+            final Subscription subscription = bus.client.subscribe(1, (sequence, timeNs, id, buffer, offset, length) ->
+                buffers.add(new WeakReference<>(Objects.requireNonNullElse(buffer.byteArray(), buffer.byteBuffer()))));
+            read(subscription, bus.fill(1, 1 << 20));
+            read(subscription, bus.fill(1, 10_000));
+            if (isClosed)
+            {
+                subscription.close();
+            }
+
+            final IdleStrategy betweenCollections = new SleepingMillisIdleStrategy(500);
+            await("the buffers are collected", () ->
+            {
+                betweenCollections.idle();
+                System.gc();
+                return buffers.stream().allMatch(buffer -> buffer.refersTo(null));
+            });
+            assertEquals(3, subscription.nextSequence());
         }
     }
 }

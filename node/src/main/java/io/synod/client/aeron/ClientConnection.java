@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.client.Members;
-import io.synod.client.SubscriberCore;
 import io.synod.handle.UseLock;
+import io.synod.handle.VirtualThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.CommandsStream;
 import io.synod.transport.aeron.ControlledFrameHandler;
@@ -72,6 +72,8 @@ public final class ClientConnection implements AutoCloseable
     /** The time of the last shared work that this connection has seen, for {@link WorkTurns#claim}. */
     long seenTurnNs;
     private volatile boolean sharesCommands;
+    /** Whether the command stream comes from the {@link SpareStreams}, and returns to them. */
+    private boolean reusesStream;
     /** The thread that waits for commands from the shared stream; null if there is none. */
     private volatile Thread waiter;
     private volatile Runnable onArrival = () -> {};
@@ -130,14 +132,26 @@ public final class ClientConnection implements AutoCloseable
     }
 
     /**
-     * Sets the inbox of a subscription. Subscriptions to named logs share a stream, and leave most of the shared work
-     * to other connections.
+     * Opens the command stream of a subscription. Subscriptions to named logs share a stream, and leave most of the
+     * shared work to other connections.
      */
-    void subscribe(final SubscriberCore core)
+    void openSubscriptionStream()
     {
         sharesCommands = route != null;
         skipsSharedWork = sharesCommands;
-        receiveWith(core, core);
+        reusesStream = !sharesCommands;
+        shared.openCommands(this);
+    }
+
+    /** Selects a subscription's first member. A reused stream prefers the same member, whose end may be open. */
+    long memberSeed()
+    {
+        return reusesStream ? commandsStreamId : seed;
+    }
+
+    FrameInbox commands()
+    {
+        return commands;
     }
 
     boolean sharesCommands()
@@ -392,13 +406,19 @@ public final class ClientConnection implements AutoCloseable
         return shared.isWorking();
     }
 
+    /** Sends requests that will not be retried, and so must not fail just because another thread is sending. */
+    void sendNow(final Runnable requests)
+    {
+        VirtualThreads.runOnPlatform(() -> shared.channels().sendExclusively(requests));
+    }
+
     /** Sends the last requests before closing, and then notifies the members that this client is leaving. */
     void disconnect(final Members members, final Runnable lastRequests)
     {
         try
         {
             lastRequests.run();
-            members.disconnect();
+            sendNow(members::disconnect);
             workWhileClosing();
         }
         catch (final AgentTerminationException ex)
@@ -486,9 +506,21 @@ public final class ClientConnection implements AutoCloseable
         }
         else if (channels.isOpen())
         {
-            commandsStream = channels.openCommands();
+            commandsStream =
+                reusesStream && !channels.spares.isEmpty() ? channels.spares.take() : channels.openCommands();
             commandsStreamId = commandsStream.streamId();
         }
+    }
+
+    /** As {@link #closeCommands}, but a subscription leaves its stream to the next one. */
+    void releaseCommands(final SpareStreams spares)
+    {
+        if (reusesStream && commandsStream != null)
+        {
+            spares.add(commandsStream);
+            commandsStream = null;
+        }
+        closeCommands();
     }
 
     void closeCommands()

@@ -20,6 +20,8 @@ final class FrameInbox
 
     /** A buffer larger than this is freed once its frames have been handled. */
     private static final int KEPT_CAPACITY = 1 << 20;
+    /** Buffers up to this total size survive {@link #trim}, because heartbeats would allocate them again. */
+    private static final int IDLE_CAPACITY = 4 << 10;
 
     private final int maxLength;
     /** Guarded by this object's monitor, as is its length. */
@@ -102,6 +104,25 @@ final class FrameInbox
     boolean hasAdded()
     {
         return hasAdded;
+    }
+
+    /** Frees the buffers, unless they are small or have frames left. Call on the polling thread. */
+    synchronized void trim()
+    {
+        if (!isBlocked() && !hasAdded && added.capacity() + handled.capacity() > IDLE_CAPACITY)
+        {
+            clear();
+        }
+    }
+
+    /** Drops all frames, and frees the buffers. Call on the polling thread. */
+    synchronized void clear()
+    {
+        added.wrap(new byte[0]);
+        handled.wrap(new byte[0]);
+        addedLength = 0;
+        hasAdded = false;
+        offset = limit;
     }
 
     private synchronized void swap()

@@ -103,7 +103,8 @@ final class MemberDirectory
         return formation;
     }
 
-    private synchronized void forget()
+    /** Forgets the reported membership, but keeps the addresses. */
+    synchronized void forget()
     {
         epoch = 0;
         latest = null;

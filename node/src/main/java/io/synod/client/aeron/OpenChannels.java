@@ -8,6 +8,7 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.handle.Interrupts;
+import io.synod.handle.VirtualThreads;
 import io.synod.protocol.Ballot;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.ClientChannels;
@@ -36,6 +37,8 @@ final class OpenChannels
         ClientChannels open(TransportDriver driver, MemberAddresses members);
     }
 
+    final SpareStreams spares = new SpareStreams();
+
     private final TransportConfig config;
     private final Opener opener;
     private final PollingThreads threads;
@@ -45,6 +48,7 @@ final class OpenChannels
     private final SharedLink[] namedLinks = new SharedLink[Ballot.MAX_MEMBER_ID + 1];
     private boolean areNamedWanted;
     private boolean areNamedOpen;
+    private boolean hasReplies;
     /** The driver and the channels are null while this is closed. */
     private TransportDriver driver;
     private ClientChannels channels;
@@ -133,7 +137,7 @@ final class OpenChannels
                 namedLinks[i].use(null, null);
             }
             areNamedOpen = false;
-            CloseHelper.closeAll(openChannels, openDriver);
+            CloseHelper.closeAll(spares::closeAll, openChannels, openDriver);
         }
         finally
         {
@@ -160,6 +164,20 @@ final class OpenChannels
         return opened[0];
     }
 
+    /** Runs an action while no other thread sends. Any thread may call this. */
+    void sendExclusively(final Runnable action)
+    {
+        sending.lock();
+        try
+        {
+            action.run();
+        }
+        finally
+        {
+            sending.unlock();
+        }
+    }
+
     /** Transmits the queued frames. */
     int drive()
     {
@@ -173,7 +191,14 @@ final class OpenChannels
     int work(final MemberAddresses members)
     {
         final int workCount = driver.drive();
-        sending.lock();
+        if (!VirtualThreads.isVirtual(Thread.currentThread()))
+        {
+            sending.lock();
+        }
+        else if (!sending.tryLock())
+        {
+            return workCount;
+        }
         try
         {
             final int more = driver.workForClient();
@@ -184,6 +209,7 @@ final class OpenChannels
                 areNamedOpen = true;
             }
             channels.advance();
+            spares.closeExpired();
             publishStates(members.members());
             return workCount + more;
         }
@@ -215,11 +241,25 @@ final class OpenChannels
         }
     }
 
+    /** Whether a member is unreachable, or none has responded since the last call. */
+    boolean takeSilence(final long members)
+    {
+        boolean isSilent = !hasReplies;
+        hasReplies = false;
+        for (int id = MemberSet.first(members); id != MemberSet.NOBODY; id = MemberSet.next(members, id))
+        {
+            isSilent |= !links[id].isConnected();
+        }
+
+        return isSilent;
+    }
+
     int pollReplies(final FrameHandler handler, final int fragmentLimit)
     {
         final int count = channels.pollReplies(handler, fragmentLimit);
         if (count > 0)
         {
+            hasReplies = true;
             // The responses may be for a connection other than the polled one.
             threads.pollers().wakeAll();
         }

@@ -14,6 +14,7 @@ import io.synod.client.SubscriberCore;
 import io.synod.client.sharing.CommandSource;
 import io.synod.failure.Reason;
 import io.synod.handle.Closing;
+import io.synod.handle.VirtualThreads;
 import io.synod.protocol.MemberSet;
 import io.synod.transport.aeron.Sleeper;
 
@@ -41,6 +42,8 @@ public final class RemoteSubscription extends CommandSource
 
     /** The timers of an idle subscription to a named log are checked no more often than this. */
     private static final long IDLE_STEP_NS = 10_000_000L;
+    /** A subscription that has delivered nothing for this long frees its buffers. */
+    private static final long TRIM_NS = 1_000_000_000L;
 
     private final ClientConnection connection;
     private final SubscriberCore core;
@@ -50,6 +53,8 @@ public final class RemoteSubscription extends CommandSource
     private volatile boolean isServed;
     private long napNs = FIRST_NAP_NS;
     private boolean wasPolledInBackground;
+    private long trimCheckNs = System.nanoTime();
+    private long trimCheckSequence;
 
     // Only for named logs.
 
@@ -67,12 +72,13 @@ public final class RemoteSubscription extends CommandSource
     {
         this.connection = connection;
         this.formation = formation;
+        connection.openSubscriptionStream();
         final int[] memberIds = connection.links().memberIds();
         final int preferred = memberIds.length == 0 ? Members.NOBODY :
-            memberIds[(int)Long.remainderUnsigned(connection.seed(), memberIds.length)];
+            memberIds[(int)Long.remainderUnsigned(connection.memberSeed(), memberIds.length)];
         core = new SubscriberCore(connection.links(), times, fromSequence, handler, preferred);
         core.members().expectFormation(formation);
-        connection.subscribe(core);
+        connection.receiveWith(core, core);
         connection.pollInBackgroundWith(use, this::pollInBackground);
     }
 
@@ -131,7 +137,23 @@ public final class RemoteSubscription extends CommandSource
 
     private int step(final long nowNs, final int limit)
     {
+        if (nowNs - trimCheckNs >= TRIM_NS)
+        {
+            trimIfIdle(nowNs);
+        }
+
         return connection.sharesCommands() ? stepShared(nowNs, limit) : stepAlone(nowNs, limit);
+    }
+
+    private void trimIfIdle(final long nowNs)
+    {
+        if (trimCheckSequence == core.nextSequence())
+        {
+            core.trim();
+            connection.commands().trim();
+        }
+        trimCheckSequence = core.nextSequence();
+        trimCheckNs = nowNs;
     }
 
     private void publishState()
@@ -245,8 +267,19 @@ public final class RemoteSubscription extends CommandSource
         {
             LockSupport.parkNanos(this, Math.min(maxNs, beginWait(System.nanoTime())));
             endWait();
-            return;
         }
+        else if (VirtualThreads.isVirtual(Thread.currentThread()))
+        {
+            VirtualThreads.await(() -> awaitAtSockets(maxNs), this::wake);
+        }
+        else
+        {
+            awaitAtSockets(maxNs);
+        }
+    }
+
+    private void awaitAtSockets(final long maxNs)
+    {
         final long startNs = System.nanoTime();
         final Sleeper sleeper = connection.beginWait();
         try
@@ -368,6 +401,8 @@ public final class RemoteSubscription extends CommandSource
     @Override
     protected void releaseResources()
     {
-        Closing.closeAll(() -> connection.disconnect(core.members(), () -> {}), connection);
+        // The next subscription may get the same stream, which must not fill up with this one's commands.
+        Closing.closeAll(() -> connection.disconnect(core.members(), () -> connection.sendNow(core::unsubscribe)),
+            connection, connection.commands()::clear, core::trim);
     }
 }

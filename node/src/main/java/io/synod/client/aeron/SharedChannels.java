@@ -1,12 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.aeron;
 
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 
 import org.agrona.concurrent.AgentTerminationException;
 
 import io.synod.handle.Interrupts;
+import io.synod.handle.VirtualThreads;
+import io.synod.protocol.ConfigException;
 import io.synod.protocol.MemberSet;
+import io.synod.support.Daemon;
+import io.synod.transport.aeron.AddressWatch;
 import io.synod.transport.aeron.ClientChannels;
 import io.synod.transport.aeron.DriverMode;
 import io.synod.transport.aeron.ListenAddress;
@@ -19,18 +24,22 @@ import io.synod.transport.client.RequestEncoder;
 
 /**
  * One process's channels to all members: an Aeron client, possibly with its media driver, a request stream to each
- * member, and one response stream. Many connections share them, and they are open while there are connections.
+ * member, and one response stream. Many connections share them, and they are open while there are connections or
+ * {@link SpareStreams}.
  * <p>
  * Whichever connection is polled does the <i>shared work</i>: it runs the transport, and puts responses into the other
  * connections' inboxes. A connection that finds another one doing that work does not wait. No application code runs
  * during the shared work, so a blocking handler delays only its own connection. The {@link BackgroundPoller} polls the
  * connections that their application neglects.
  * <p>
- * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, and each
- * connection gets a new id, because the members associate the old ids with the old channels.
+ * If a thread pauses for too long, the media driver drops the Aeron client. Everything is then reopened, as it is when
+ * this machine's address changes. Each connection gets a new id, because the members associate the old ids with the old
+ * channels.
  */
 public final class SharedChannels
 {
+    private static final long LINGER_STEP_NS = 10_000_000L;
+
     private final TransportConfig config;
     private final ClientIdentity identity;
     private final MemberDirectory directory;
@@ -43,6 +52,12 @@ public final class SharedChannels
     private final ReentrantLock working = new ReentrantLock();
     private final OpenChannels channels;
     private final Demultiplexer connections;
+    /** Null for the channels of a node, whose address is fixed. */
+    private final AddressWatch address;
+    /** Whether the channels were closed because this machine's address has changed. */
+    private boolean isMoving;
+    private boolean mayLinger = true;
+    private boolean isLingering;
 
     // Read by all connections.
 
@@ -58,8 +73,7 @@ public final class SharedChannels
         final String responseHost,
         final PollingThreads threads)
     {
-        this(config, members, identity, threads,
-            (driver, addresses) -> new ClientChannels(driver, config, addresses, responseHost));
+        this(config, members, identity, threads, new AddressWatch(responseHost));
     }
 
     private SharedChannels(
@@ -67,8 +81,21 @@ public final class SharedChannels
         final MemberAddresses members,
         final ClientIdentity identity,
         final PollingThreads threads,
+        final AddressWatch address)
+    {
+        this(config, members, identity, threads, address,
+            (driver, addresses) -> new ClientChannels(driver, config, addresses, address.onOpen(addresses)));
+    }
+
+    private SharedChannels(
+        final TransportConfig config,
+        final MemberAddresses members,
+        final ClientIdentity identity,
+        final PollingThreads threads,
+        final AddressWatch address,
         final OpenChannels.Opener opener)
     {
+        this.address = address;
         this.config = config;
         this.identity = identity;
         directory = new MemberDirectory(members);
@@ -90,7 +117,7 @@ public final class SharedChannels
         final PollingThreads threads)
     {
         final TransportConfig config = transport.withSharedDriver(driver.directory());
-        return new SharedChannels(config, members, identity, threads, (client, addresses) -> own.isApart() ?
+        return new SharedChannels(config, members, identity, threads, null, (client, addresses) -> own.isApart() ?
             new ClientChannels(client, config, addresses, own) :
             new ClientChannels(client, config, addresses, own.host(), own.advertised().memberId()));
     }
@@ -116,10 +143,15 @@ public final class SharedChannels
     /** As {@link #newConnection()}, for the named log with this route. A null route means the main log. */
     public ClientConnection newConnection(final LogRoute route)
     {
+        return VirtualThreads.callOnPlatform(() -> addConnection(route));
+    }
+
+    private ClientConnection addConnection(final LogRoute route)
+    {
         working.lock();
         try
         {
-            if (!channels.isOpen())
+            if (!channels.isOpen() && !isMoving)
             {
                 open();
             }
@@ -155,6 +187,7 @@ public final class SharedChannels
             closeQuietly();
             throw ex;
         }
+        isMoving = false;
         final long next = openings + 1;
         openings = next;
     }
@@ -167,7 +200,7 @@ public final class SharedChannels
 
     /**
      * Does the shared work, unless another thread is doing it. Reopens the channels if the media driver has dropped
-     * this client, or if the membership has changed.
+     * this client, or if the membership or this machine's address has changed.
      *
      * @param connection the calling connection, whose commands are also received.
      * @param isClosing  whether that connection is closing, in which case the channels are not opened again.
@@ -189,6 +222,14 @@ public final class SharedChannels
             if (connections.count() == 0)
             {
                 // The background poller may call this after the last connection was closed.
+                return 0;
+            }
+            if (address != null && address.isCheckDue())
+            {
+                followAddress();
+            }
+            if (isMoving)
+            {
                 return 0;
             }
             if (channels.isOpen() && directory.isCheckDue())
@@ -225,6 +266,28 @@ public final class SharedChannels
         {
             closeQuietly();
             directory.use(wanted);
+        }
+    }
+
+    /** Reopens the channels if this machine's address has changed, because their sockets keep the old one. */
+    private void followAddress()
+    {
+        if (channels.isOpen() && address.hasChanged(channels.takeSilence(directory.members().members())))
+        {
+            isMoving = true;
+            closeQuietly();
+        }
+        try
+        {
+            if (isMoving)
+            {
+                channels.refuseWithoutDriver();
+                open();
+            }
+        }
+        catch (final ConfigException ex)
+        {
+            // The response host is not an address of this machine at the moment. The next check tries again.
         }
     }
 
@@ -266,6 +329,11 @@ public final class SharedChannels
     /** Opens a stream of commands to a connection. If that fails, the connection is closed. */
     void openCommands(final ClientConnection connection)
     {
+        VirtualThreads.runOnPlatform(() -> addCommands(connection));
+    }
+
+    private void addCommands(final ClientConnection connection)
+    {
         working.lock();
         try
         {
@@ -294,22 +362,90 @@ public final class SharedChannels
 
     void remove(final ClientConnection connection)
     {
+        VirtualThreads.runOnPlatform(() -> removeConnection(connection));
+    }
+
+    private void removeConnection(final ClientConnection connection)
+    {
         backgroundPoller.remove(connection);
         working.lock();
         try
         {
             connections.remove(connection);
+            connection.releaseCommands(channels.spares);
             if (connections.count() > 0)
             {
-                connection.closeCommands();
                 return;
             }
-            directory.reset();
+            isMoving = false;
+            directory.forget();
             if (channels.isOpen())
             {
                 // Transmit the last connection's final messages.
                 channels.drive();
-                connection.closeCommands();
+            }
+            if (!closeUnlessSpare() && !isLingering)
+            {
+                Daemon.start("synod-channels", this::linger);
+                isLingering = true;
+            }
+        }
+        finally
+        {
+            working.unlock();
+        }
+    }
+
+    /** Closes channels that have no connection, unless a new subscription could reuse a stream. */
+    private boolean closeUnlessSpare()
+    {
+        if (mayLinger && !channels.spares.isEmpty())
+        {
+            return false;
+        }
+        directory.reset();
+        closeAll();
+
+        return true;
+    }
+
+    /** Runs the transport while it has spare streams, but no connection that would run it. */
+    private void linger()
+    {
+        boolean isOver = false;
+        while (!isOver)
+        {
+            LockSupport.parkNanos(this, LINGER_STEP_NS);
+            working.lock();
+            try
+            {
+                isOver = connections.count() > 0 || closeUnlessSpare();
+                isLingering = !isOver;
+                if (isLingering)
+                {
+                    runTransport();
+                }
+            }
+            catch (final RuntimeException ex)
+            {
+                closeQuietly();
+            }
+            finally
+            {
+                working.unlock();
+            }
+        }
+    }
+
+    /** Makes the channels close as soon as they have no connection. */
+    public void stopLingering()
+    {
+        working.lock();
+        try
+        {
+            mayLinger = false;
+            if (connections.count() == 0)
+            {
                 closeAll();
             }
         }

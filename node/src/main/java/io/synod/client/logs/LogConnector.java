@@ -240,7 +240,7 @@ public final class LogConnector
             if (!isClosed)
             {
                 isClosed = true;
-                Closing.closeAll(futures, handles::closeAll, rest);
+                Closing.closeAll(futures, handles::closeAll, channels::stopLingering, rest);
             }
         }
         finally

@@ -2,11 +2,11 @@
 package io.synod.client.sharing;
 
 import java.lang.invoke.VarHandle;
+import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 import io.synod.CommandHandler;
@@ -28,12 +28,14 @@ final class CommandRing
     /** The ring has one index slot for this many bytes. */
     private static final int BYTES_PER_SLOT = 64;
 
-    private final UnsafeBuffer records;
-    /** The position of each command's record, by sequence. Positions only grow, and wrap around the buffer. */
-    private final long[] positions;
+    private final int capacity;
     private final AtomicLong first;
     private final AtomicLong end;
     private long tail;
+    /** Null while the ring is empty. */
+    private volatile Storage storage;
+    /** Lets a ring that was cleared reuse its storage, unless the garbage collector has freed it. */
+    private WeakReference<Storage> lastStorage = new WeakReference<>(null);
     /** The ring's only large command, whose record has just the header; null if there is none. */
     private volatile Large large;
 
@@ -42,10 +44,28 @@ final class CommandRing
     {
     }
 
+    private static final class Storage
+    {
+        private final UnsafeBuffer records;
+        /** The position of each command's record, by sequence. Positions only grow, and wrap around the buffer. */
+        private final long[] positions;
+
+        private Storage(final int capacity)
+        {
+            records = new UnsafeBuffer(new byte[capacity]);
+            positions = new long[capacity / BYTES_PER_SLOT];
+        }
+    }
+
     /** A reader's copy of one command. */
     static final class Copy
     {
-        private final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
+        private static final int SHORT_LENGTH = 256;
+
+        private final byte[] shortBytes = new byte[SHORT_LENGTH];
+        /** Weak, so that a busy reader allocates at most once per garbage collection, and an idle one keeps nothing. */
+        private WeakReference<byte[]> longBytes = new WeakReference<>(null);
+        private byte[] bytes = shortBytes;
         private final UnsafeBuffer command = new UnsafeBuffer(0, 0);
         private long timeNs;
         private long sessionId;
@@ -54,24 +74,48 @@ final class CommandRing
         /** As for other subscriptions, the handler's buffer ends with the command, and is emptied after the call. */
         void handTo(final CommandHandler handler, final long sequence)
         {
-            command.wrap(bytes.byteArray(), 0, length);
+            command.wrap(bytes, 0, length);
             handler.onCommand(sequence, timeNs, sessionId, command, 0, length);
-            command.wrap(bytes.byteArray(), 0, 0);
+            command.wrap(bytes, 0, 0);
+        }
+
+        /** Called at the end of a poll. */
+        void release()
+        {
+            if (bytes.length > SHORT_LENGTH)
+            {
+                bytes = shortBytes;
+                command.wrap(bytes, 0, 0);
+            }
+        }
+
+        private void copyFrom(final byte[] source, final int offset)
+        {
+            if (length > bytes.length)
+            {
+                byte[] longer = longBytes.get();
+                if (longer == null || length > longer.length)
+                {
+                    longer = new byte[Math.max(length, longer == null ? 0 : longer.length + longer.length / 2)];
+                    longBytes = new WeakReference<>(longer);
+                }
+                bytes = longer;
+            }
+            System.arraycopy(source, offset, bytes, 0, length);
         }
     }
 
     /** The capacity is in bytes, and is a power of two. */
     CommandRing(final int capacity, final long firstSequence)
     {
-        records = new UnsafeBuffer(new byte[capacity]);
-        positions = new long[capacity / BYTES_PER_SLOT];
+        this.capacity = capacity;
         first = new AtomicLong(firstSequence);
         end = new AtomicLong(firstSequence);
     }
 
     int capacity()
     {
-        return records.capacity();
+        return capacity;
     }
 
     /** The sequence of the oldest command; {@link #end} if the ring is empty. */
@@ -90,12 +134,14 @@ final class CommandRing
     int add(final long timeNs, final long sessionId, final DirectBuffer buffer, final int offset, final int length)
     {
         final long sequence = end.getPlain();
+        final Storage current = storage == null ? allocate() : storage;
+        final UnsafeBuffer records = current.records;
         final Large added = isLarge(length) ? new Large(sequence, new byte[length]) : null;
         final int recordLength = BitUtil.align(HEADER_LENGTH + (added == null ? length : 0), Long.BYTES);
         final int lapLeft = capacity() - offsetOf(tail);
         final long position = recordLength <= lapLeft ? tail : tail + lapLeft;
         tail = position + recordLength;
-        evict(sequence, added != null);
+        evict(current.positions, sequence, added != null);
 
         final int at = offsetOf(position);
         records.putLong(at + TIME_OFFSET, timeNs);
@@ -110,9 +156,30 @@ final class CommandRing
             buffer.getBytes(offset, added.bytes);
             large = added;
         }
-        positions[slotOf(sequence)] = position;
+        current.positions[slotOf(sequence)] = position;
         end.setRelease(sequence + 1);
         return added == null ? Math.max(recordLength, BYTES_PER_SLOT) : capacity();
+    }
+
+    private Storage allocate()
+    {
+        Storage next = lastStorage.get();
+        if (next == null)
+        {
+            next = new Storage(capacity);
+            lastStorage = new WeakReference<>(next);
+        }
+        storage = next;
+
+        return next;
+    }
+
+    /** Evicts all commands, and gives up their memory. Must not run during {@link #add}. */
+    void clear()
+    {
+        first.set(end.get());
+        large = null;
+        storage = null;
     }
 
     private boolean isLarge(final int length)
@@ -120,7 +187,7 @@ final class CommandRing
         return length > capacity() / 4;
     }
 
-    private void evict(final long added, final boolean isLarge)
+    private void evict(final long[] positions, final long added, final boolean isLarge)
     {
         final Large kept = large;
         long oldest = Math.max(first.getPlain(), added + 1 - positions.length);
@@ -141,7 +208,13 @@ final class CommandRing
     /** Copies a command below {@link #end}. Returns false if the ring no longer has it. */
     boolean read(final long sequence, final Copy into)
     {
-        final int at = offsetOf(positions[slotOf(sequence)]);
+        final Storage current = storage;
+        if (current == null)
+        {
+            return false;
+        }
+        final UnsafeBuffer records = current.records;
+        final int at = offsetOf(current.positions[slotOf(sequence)]);
         into.timeNs = records.getLong(at + TIME_OFFSET);
         into.sessionId = records.getLong(at + SESSION_OFFSET);
         into.length = records.getInt(at + LENGTH_OFFSET);
@@ -153,10 +226,10 @@ final class CommandRing
         if (isLarge(into.length))
         {
             Verify.that(kept != null && kept.sequence == sequence, "a retained large command has its bytes");
-            into.bytes.putBytes(0, kept.bytes);
+            into.copyFrom(kept.bytes, 0);
             return true;
         }
-        into.bytes.putBytes(0, records.byteArray(), at + HEADER_LENGTH, into.length);
+        into.copyFrom(records.byteArray(), at + HEADER_LENGTH);
         return stillHas(sequence);
     }
 
@@ -173,6 +246,6 @@ final class CommandRing
 
     private int slotOf(final long sequence)
     {
-        return (int)sequence & (positions.length - 1);
+        return (int)sequence & (capacity / BYTES_PER_SLOT - 1);
     }
 }

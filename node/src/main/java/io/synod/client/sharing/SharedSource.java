@@ -4,11 +4,13 @@ package io.synod.client.sharing;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 import org.agrona.DirectBuffer;
 import org.agrona.collections.ArrayUtil;
 
 import io.synod.CommandHandler;
+import io.synod.handle.VirtualThreads;
 import io.synod.protocol.Verify;
 
 /**
@@ -18,6 +20,8 @@ import io.synod.protocol.Verify;
  */
 final class SharedSource implements CommandHandler
 {
+    /** A ring that has had no new command for this long gives up its memory, once all readers are at its end. */
+    static final long IDLE_NS = 2_000_000_000L;
     /** A reader does not fill the ring if another has done so since its last poll, and within this time. */
     private static final long TURN_NS = 200_000L;
     private static final long MAX_WAIT_NS = 64_000_000L;
@@ -25,8 +29,11 @@ final class SharedSource implements CommandHandler
     private static final int BACKLOG_BYTES = RingBudget.MIN_CAPACITY / 4;
 
     final CommandSource source;
-    private final CommandHandler direct;
     private final AtomicBoolean isTaken = new AtomicBoolean();
+    /** Whether a platform thread is about to wait in the source on behalf of virtual threads. */
+    private final AtomicBoolean isWaitDelegated = new AtomicBoolean();
+    /** Null once the source is shared, because it may then outlive its first reader. */
+    private CommandHandler direct;
     /** Null until the source is shared. */
     private volatile CommandRing ring;
     private volatile Reader[] readers = {};
@@ -35,6 +42,9 @@ final class SharedSource implements CommandHandler
     private volatile long filledNs;
     private boolean notifiesArrivals;
     private int filledBytes;
+    /** The ring's end at the last {@link #fill}, and since when it has been there. */
+    private long idleEnd;
+    private long idleSinceNs;
 
     SharedSource(
         final CommandSource.Opener opener, final long fromSequence, final long formation, final CommandHandler direct)
@@ -55,6 +65,7 @@ final class SharedSource implements CommandHandler
         Verify.that(ring == null, "a source is shared once");
         final CommandRing allocated = budget.allocate(source.nextSequence());
         notifiesArrivals = source.onArrival(this::wakeAll);
+        direct = null;
         ring = allocated;
     }
 
@@ -129,7 +140,29 @@ final class SharedSource implements CommandHandler
         }
         filledNs = nowNs;
         reader.seenFilledNs = nowNs;
+        clearIfIdle(nowNs);
         return fillAndRelease() >= BACKLOG_BYTES;
+    }
+
+    private void clearIfIdle(final long nowNs)
+    {
+        if (idleEnd != ring.end())
+        {
+            idleEnd = ring.end();
+            idleSinceNs = nowNs;
+        }
+        else if (nowNs - idleSinceNs >= IDLE_NS)
+        {
+            idleSinceNs = nowNs;
+            for (final Reader reader : readers)
+            {
+                if (reader.position.getOpaque() >= ring.first() && reader.position.getOpaque() < idleEnd)
+                {
+                    return;
+                }
+            }
+            ring.clear();
+        }
     }
 
     /** Returns the bytes added to the ring. */
@@ -219,20 +252,60 @@ final class SharedSource implements CommandHandler
         long leftNs = deadlineNs - System.nanoTime();
         while (leftNs > 0 && !hasNews(reader) && !Thread.currentThread().isInterrupted())
         {
-            if (isTaken.compareAndSet(false, true))
+            if (VirtualThreads.isVirtual(Thread.currentThread()))
             {
-                try
-                {
-                    source.await(hasNews(reader) ? 0 : leftNs);
-                }
-                finally
-                {
-                    fillAndRelease();
-                }
+                delegateWait(reader, leftNs);
+            }
+            else if (tryWaitInSource(reader, leftNs))
+            {
                 return;
             }
             LockSupport.parkNanos(this, leftNs);
             leftNs = deadlineNs - System.nanoTime();
+        }
+    }
+
+    private boolean tryWaitInSource(final Reader reader, final long maxNs)
+    {
+        if (!isTaken.compareAndSet(false, true))
+        {
+            return false;
+        }
+        try
+        {
+            source.await(hasNews(reader) ? 0 : maxNs);
+        }
+        catch (final RuntimeException ex)
+        {
+            // If the failure lasts, the poll below reports it to every reader.
+        }
+        finally
+        {
+            fillAndRelease();
+        }
+
+        return true;
+    }
+
+    private void delegateWait(final Reader reader, final long maxNs)
+    {
+        if (!isTaken.get() && isWaitDelegated.compareAndSet(false, true))
+        {
+            VirtualThreads.startWait(() ->
+            {
+                isWaitDelegated.set(false);
+                tryWaitInSource(reader, maxNs);
+            });
+        }
+    }
+
+    /** Also clears the ring, because the application may keep its closed subscriptions. */
+    void close()
+    {
+        source.close();
+        if (ring != null)
+        {
+            ring.clear();
         }
     }
 
@@ -246,20 +319,27 @@ final class SharedSource implements CommandHandler
         }
     }
 
-    /** Wakes one waiting thread, which then waits in the source. */
+    /** Wakes one waiting thread, which then waits in the source. It prefers a platform thread, which runs at once. */
     private void handOver()
     {
-        if (notifiesArrivals)
+        if (!notifiesArrivals && !wakeOne(thread -> !VirtualThreads.isVirtual(thread)))
         {
-            return;
+            wakeOne(thread -> true);
         }
+    }
+
+    private boolean wakeOne(final Predicate<Thread> isSuitable)
+    {
         for (final Reader reader : readers)
         {
-            if (reader.wake())
+            final Thread waiter = reader.waiter;
+            if (waiter != null && isSuitable.test(waiter) && reader.wake())
             {
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     private void wakeAll()

@@ -10,6 +10,7 @@ import org.agrona.concurrent.SystemNanoClock;
 
 import io.synod.CommandHandler;
 import io.synod.handle.Handle;
+import io.synod.handle.VirtualThreads;
 import io.synod.handle.WaitingSubscription;
 
 /** The sources of one log in one client or node. It decides which source each subscription reads. Thread-safe. */
@@ -50,6 +51,11 @@ public final class SharedSources
      * for a new subscription.
      */
     SharedSource enter(final Reader reader, final long formation, final CommandHandler handler)
+    {
+        return VirtualThreads.callOnPlatform(() -> findOrOpen(reader, formation, handler));
+    }
+
+    private SharedSource findOrOpen(final Reader reader, final long formation, final CommandHandler handler)
     {
         final long sequence = reader.position.getOpaque();
         lock.lock();
@@ -164,6 +170,11 @@ public final class SharedSources
     /** Closes the source if this was its last reader. */
     void leave(final SharedSource shared, final Reader reader)
     {
+        VirtualThreads.runOnPlatform(() -> remove(shared, reader));
+    }
+
+    private void remove(final SharedSource shared, final Reader reader)
+    {
         lock.lock();
         try
         {
@@ -183,6 +194,6 @@ public final class SharedSources
         {
             budget.release(shared.ring());
         }
-        shared.source.close();
+        shared.close();
     }
 }

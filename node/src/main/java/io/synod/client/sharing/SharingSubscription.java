@@ -73,6 +73,7 @@ final class SharingSubscription extends WaitingSubscription
         }
         finally
         {
+            copy.release();
             endUse();
         }
     }

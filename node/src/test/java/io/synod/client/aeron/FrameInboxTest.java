@@ -91,4 +91,19 @@ final class FrameInboxTest
         assertEquals(1, inbox.poll(this::take));
         assertEquals(List.of("again"), taken);
     }
+
+    @Test
+    void trimmingKeepsUnhandledFrames()
+    {
+        add("x".repeat(10_000));
+        inbox.trim();
+        assertEquals(0, inbox.poll((buffer, offset, length) -> false));
+        inbox.trim();
+        assertEquals(1, inbox.poll(this::take));
+        inbox.trim();
+        add("next");
+        inbox.poll(this::take);
+
+        assertEquals(List.of("x".repeat(10_000), "next"), taken);
+    }
 }

@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+package io.synod.client.aeron;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+import org.agrona.CloseHelper;
+
+import io.synod.transport.aeron.CommandsStream;
+
+/**
+ * The dedicated command streams of subscriptions that have just closed, which new subscriptions reuse. Aeron frees a
+ * stream's megabytes only seconds after it has closed. Without reuse, the shared memory of the client and the members
+ * would grow with the rate of new subscriptions. A new reader ignores the frames that are left in a stream, because
+ * they have another connection's id.
+ */
+final class SpareStreams
+{
+    private static final long KEEP_NS = TimeUnit.SECONDS.toNanos(2);
+
+    private record Spare(CommandsStream stream, long sinceNs)
+    {
+    }
+
+    /** The oldest first. */
+    private final Deque<Spare> spares = new ArrayDeque<>();
+
+    void add(final CommandsStream stream)
+    {
+        spares.addLast(new Spare(stream, System.nanoTime()));
+    }
+
+    boolean isEmpty()
+    {
+        return spares.isEmpty();
+    }
+
+    /** Takes the newest stream, so that surplus ones expire. */
+    CommandsStream take()
+    {
+        return spares.removeLast().stream();
+    }
+
+    void closeExpired()
+    {
+        while (!spares.isEmpty() && System.nanoTime() - spares.getFirst().sinceNs() >= KEEP_NS)
+        {
+            spares.removeFirst().stream().close();
+        }
+    }
+
+    void closeAll()
+    {
+        while (!spares.isEmpty())
+        {
+            CloseHelper.quietClose(take());
+        }
+    }
+}
