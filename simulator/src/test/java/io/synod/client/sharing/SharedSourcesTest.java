@@ -1,9 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.client.sharing;
 
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -13,6 +19,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.CachedNanoClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,12 +30,15 @@ import io.synod.Subscription;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.protocol.InvariantViolation;
+import io.synod.simulator.mutant.TestScript;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-class SharedSourcesTest
+/** The rules of shared streams. It is in this module because its mutants are. */
+public final class SharedSourcesTest
 {
     private static final int MANY = 1_000_000;
     /** More commands than a ring of the smallest size holds. */
@@ -82,6 +92,11 @@ class SharedSourcesTest
                 poll(MANY);
             }
         }
+    }
+
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(SharedSourcesTest.class);
     }
 
     private List<Checked> sharing(final int count)
@@ -291,8 +306,9 @@ class SharedSourcesTest
     {
         final List<Checked> all = sharing(6);
         log.append(RING_FULL);
-        while (all.get(0).expected < log.end.get())
+        for (int pass = 0; all.get(0).expected < log.end.get(); pass++)
         {
+            assertTrue(pass < RING_FULL, "the loop is stuck");
             clock.advance(1);
             all.forEach(one -> one.subscription.poll(MANY));
         }
@@ -407,7 +423,7 @@ class SharedSourcesTest
         }
     }
 
-    @Test
+    @RepeatedTest(3)
     void anArrivalWakesEveryThreadThatAwaitsAny() throws Exception
     {
         log.notifiesArrivals = true;
@@ -453,5 +469,109 @@ class SharedSourcesTest
         log.append(2);
 
         assertThrows(InvariantViolation.class, only::drain);
+    }
+
+    private void idle(final Checked polled)
+    {
+        for (int step = 0; step < 2; step++)
+        {
+            clock.advance(SharedSource.IDLE_NS);
+            assertEquals(0, polled.poll(MANY));
+        }
+    }
+
+    /** Follows strong references, except through objects of the JDK and through this test. */
+    private static void addReachable(final Object object, final Set<Object> found) throws IllegalAccessException
+    {
+        if (object == null || object instanceof SharedSourcesTest || !found.add(object))
+        {
+            return;
+        }
+        for (final Object element : object instanceof Object[] array ? array : new Object[0])
+        {
+            addReachable(element, found);
+        }
+        for (Class<?> type = object.getClass(); !type.getModule().isNamed(); type = type.getSuperclass())
+        {
+            for (final Field field : type.getDeclaredFields())
+            {
+                field.setAccessible(true);
+                addReachable(Modifier.isStatic(field.getModifiers()) ? null : field.get(object), found);
+            }
+        }
+    }
+
+    private static Set<Object> reachableFrom(final Checked one) throws IllegalAccessException
+    {
+        final Set<Object> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        addReachable(one, found);
+
+        return found;
+    }
+
+    private static long bytesOf(final Checked one) throws IllegalAccessException
+    {
+        return reachableFrom(one).stream().mapToLong(each -> each instanceof byte[] bytes ? bytes.length : 0).sum();
+    }
+
+    @Test
+    void idleSubscriptionsKeepNoBuffersAndContinue() throws IllegalAccessException
+    {
+        final List<Checked> all = sharing(2);
+        log.lengths = sequence -> sequence == 11 ? 1 << 20 : 100;
+        log.append(1);
+        all.forEach(Checked::drain);
+        assertTrue(bytesOf(all.get(0)) > 1 << 20);
+
+        idle(all.get(0));
+        assertTrue(bytesOf(all.get(0)) < 1024);
+        log.append(10);
+        all.forEach(Checked::drain);
+        assertEquals(2, log.opened.get());
+    }
+
+    @Test
+    void anIdleRingKeepsTheCommandsThatAReaderNeeds()
+    {
+        final List<Checked> all = sharing(2);
+        log.append(10);
+        all.get(0).drain();
+
+        idle(all.get(0));
+        all.get(1).drain();
+        assertEquals(2, log.opened.get());
+    }
+
+    @Test
+    void aSubscriptionJoinsNoRingThatHasClearedItsNextCommand()
+    {
+        idle(sharing(2).get(0));
+
+        final Checked late = new Checked(1);
+        assertEquals(1, late.poll(1));
+        late.drain();
+    }
+
+    @Test
+    void closedSubscriptionsKeepNothingAlive() throws IllegalAccessException
+    {
+        final List<Checked> all = sharing(2);
+
+        // The second subscription has opened the source.
+        all.get(1).subscription.close();
+        assertFalse(reachableFrom(all.get(0)).contains(all.get(1)));
+        all.get(0).subscription.close();
+        assertTrue(bytesOf(all.get(0)) < 1024);
+    }
+
+    @Test
+    void aFewLongCommandsOverwriteTheRingToo()
+    {
+        final List<Checked> all = sharing(2);
+        log.lengths = sequence -> RingBudget.MIN_CAPACITY / 8;
+        log.append(20);
+
+        all.forEach(Checked::drain);
+        assertEquals(2, log.open.size());
     }
 }
