@@ -8,12 +8,12 @@ import java.util.function.IntSupplier;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
-import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.Client;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.RestingIdle;
 import io.synod.bench.system.Subscribers;
 import io.synod.support.Daemon;
 
@@ -83,7 +83,7 @@ public final class AeronRound implements Contender
             {
                 // Run the driver first, so that received messages are handled at once. The driver sends the responses
                 // in the next iteration.
-                YieldingIdleStrategy.INSTANCE.idle(driver.doWork() + role.getAsInt());
+                RestingIdle.YIELDING.idle(driver.doWork() + role.getAsInt());
             }
         }
     }

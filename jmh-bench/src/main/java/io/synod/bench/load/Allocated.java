@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 import com.sun.management.ThreadMXBean;
 
-/** Reports the heap bytes that this process's threads have allocated since they started. */
+/** Reports the heap bytes that this process has allocated since it started. */
 final class Allocated
 {
     private static final ThreadMXBean THREADS = (ThreadMXBean)ManagementFactory.getThreadMXBean();
@@ -15,17 +15,18 @@ final class Allocated
     {
     }
 
-    static long byThisThread()
+    /** Includes the threads that have exited, except on a JDK before 17.0.9. */
+    static long total()
     {
-        return THREADS.getCurrentThreadAllocatedBytes();
-    }
-
-    /** Returns the total of all other threads. The calling thread is left out, because this call allocates. */
-    static long byAllOthers()
-    {
-        final long own = Thread.currentThread().getId();
-        final long[] ids = Arrays.stream(THREADS.getAllThreadIds()).filter(id -> id != own).toArray();
-        // The result is -1 for a thread that has exited meanwhile.
-        return Arrays.stream(THREADS.getThreadAllocatedBytes(ids)).filter(bytes -> bytes > 0).sum();
+        try
+        {
+            return (Long)ThreadMXBean.class.getMethod("getTotalThreadAllocatedBytes").invoke(THREADS);
+        }
+        catch (final ReflectiveOperationException olderJdk)
+        {
+            // The result is -1 for a thread that has exited meanwhile.
+            return Arrays.stream(THREADS.getThreadAllocatedBytes(THREADS.getAllThreadIds())).filter(bytes -> bytes > 0)
+                .sum();
+        }
     }
 }

@@ -166,6 +166,13 @@ public final class Child extends JavaProcess implements AutoCloseable
         return all().map(each -> CpuTime.ofProcess(each.pid())).reduce(CpuTime.ZERO, CpuTime::plus);
     }
 
+    /** The bytes that the process has allocated in its heap so far. Skips any output that is still unread. */
+    public long allocated()
+    {
+        send(Requests.ALLOCATED);
+        return Long.parseLong(await(Requests.ALLOCATED, TIMEOUT));
+    }
+
     public long compilersNs()
     {
         return CpuTime.ofCompilers(process().pid()).totalNs();

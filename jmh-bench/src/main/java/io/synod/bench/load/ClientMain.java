@@ -14,6 +14,7 @@ import org.agrona.concurrent.SleepingIdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.Client;
+import io.synod.bench.system.RestingIdle;
 import io.synod.bench.system.Subscribers;
 
 /**
@@ -46,7 +47,6 @@ public final class ClientMain
     public static final String DONE = "DONE ";
 
     private static final long DRAIN_NS = TimeUnit.SECONDS.toNanos(20);
-    private static final long BETWEEN_LOADS_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private final OperatingSystemMXBean system = (OperatingSystemMXBean)ManagementFactory.getOperatingSystemMXBean();
     private final Queue<Load> loads = new ConcurrentLinkedQueue<>();
@@ -106,7 +106,7 @@ public final class ClientMain
     {
         Requests.forEach(this::onRequest, () -> onRequest(STOP));
         // The first calls load many classes, so make them before the measurement.
-        Allocated.byAllOthers();
+        Allocated.total();
         system.getProcessCpuTime();
         System.out.println(Requests.RUNNING);
         Pump pump = null;
@@ -130,11 +130,10 @@ public final class ClientMain
         load = null;
         while (load == null && !isStopping)
         {
-            if (previous != null)
+            if (previous == null || client.poll(previous) == 0)
             {
-                client.poll(previous);
+                LockSupport.parkNanos(RestingIdle.NAP_NS);
             }
-            LockSupport.parkNanos(BETWEEN_LOADS_NS);
             load = loads.poll();
         }
         return load != null;
@@ -173,12 +172,9 @@ public final class ClientMain
         // The first use of + would take milliseconds of the measured time.
         System.out.println(BEGIN.concat(Long.toString(pump.fromNs())));
         final long cpuNs = system.getProcessCpuTime();
-        // Count the allocations of all threads, because the client library may have threads of its own. The call of
-        // byAllOthers() itself allocates, so it comes before byThisThread() here, and after it below.
-        final long byOthers = Allocated.byAllOthers();
-        final long byThisThread = Allocated.byThisThread();
+        final long allocatedBefore = Allocated.total();
         runUntil(pump, pump.toNs());
-        final long allocated = Allocated.byThisThread() - byThisThread + Allocated.byAllOthers() - byOthers;
+        final long allocated = Allocated.total() - allocatedBefore;
         final long usedNs = system.getProcessCpuTime() - cpuNs;
         System.out.println(END);
         final long deadlineNs = System.nanoTime() + DRAIN_NS;

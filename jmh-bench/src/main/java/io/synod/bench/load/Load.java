@@ -72,6 +72,12 @@ public record Load(Kind kind, int payload, int window, double rate, int warmUpSe
         return new Load(kind, payload, window, rate, warmUpSeconds, seconds, followers);
     }
 
+    /** The same load with another warm-up and measured time. */
+    public Load withTimes(final int warmUp, final int measured)
+    {
+        return new Load(kind, payload, window, rate, warmUp, measured, stopped);
+    }
+
     /** One command at a time: the next is sent when the last is acknowledged. */
     public static Load closed(final int payload, final int warmUpSeconds, final int seconds)
     {

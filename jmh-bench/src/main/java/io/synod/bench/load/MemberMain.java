@@ -2,12 +2,13 @@
 package io.synod.bench.load;
 
 import io.synod.bench.system.Member;
+import io.synod.bench.system.RestingIdle;
 
-/** The main class of a member process. It answers {@link #ALLOCATED} with a number, {@link #LEADS} with a boolean. */
+/** The main class of a member process. Its response to each request is whether it leads. */
 public final class MemberMain
 {
-    /** Asks for the bytes that the member's threads have allocated so far. */
-    public static final String ALLOCATED = "allocated?";
+    /** Makes a {@link RestingIdle} sleep, until the next request. */
+    public static final String REST = "rest";
     public static final String LEADS = "leads?";
 
     private MemberMain()
@@ -20,7 +21,11 @@ public final class MemberMain
         final RunSpec spec = RunSpec.parse(args);
         try (Member member = spec.loadContender().startMember(spec.setup(), Integer.parseInt(args[0])))
         {
-            Requests.serve(request -> ALLOCATED.equals(request) ? (Object)Allocated.byAllOthers() : member.isLeader());
+            Requests.serve(request ->
+            {
+                RestingIdle.setResting(REST.equals(request));
+                return member.isLeader();
+            });
         }
         // Some members leave threads behind that would keep the process alive.
         System.exit(0);

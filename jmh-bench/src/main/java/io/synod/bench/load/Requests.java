@@ -13,6 +13,8 @@ public final class Requests
 {
     /** The first line that each process prints. */
     public static final String RUNNING = "RUNNING";
+    /** Asks any process for the bytes that it has allocated so far. Also the prefix of the response. */
+    static final String ALLOCATED = "ALLOCATED ";
 
     private Requests()
     {
@@ -30,14 +32,29 @@ public final class Requests
         final BufferedReader in = input();
         for (String request = in.readLine(); request != null; request = in.readLine())
         {
-            System.out.println(responder.respond(request));
+            System.out.println(ALLOCATED.equals(request) ? allocated() : responder.respond(request));
         }
     }
 
     /** Reads standard input on a separate thread, for a process that must not block. */
     public static void forEach(final Consumer<String> onRequest, final Runnable onEnd)
     {
-        forEachLine(input(), onRequest, onEnd);
+        forEachLine(input(), request ->
+        {
+            if (ALLOCATED.equals(request))
+            {
+                System.out.println(allocated());
+            }
+            else
+            {
+                onRequest.accept(request);
+            }
+        }, onEnd);
+    }
+
+    private static String allocated()
+    {
+        return ALLOCATED + Allocated.total();
     }
 
     private static BufferedReader input()

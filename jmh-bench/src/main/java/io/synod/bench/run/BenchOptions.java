@@ -22,12 +22,14 @@ final class BenchOptions extends ClusterOptions
     private static final int FIXED_WARM_UP_SECONDS = 10;
     /** The warm-up limit is divided by this after the first load, because the JIT has then compiled most code. */
     private static final int LATER_LOAD_DIVISOR = 3;
+    private static final int ROUNDS = 10;
+    private static final int ROUNDS_OF_NEW_CLUSTERS = 3;
     private static final Set<String> SYNOD_BASED =
         Set.of("synod", "store", "topic", "numbered-topic", "gateway", "zookeeper-gateway", "kafka-gateway");
 
     @Option(
         names = "--against", split = ",", paramLabel = "NAME",
-        description = "Systems to compare with, in alternating runs: aeron (a plain Aeron round trip, without " +
+        description = "Systems to compare with, in alternating turns: aeron (a plain Aeron round trip, without " +
             "consensus), floor (only datagrams and fsyncs; one command in flight) and store (Synod's key-value " +
             "store). After ./mvnw -Pcontenders -DskipTests package, also aeron-cluster, zookeeper, etcd, jraft, " +
             "gateway (Synod's etcd gateway) and zookeeper-gateway (Synod's ZooKeeper gateway), and for topics and " +
@@ -42,11 +44,13 @@ final class BenchOptions extends ClusterOptions
     @Option(names = "--without-synod", description = "Run only the systems named by --against.")
     boolean isWithoutSynod;
 
-    @Option(names = "--rounds", description = "Runs per system; the median is reported (default: ${DEFAULT-VALUE}).")
-    int rounds = 3;
+    @Option(
+        names = "--rounds",
+        description = "Turns per system and load (default: 10, or 3 for a load that kills or suspends members).")
+    private Integer rounds;
 
-    @Option(names = "--seconds", description = "Measured seconds per run (default: ${DEFAULT-VALUE}).")
-    int seconds = 10;
+    @Option(names = "--seconds", description = "Measured seconds per turn (default: ${DEFAULT-VALUE}).")
+    int seconds = 2;
 
     @Option(
         names = "--warm-up",
@@ -78,11 +82,16 @@ final class BenchOptions extends ClusterOptions
     void check()
     {
         super.check();
-        Scenario.requirePositive("--rounds", rounds);
+        Scenario.requirePositive("--rounds", Objects.requireNonNullElse(rounds, 1));
         Scenario.requireRange("--clients", clients, 1, 64);
         Scenario.requirePositive("--warm-up-limit", warmUpLimitSeconds);
         Scenario.requirePositive("--later-warm-up-limit", Objects.requireNonNullElse(laterWarmUpLimitSeconds, 1));
         Scenario.require(!isWithoutSynod || !against.isEmpty(), "--without-synod: name other systems with --against");
+    }
+
+    int rounds(final Case row)
+    {
+        return Objects.requireNonNullElse(rounds, row.disturbsMembers() ? ROUNDS_OF_NEW_CLUSTERS : ROUNDS);
     }
 
     Duration laterWarmUpLimit()

@@ -30,12 +30,13 @@ record Case(Load load, boolean isForced, int mtuLength, FailOver failOver, Profi
     /** Whether this case can run on the cluster that has just run the previous one. */
     boolean canFollow(final Case previous)
     {
-        return load.waitsUntilWarm() && !previous.disturbsMembers() && profile == previous.profile &&
-            isForced == previous.isForced && mtuLength == previous.mtuLength && failOver == previous.failOver;
+        return load.waitsUntilWarm() && !disturbsMembers() && !previous.disturbsMembers() &&
+            profile == previous.profile && isForced == previous.isForced && mtuLength == previous.mtuLength &&
+            failOver == previous.failOver;
     }
 
-    /** Whether this case kills or suspends members. */
-    private boolean disturbsMembers()
+    /** Whether this case kills or suspends members, so that each turn needs a new cluster. */
+    boolean disturbsMembers()
     {
         return load.kind() == Load.Kind.FAIL_OVER || load.stopped() > 0;
     }

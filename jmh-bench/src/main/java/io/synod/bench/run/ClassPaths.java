@@ -25,6 +25,7 @@ import io.synod.protocol.ConfigException;
 record ClassPaths(Path contenders)
 {
     private static final Pattern NODE_JAR = Pattern.compile("synod-node-(\\d.*?)(-SNAPSHOT)?\\.jar");
+    private static final Pattern PRODUCT_JAR = Pattern.compile("synod-(?!contender-).*");
     /** The modules whose libraries a contender needs from an older checkout, if not those of {@code tools}. */
     private static final Map<String, String> MODULES = Map.of(
         "gateway", "gateways/etcd", "zookeeper-gateway", "gateways/zookeeper", "kafka-gateway", "gateways/kafka");
@@ -50,7 +51,8 @@ record ClassPaths(Path contenders)
 
     /**
      * Returns a contender whose members and clients run the Synod of another built checkout, with the JVM flags of that
-     * checkout. Only the benchmark's own classes come from this one.
+     * checkout. Only the benchmark's own classes come from this one. With more, the older release would load newer
+     * service providers, and fail.
      */
     private Build older(final String name, final Path checkout)
     {
@@ -61,8 +63,10 @@ record ClassPaths(Path contenders)
             .map(match -> match.group(1)).findFirst().orElseThrow(() -> new ConfigException("--older: " + checkout +
                 " is not a built checkout of Synod; run ./mvnw -DskipTests package -pl " + module + " -am there"));
         final Path flags = checkout.toAbsolutePath().resolve("config/jvm.flags");
-        return new Build(
-            name + "-" + version, load(name), join(jars) + of(name), Files.exists(flags) ? flags.toString() : null);
+        final List<File> libraries =
+            jars(name).stream().filter(jar -> !PRODUCT_JAR.matcher(jar.getName()).matches()).toList();
+        return new Build(name + "-" + version, load(name), join(jars) + join(libraries) + Harness.classPath(),
+            Files.exists(flags) ? flags.toString() : null);
     }
 
     /** The class path of a contender's processes. Its own libraries take precedence over this program's. */

@@ -47,6 +47,7 @@ final class Cluster implements AutoCloseable
     final RunSpec spec;
     final ClusterSetup setup;
     final ClusterLauncher<Child> launcher;
+    final Rest rest;
     /** The member processes, indexed by member id. */
     final List<Child> members;
     /** The processes that are neither members nor {@link #subscribers}. */
@@ -73,6 +74,7 @@ final class Cluster implements AutoCloseable
         launcher = new ClusterLauncher<>(setup.members(), setup.directory(), (id, log) -> new Child(log),
             id -> command(MemberMain.class, Integer.toString(id)));
         members = launcher.members();
+        rest = new Rest(this, build.contender().settings(setup));
     }
 
     /**
@@ -84,14 +86,46 @@ final class Cluster implements AutoCloseable
         final Build build, final ClusterSetup setup, final List<String> jvmOptions, final Measurement measurement)
         throws Exception
     {
+        final Cluster cluster = launch(build, setup, jvmOptions);
+        try (cluster)
+        {
+            measurement.run(cluster);
+        }
+        cluster.deleteFiles();
+    }
+
+    /** Starts the members. The caller closes the cluster, and then deletes its files unless it has failed. */
+    static Cluster launch(final Build build, final ClusterSetup setup, final List<String> jvmOptions)
+    {
         requireNew(setup.directory());
-        try (Cluster cluster = new Cluster(build, setup, jvmOptions))
+        final Cluster cluster = new Cluster(build, setup, jvmOptions);
+        try
         {
             cluster.launcher.startAll();
             cluster.members.forEach(Child::awaitRunning);
-            measurement.run(cluster);
+            return cluster;
         }
+        catch (final RuntimeException ex)
+        {
+            CloseHelper.quietClose(cluster);
+            throw ex;
+        }
+    }
+
+    void deleteFiles()
+    {
         IoUtil.delete(setup.directory().toFile(), false);
+    }
+
+    String name()
+    {
+        return spec.contender();
+    }
+
+    /** The members first. */
+    Stream<Child> processes()
+    {
+        return Stream.of(members, others, subscribers).flatMap(List::stream);
     }
 
     static Path requireNew(final Path directory)
@@ -197,7 +231,7 @@ final class Cluster implements AutoCloseable
     /** The CPU time of the JIT compilers of all processes. */
     long compilersNs()
     {
-        return Stream.of(members, others, subscribers).flatMap(List::stream).mapToLong(Child::compilersNs).sum();
+        return processes().mapToLong(Child::compilersNs).sum();
     }
 
     /** The largest disk usage of any member, in MiB. Runs {@code du}, as Java cannot measure sparse files. */
@@ -213,8 +247,8 @@ final class Cluster implements AutoCloseable
     @Override
     public void close()
     {
-        CloseHelper.closeAll(client, () -> CloseHelper.closeAll(subscribers), () -> CloseHelper.closeAll(others),
-            launcher::stopAll, launcher);
+        CloseHelper.closeAll(rest::resume, client, () -> CloseHelper.closeAll(subscribers),
+            () -> CloseHelper.closeAll(others), launcher::stopAll, launcher);
         OneThreadDriver.deleteLeftovers(setup);
     }
 }

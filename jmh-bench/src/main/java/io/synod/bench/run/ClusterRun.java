@@ -13,7 +13,7 @@ import io.synod.bench.load.Child;
 import io.synod.bench.load.ClientMain;
 import io.synod.bench.load.ClientResult;
 import io.synod.bench.load.Load;
-import io.synod.bench.load.MemberMain;
+import io.synod.bench.load.RunFailure;
 import io.synod.bench.pause.CpuTime;
 import io.synod.bench.pause.MachinePauses;
 import io.synod.bench.pause.StolenTime;
@@ -23,11 +23,18 @@ final class ClusterRun
 {
     /** The time for a restarted member to find the others and catch up. */
     private static final Duration RETURN_TIME = Duration.ofSeconds(4);
+    /** The unmeasured start of a turn. */
+    private static final Duration LEAD_IN = Duration.ofMillis(250);
+    /** The same with new connections, and in the first turn, when the JIT recompiles what the first rest changed. */
+    private static final Duration LONG_LEAD_IN = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final List<Child> clients;
     private final Limits limits;
-    private boolean isNew = true;
+    /** The last warm-up; null on a new cluster. */
+    private WarmUp warmUp;
+    /** The number of that warm-up's first command. */
+    private long firstNumber;
 
     /**
      * How long the loads run.
@@ -54,19 +61,73 @@ final class ClusterRun
     /** Warms up, and measures one load. Earlier loads must not have lost commands or killed members. */
     Result measure(final Case row, final int round)
     {
-        final Load load = row.load();
-        final boolean startsProcesses =
-            row.audience().isLive() && row.audience().processes() > cluster.subscribers.size();
+        return measure(row, round, startAndWarmUp(row.load(), row.audience()));
+    }
+
+    /** Prepares the cluster for the turns of a case that disturbs no member. Returns false if it lost commands. */
+    boolean warmUp(final Case row)
+    {
+        final Load brief = row.load().withTimes(row.load().warmUpSeconds(), 1);
+        return end(startAndWarmUp(brief, row.audience().isLive() ? row.audience() : Audience.NONE));
+    }
+
+    /** Measures the case of the last warm-up once. */
+    Result turn(final Case row, final int round)
+    {
         final SubscriberRun subscribers = new SubscriberRun(cluster, clients.get(0), row.audience());
-        clients.forEach(client -> client.send(ClientMain.LOAD + load.toLine()));
-        final WarmUp warmUp = isNew ? warmUpNewCluster(load) :
+        sendAll(ClientMain.LOAD + row.load().withTimes(Load.UNTIL_WARM, row.load().seconds()).toLine());
+        WarmUp.leadIn(
+            cluster, round == 1 || row.audience().isLive() || cluster.rest.isDisruptive() ? LONG_LEAD_IN : LEAD_IN);
+        sendAll(ClientMain.MEASURE);
+        return measure(row, round, subscribers);
+    }
+
+    /** Warms up, and keeps the load running during a measurement, which can call {@link WarmUp#acks}. */
+    void sustain(final Case row, final Cluster.Measurement measurement) throws Exception
+    {
+        final SubscriberRun subscribers = new SubscriberRun(cluster, clients.get(0), row.audience());
+        sendAll(ClientMain.LOAD + row.load().withTimes(Load.UNTIL_WARM, 1).toLine());
+        warmUp = WarmUp.awaitWarm(cluster, warmUp == null && row.load().window() < Load.WARM_WINDOW,
+            warmUp == null ? limits.warmUp : limits.laterWarmUp);
+        measurement.run(cluster);
+        sendAll(ClientMain.MEASURE);
+        if (!end(subscribers))
+        {
+            throw new RunFailure(cluster.name() + " has not acknowledged all commands of " + row.describe());
+        }
+    }
+
+    private SubscriberRun startAndWarmUp(final Load load, final Audience audience)
+    {
+        final boolean startsProcesses = audience.isLive() && audience.processes() > cluster.subscribers.size();
+        final SubscriberRun subscribers = new SubscriberRun(cluster, clients.get(0), audience);
+        firstNumber = subscribers.appended();
+        sendAll(ClientMain.LOAD + load.toLine());
+        warmUp = warmUp == null ? warmUpNewCluster(load) :
             WarmUp.await(cluster, load, false, startsProcesses ? limits.warmUp : limits.laterWarmUp);
-        isNew = false;
-        final Duration limit = Duration.ofSeconds(60 + (long)warmUp.seconds() + load.seconds());
+        return subscribers;
+    }
+
+    /** Waits for the end of a load whose results do not count. Returns whether all was acknowledged. */
+    private boolean end(final SubscriberRun subscribers)
+    {
+        final List<ClientResult> results = awaitResults(Child.TIMEOUT.plusSeconds((long)warmUp.seconds()));
+        subscribers.cancel();
+        return results.stream().allMatch(each -> each.neverAcked() == 0);
+    }
+
+    private void sendAll(final String request)
+    {
+        clients.forEach(client -> client.send(request));
+    }
+
+    private Result measure(final Case row, final int round, final SubscriberRun subscribers)
+    {
+        final Duration limit = Duration.ofSeconds(60 + (long)warmUp.seconds() + row.load().seconds());
         final long fromNs =
             clients.stream().map(client -> Long.valueOf(client.await(ClientMain.BEGIN, limit))).toList().get(0);
-        return load.kind() == Load.Kind.FAIL_OVER ?
-            measureFailOver(row, round, warmUp, limit) : measureLoad(row, round, warmUp, limit, subscribers, fromNs);
+        return row.load().kind() == Load.Kind.FAIL_OVER ?
+            measureFailOver(row, round, limit) : measureLoad(row, round, limit, subscribers, fromNs);
     }
 
     private WarmUp warmUpNewCluster(final Load load)
@@ -84,8 +145,7 @@ final class ClusterRun
     }
 
     private Result measureLoad(
-        final Case row, final int round, final WarmUp warmUp, final Duration limit, final SubscriberRun subscribers,
-        final long fromNs)
+        final Case row, final int round, final Duration limit, final SubscriberRun subscribers, final long fromNs)
     {
         subscribers.onBegin(fromNs);
         final long cpuBeforeNs = cluster.membersCpuNs();
@@ -115,14 +175,13 @@ final class ClusterRun
         final ClientResult sum = measured.stream().reduce(ClientResult::plus).orElseThrow();
         final Conditions conditions = new Conditions(warmUp, pauseNs, stolen, others, compiling, sum.rateSpread());
         return new Result(row, cluster.spec, round, sum, conditions, cpuNs, uses, List.of(),
-            subscribers.finish(limits.replaySeconds));
+            subscribers.finish(firstNumber, limits.replaySeconds));
     }
 
     /** The bytes that each member has allocated in its heap so far. */
     private long[] membersAllocated()
     {
-        cluster.members.forEach(member -> member.send(MemberMain.ALLOCATED));
-        return cluster.members.stream().mapToLong(member -> Long.parseLong(member.await("", Child.TIMEOUT))).toArray();
+        return cluster.members.stream().mapToLong(Child::allocated).toArray();
     }
 
     private List<CpuTime> cpuTimes()
@@ -157,7 +216,7 @@ final class ClusterRun
     }
 
     /** Kills leaders, and measures each recovery. A killed leader is restarted and catches up before the next kill. */
-    private Result measureFailOver(final Case row, final int round, final WarmUp warmUp, final Duration limit)
+    private Result measureFailOver(final Case row, final int round, final Duration limit)
     {
         final Child client = clients.get(0);
         final List<Long> recoveriesNs = new ArrayList<>();
@@ -176,7 +235,7 @@ final class ClusterRun
                     client.letRun(RETURN_TIME);
                 }
             }
-            clients.forEach(each -> each.send(ClientMain.STOP));
+            sendAll(ClientMain.STOP);
             final Conditions conditions = new Conditions(warmUp, pauses.longestNs(), machine.share(), 0, 0, 0);
             final ClientResult sum = awaitResults(limit).stream().reduce(ClientResult::plus).orElseThrow();
             return new Result(row, cluster.spec, round, sum, conditions, 0, List.of(), recoveriesNs, Deliveries.none());

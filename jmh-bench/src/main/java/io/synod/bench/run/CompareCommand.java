@@ -95,10 +95,7 @@ final class CompareCommand extends LoadCommand
         return false;
     }
 
-    /**
-     * Kills only one leader if the failover load can share its cluster with earlier loads. A second kill would have to
-     * wait until the first victim has restarted and recovered the gigabytes of journal that those loads wrote.
-     */
+    /** Kills only one leader per turn by default, because a comparison has three sections of failovers. */
     @Override
     int kills()
     {
@@ -124,7 +121,7 @@ final class CompareCommand extends LoadCommand
         {
             case DEFAULT -> cases(Profile.DEFAULT, shortOnes, longOnes, one);
             case BROADCAST -> broadcasts(longWarmUp);
-            case FAILOVER -> cases(Profile.DEFAULT, Load.failOver(PAYLOAD, FAIL_OVER_RATE, warmUp));
+            case FAILOVER -> cases(Profile.DEFAULT, killAlone);
             case EQUAL_FAILOVER -> Stream.of(options.caseOf(killAlone, FailOver.EQUAL, Profile.DEFAULT));
             case CREDENTIALS -> cases(Profile.CREDENTIALS, shortOnes, longOnes);
             case WRITTEN -> cases(Profile.WRITTEN, one);

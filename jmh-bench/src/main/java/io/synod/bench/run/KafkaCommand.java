@@ -6,15 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
+import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import io.synod.bench.load.RunFailure;
-import io.synod.bench.pause.StolenTime;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.member.Release;
 
@@ -28,11 +29,6 @@ import static io.synod.bench.run.Text.secondsSince;
         "package.")
 final class KafkaCommand extends Scenario
 {
-    /** The share of a load's records in each turn of the warm-up. */
-    private static final double WARM_UP_SHARE = 0.125;
-    private static final String WARM_UP_TOPIC = "warm-up-";
-    private static final double MEBIBYTE = 1 << 20;
-
     @Mixin
     private RunOptions options;
 
@@ -46,23 +42,23 @@ final class KafkaCommand extends Scenario
 
     @Option(
         names = "--loads", split = ",", paramLabel = "NAME",
-        description = "small (4 million records of 100 bytes), large (600,000 of 1 KiB) and json (2 million orders, " +
-            "compressed with lz4 in batches of 128 KiB). Default: all.")
-    private List<KafkaToolLoad> loads = List.of(KafkaToolLoad.values());
+        description = "small (4 million records of 100 bytes), large (600,000 of 1 KiB), json (2 million orders, " +
+            "compressed with lz4 in batches of 128 KiB) and compacted (1 GiB of live keys; only read). Default: all " +
+            "but compacted.")
+    private List<KafkaToolLoad> loads = List.of(KafkaToolLoad.SMALL, KafkaToolLoad.LARGE, KafkaToolLoad.JSON);
 
     @Option(names = "--scale", description = "A factor for the numbers of records (default: 1).")
     private double scale = 1;
 
-    @Option(names = "--rounds", description = "Runs per system; the median is reported (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", description = "Writing turns per system and load (default: ${DEFAULT-VALUE}).")
     private int rounds = 3;
 
-    @Option(names = "--reads", description = "Reads of each topic in a run (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--reads", description = "Reading turns for each writing turn (default: ${DEFAULT-VALUE}).")
     private int reads = 3;
 
     @Option(
         names = "--warm-up", paramLabel = "SECONDS",
-        description = "How long a new cluster runs all loads in turn before it is measured (default: " +
-            "${DEFAULT-VALUE}).")
+        description = "How long each system warms up, divided among the loads (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds = 30;
 
     @Option(
@@ -72,6 +68,9 @@ final class KafkaCommand extends Scenario
     private boolean hasColdTools;
 
     private final List<String> notes = new ArrayList<>();
+    private final Turns turns = new Turns();
+    /** The systems that have started, and have not failed. */
+    private final List<KafkaRun> running = new ArrayList<>();
     private KafkaToolResults results;
     private KafkaTools tools;
     private Path orders;
@@ -91,107 +90,105 @@ final class KafkaCommand extends Scenario
             options.classPaths().of(KafkaSystems.KAFKA), options.out().resolve("tools.log"), hasColdTools);
         try
         {
-            for (int round = 1; round <= rounds; round++)
+            builds.forEach(this::launch);
+            for (final KafkaToolLoad load : loads)
             {
-                for (final Build build : builds)
-                {
-                    measure(build, round);
-                }
+                measure(load);
             }
+            running.forEach(run -> run.cluster.rest.describe().ifPresent(notes::add));
         }
         finally
         {
             tools.close();
+            CloseHelper.closeAll(running.stream().map(run -> run.cluster).toList());
             Files.delete(orders);
         }
+        running.forEach(run -> run.cluster.deleteFiles());
         print("\n" + writeReport() + "\nwritten to " + options.out());
     }
 
-    private void measure(final Build build, final int round) throws Exception
+    private void launch(final Build build)
     {
-        final ClusterSetup setup = KafkaSystems.setup(options, build, round);
-        if (round == 1)
-        {
-            notes.add(build.name() + ": " + build.contender().settings(setup).split(";")[0] + "; JVM flags " +
-                build.describeFlags(options.plainJvmOptions()));
-        }
+        final ClusterSetup setup = KafkaSystems.setup(options, build, 1);
+        notes.add(build.name() + ": " + build.contender().settings(setup).split(";", 2)[0] + "; JVM flags " +
+            build.describeFlags(options.plainJvmOptions()));
         try
         {
-            Cluster.run(build, setup, options.plainJvmOptions(), cluster ->
-            {
-                warmUp(setup);
-                for (final KafkaToolLoad load : loads)
-                {
-                    measure(cluster, load, round);
-                }
-            });
+            running.add(new KafkaRun(Cluster.launch(build, setup, options.plainJvmOptions()), tools, scale, orders));
         }
         catch (final RunFailure failure)
         {
-            final String line = "FAILED: round " + round + " " + build.name() + ": " + failure.getMessage();
-            notes.add(line);
-            print(line);
-            exitCode = 1;
-            tools.close();
+            onFailure(build.name(), failure);
         }
     }
 
-    /** Creates the measured topics too, so that their leaders are elected before a producer's clock starts. */
-    private void warmUp(final ClusterSetup setup)
+    private void measure(final KafkaToolLoad load) throws Exception
     {
-        tools.createTopics(
-            setup, loads.stream().flatMap(load -> Stream.of(load.toString(), WARM_UP_TOPIC + load)).toList());
-        final long startNs = System.nanoTime();
-        for (int turn = 0; secondsSince(startNs) < warmUpSeconds; turn++)
+        for (final KafkaRun run : List.copyOf(running))
         {
-            final KafkaToolLoad load = loads.get(turn % loads.size());
-            final long records = load.records(scale * WARM_UP_SHARE);
-            tools.produce(setup, WARM_UP_TOPIC + load, records, load.producerOptions(orders));
-            tools.consume(setup, WARM_UP_TOPIC + load, records * (1 + turn / loads.size()));
+            final long startNs = System.nanoTime();
+            attempt(run, () ->
+            {
+                run.warmUp(load, (double)warmUpSeconds / loads.size());
+                return format("%s is ready for %s after %.0f s", run.cluster.name(), load.title, secondsSince(startNs));
+            }).ifPresent(this::print);
+        }
+        if (load != KafkaToolLoad.COMPACTED)
+        {
+            alternate(rounds, (run, round) -> attempt(run, () -> run.write(load, round)));
+        }
+        alternate(rounds * reads, (run, round) -> attempt(run, () -> run.read(load, round)));
+    }
+
+    private void alternate(final int count, final Turns.Turn<KafkaRun, KafkaToolResults.Sample> turn) throws Exception
+    {
+        turns.alternate(List.copyOf(running), run -> run.cluster.name(), count, turn, sample ->
+        {
+            results.all().add(sample);
+            print(sample.describe());
+            // Save after each turn, so that the results survive if the benchmark is killed.
+            writeReport();
+        });
+    }
+
+    /** Wakes a system for one step. If that fails, the system leaves the comparison, and its output stays on disk. */
+    private <T> Optional<T> attempt(final KafkaRun run, final Callable<T> step) throws Exception
+    {
+        if (!running.contains(run))
+        {
+            return Optional.empty();
+        }
+        try
+        {
+            run.cluster.rest.end();
+            final T outcome = step.call();
+            run.cluster.rest.begin();
+            return Optional.of(outcome);
+        }
+        catch (final RunFailure failure)
+        {
+            onFailure(run.cluster.name(), failure);
+            running.remove(run);
+            CloseHelper.closeAll(tools, run.cluster);
+            return Optional.empty();
         }
     }
 
-    private void measure(final Cluster cluster, final KafkaToolLoad load, final int round) throws Exception
+    private void onFailure(final String system, final RunFailure failure)
     {
-        final long records = load.records(scale);
-        final double diskBefore = cluster.diskMebibytes();
-        final StolenTime machine = new StolenTime();
-        final long compilersBeforeNs = cluster.compilersNs();
-        final long startNs = System.nanoTime();
-        final double produced = tools.produce(cluster.setup, load.toString(), records, load.producerOptions(orders));
-        final List<KafkaTools.Read> passes = new ArrayList<>();
-        final List<Long> cpuNs = new ArrayList<>();
-        while (passes.size() < reads)
-        {
-            final long beforeNs = cluster.membersCpuNs();
-            passes.add(tools.consume(cluster.setup, load.toString(), records));
-            cpuNs.add(cluster.membersCpuNs() - beforeNs);
-        }
-        final double compiling = Math.max(0, cluster.compilersNs() - compilersBeforeNs) / 1e9 / secondsSince(startNs);
-        final Conditions conditions =
-            new Conditions(new WarmUp(warmUpSeconds, false, Double.NaN), 0, machine.share(), 0, compiling, 0);
-        final KafkaToolResults.Sample sample = new KafkaToolResults.Sample(
-            cluster.spec.contender(), load, produced, Metric.median(passes, KafkaTools.Read::perSecond),
-            Metric.median(cpuNs, ns -> ns / 1e9), cluster.diskMebibytes() - diskBefore,
-            Metric.median(passes, each -> each.receivedBytes() / MEBIBYTE));
-        results.all().add(sample);
-        final String line = "round " + round + " " + sample.describe() + "; " + conditions.describe();
+        final String line = "FAILED: " + system + ": " + failure.getMessage();
+        notes.add(line);
         print(line);
-        if (conditions.isDisturbed())
-        {
-            notes.add(line);
-        }
-        // Save after each measurement, so that the results survive if the benchmark is killed.
-        writeReport();
+        exitCode = 1;
     }
 
     private String writeReport() throws IOException
     {
         final String counts = loads.stream().map(load -> format("%,d of %s", load.records(scale), load.title))
             .collect(Collectors.joining(", "));
-        final String text = results.medians() + "\n" + results.ranges() + format(
-            "%nSynod %s; %s. Alternating rounds: %d. Records: %s.%n%n`%s`%n%n", Release.NAME, machine(), rounds, counts,
-            command()) + notes.stream().map(note -> "- " + note + "\n").collect(Collectors.joining());
+        final String text = results.medians() + "\n" + results.ranges() + "\n" + turns.table() + format(
+            "%nSynod %s; %s. Records: %s.%n%n`%s`%n%n", Release.NAME, machine(), counts, command()) +
+            notes.stream().map(note -> "- " + note + "\n").collect(Collectors.joining());
         Files.writeString(options.out().resolve("report.md"), text);
         return text;
     }

@@ -16,12 +16,12 @@ final class KafkaSystems
 {
     static final String KAFKA = "kafka";
 
-    private static final String GATEWAY = "kafka-gateway";
+    static final String GATEWAY = "kafka-gateway";
     private static final int MEMBERS = 3;
 
     @Option(
         names = "--systems", split = ",", paramLabel = "NAME", defaultValue = GATEWAY + "," + KAFKA,
-        description = "The systems, in alternating runs (default: ${DEFAULT-VALUE}).")
+        description = "The systems, in alternating turns (default: ${DEFAULT-VALUE}).")
     private List<String> names;
 
     /** See {@link ClassPaths#builds} for {@code older}. */
@@ -37,7 +37,7 @@ final class KafkaSystems
         return options.classPaths().builds(names, older);
     }
 
-    static ClusterSetup setup(final RunOptions options, final Build build, final int round)
+    static ClusterSetup setup(final RunOptions options, final Build build, final int run)
     {
         final boolean isSynod = GATEWAY.equals(build.contender().name());
         final Map<String, String> settings = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ final class KafkaSystems
             settings.putAll(options.overrides);
         }
         return new ClusterSetup(
-            MEMBERS, Cluster.findPorts(MEMBERS), options.out().resolve(build.name() + "-" + round), isSynod,
+            MEMBERS, Cluster.findPorts(MEMBERS), options.out().resolve(build.name() + "-" + run), isSynod,
             Profile.ETHERNET_MTU_LENGTH, FailOver.DEFAULT, settings);
     }
 }

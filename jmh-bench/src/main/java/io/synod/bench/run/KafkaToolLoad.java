@@ -15,7 +15,9 @@ import static io.synod.bench.run.Text.format;
 /** The records that Kafka's own tools produce and consume in {@code synod bench kafka}. */
 enum KafkaToolLoad
 {
-    SMALL("100 B", 4_000_000), LARGE("1 KiB", 600_000), JSON("JSON with lz4", 2_000_000);
+    SMALL("100 B", 4_000_000), LARGE("1 KiB", 600_000), JSON("JSON with lz4", 2_000_000),
+    /** One GiB of live keys, which is only read. */
+    COMPACTED("1 KiB, compacted", 1 << 20);
 
     private static final int ORDERS = 20_000;
 
@@ -42,6 +44,7 @@ enum KafkaToolLoad
             case LARGE -> List.of("--record-size", "1024");
             case JSON -> List.of(
                 "--payload-file", orders.toString(), "--command-property", "compression.type=lz4", "batch.size=131072");
+            case COMPACTED -> throw new IllegalStateException("a compacted topic is filled by KafkaTools.compact");
         };
     }
 

@@ -3,6 +3,8 @@ package io.synod.bench.run;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,60 +17,73 @@ import static io.synod.bench.run.Text.row;
 /** The results of {@code synod bench kafka}, and their Markdown tables. The ratios are those of the first system. */
 record KafkaToolResults(List<String> contenders, List<KafkaToolLoad> loads, List<Sample> all)
 {
-    private static final List<Figure> FIGURES = List.of(
-        new Figure("Produced per second", Sample::produced),
-        new Figure("Consumed per second", Sample::consumed),
-        new Figure("Brokers' CPU seconds for the read", Sample::readCpuSeconds),
-        new Figure("Disk per broker, MiB", Sample::diskMebibytes),
-        new Figure("Fetched, MiB", Sample::fetchedMebibytes));
-
-    /** One load on one system, in one round. */
-    record Sample(
-        String contender, KafkaToolLoad load, double produced, double consumed, double readCpuSeconds,
-        double diskMebibytes, double fetchedMebibytes)
+    enum Figure
     {
-        String describe()
+        PRODUCED("Produced per second"),
+        CONSUMED("Consumed per second"),
+        READ_CPU("Brokers' CPU seconds for the read"),
+        READ_CPU_WITHOUT_JIT("The same without the JIT"),
+        DISK("Disk per broker, MiB"),
+        FETCHED("Fetched, MiB");
+
+        private final String title;
+
+        Figure(final String title)
         {
-            return format("%-13s %s: produced %,.0f/s, consumed %,.0f/s with %.2f CPU s, disk %,.0f MiB, " +
-                "fetched %,.0f MiB", contender, load.title, produced, consumed, readCpuSeconds, diskMebibytes,
-                fetchedMebibytes);
+            this.title = title;
         }
     }
 
-    private record Figure(String title, ToDoubleFunction<Sample> value)
+    /** One turn, in which a system has either written or read a load. */
+    record Sample(String contender, KafkaToolLoad load, int round, double stolen, Map<Figure, Double> figures)
+        implements Turns.Outcome
     {
+        String describe()
+        {
+            return format("round %d %-13s %s: %s; %.1f%% stolen", round, contender, load.title,
+                figures.keySet().stream().sorted().map(each -> each.title + " " + rounded(figures.get(each), ""))
+                    .collect(Collectors.joining("; ")), 100 * stolen);
+        }
     }
 
     String medians()
     {
-        final StringBuilder table = new StringBuilder(header("Measurement", "Records", titles().toList(),
-            titles().skip(1).map(title -> "Ratio to " + title).toList()));
-        for (final Figure figure : FIGURES)
-        {
-            for (final KafkaToolLoad load : loads)
-            {
-                final List<Double> medians =
-                    contenders.stream().map(name -> Metric.median(of(name, load), figure.value)).toList();
-                table.append(row(figure.title, load.title, medians.stream().map(each -> rounded(each, "")).toList(),
-                    medians.stream().skip(1).map(other -> medians.get(0) / other)
-                        .map(ratio -> Double.isFinite(ratio) ? format("%.2f", ratio) : "").toList()));
-            }
-        }
-        return table.toString();
+        return header("Measurement", "Records", titles().toList(),
+            titles().skip(1).map(title -> "Ratio to " + title + " (95% confidence interval)").toList()) +
+            rows((turns, value) -> Stream.concat(
+                turns.stream().map(each -> rounded(Metric.median(each, value), "")),
+                turns.stream().skip(1).map(other -> Interval.ofRatio(turns.get(0), other, value).describe())));
     }
 
     String ranges()
     {
-        return header("Range of the rounds", "Records", titles().toList()) + FIGURES.stream().flatMap(figure ->
-            loads.stream().map(load -> row(figure.title, load.title,
-                contenders.stream().map(name -> range(figure, of(name, load))).toList())))
-            .collect(Collectors.joining());
+        return header("Range of the turns", "Records", titles().toList()) +
+            rows((turns, value) -> turns.stream().map(each -> range(each, value)));
     }
 
-    private static String range(final Figure figure, final List<Sample> rounds)
+    /** Returns a row for each figure and load that was measured. The function gets the turns of each contender. */
+    private String rows(final BiFunction<List<List<Sample>>, ToDoubleFunction<Sample>, Stream<String>> cells)
+    {
+        final StringBuilder rows = new StringBuilder();
+        for (final Figure figure : Figure.values())
+        {
+            for (final KafkaToolLoad load : loads)
+            {
+                final List<List<Sample>> turns = contenders.stream().map(name -> of(name, load, figure)).toList();
+                if (!turns.stream().allMatch(List::isEmpty))
+                {
+                    rows.append(
+                        row(figure.title, load.title, cells.apply(turns, each -> each.figures.get(figure)).toList()));
+                }
+            }
+        }
+        return rows.toString();
+    }
+
+    private static String range(final List<Sample> turns, final ToDoubleFunction<Sample> value)
     {
         final DoubleSummaryStatistics values =
-            rounds.stream().mapToDouble(figure.value).filter(Double::isFinite).summaryStatistics();
+            turns.stream().mapToDouble(value).filter(Double::isFinite).summaryStatistics();
         return values.getCount() == 0 ? "" : rounded(values.getMin(), " to ") + rounded(values.getMax(), "");
     }
 
@@ -77,8 +92,10 @@ record KafkaToolResults(List<String> contenders, List<KafkaToolLoad> loads, List
         return contenders.stream().map(Build::title);
     }
 
-    private List<Sample> of(final String contender, final KafkaToolLoad load)
+    private List<Sample> of(final String contender, final KafkaToolLoad load, final Figure figure)
     {
-        return all.stream().filter(each -> each.contender.equals(contender) && each.load == load).toList();
+        return all.stream()
+            .filter(each -> each.contender.equals(contender) && each.load == load && each.figures.containsKey(figure))
+            .toList();
     }
 }

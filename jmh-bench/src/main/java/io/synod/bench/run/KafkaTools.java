@@ -56,6 +56,23 @@ final class KafkaTools implements AutoCloseable
         run("create", List.of(servers(setup), PARTITIONS, setup.members()), topics);
     }
 
+    void deleteTopic(final ClusterSetup setup, final String topic)
+    {
+        run("delete", List.of(servers(setup), topic), List.of());
+    }
+
+    /** Creates a compacted topic with this many keys of 1 KiB, and waits until the leaders have compacted it. */
+    void compact(final ClusterSetup setup, final String topic, final long keys)
+    {
+        run("compact", List.of(servers(setup), topic, PARTITIONS, setup.members(), keys), List.of());
+    }
+
+    /** The process that has run the last tool, unless the tools are cold. */
+    Child process()
+    {
+        return process;
+    }
+
     /** Returns the records per second. */
     double produce(final ClusterSetup setup, final String topic, final long records, final List<String> options)
     {

@@ -5,9 +5,8 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +14,7 @@ import picocli.CommandLine.Option;
 
 import io.synod.bench.load.Child;
 import io.synod.bench.load.RunFailure;
+import io.synod.bench.pause.StolenTime;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.testkit.JavaProcess;
 
@@ -57,8 +57,13 @@ final class KafkaTransactionsCommand extends Scenario
     @Option(names = "--kills", description = "How often a run kills the coordinator (default: ${DEFAULT-VALUE}).")
     private int kills = 3;
 
-    /** The results of one system. */
-    private record Samples(List<Double> firstRates, List<Double> warmRates, List<Double> pauses)
+    private final Turns turns = new Turns();
+    private final List<Sample> samples = new ArrayList<>();
+    private int runs;
+
+    /** The results of one turn, which has a new cluster, because it measures the start and then kills brokers. */
+    private record Sample(String system, int round, double stolen, double first, double warm, List<Double> pauses)
+        implements Turns.Outcome
     {
     }
 
@@ -69,26 +74,37 @@ final class KafkaTransactionsCommand extends Scenario
         requirePositive("--seconds", seconds);
         requireRange("--warm-up", warmUpSeconds, 0, 3600);
         requireRange("--kills", kills, 0, 1000);
-        final Map<Build, Samples> results = new LinkedHashMap<>();
-        systems.builds(options, null)
-            .forEach(build -> results.put(build, new Samples(new ArrayList<>(), new ArrayList<>(), new ArrayList<>())));
+        final List<Build> builds = systems.builds(options, null);
         reportFile = Files.createDirectories(options.out()).resolve("report.md");
-        for (int round = 1; round <= rounds; round++)
-        {
-            for (final Map.Entry<Build, Samples> each : results.entrySet())
-            {
-                Cluster.run(each.getKey(), KafkaSystems.setup(options, each.getKey(), round), options.plainJvmOptions(),
-                    cluster -> measure(cluster, each.getValue()));
-            }
-        }
+        turns.alternate(builds, Build::name, rounds, this::turn, samples::add);
         final StringBuilder table = new StringBuilder(header("Median (range)",
-            "Per second, first " + FIRST_SECONDS + " s", "Per second, warm", "Seconds without a commit after a kill"));
-        results.forEach((build, samples) -> table.append(row(Build.title(build.name()), summary(samples.firstRates),
-            summary(samples.warmRates), summary(samples.pauses))));
-        output("%n%s%n%s. `%s`", table, machine(), command());
+            "Per second, first " + FIRST_SECONDS + " s", "Per second, warm", "Seconds without a commit after a kill",
+            "The first system's warm rate relative to this (95% confidence interval)"));
+        for (final Build build : builds)
+        {
+            final List<Sample> own = samplesOf(build);
+            table.append(row(Build.title(build.name()), summary(own.stream().map(Sample::first).toList()),
+                summary(own.stream().map(Sample::warm).toList()),
+                summary(own.stream().flatMap(each -> each.pauses.stream()).toList()),
+                Interval.ofRatio(samplesOf(builds.get(0)), own, Sample::warm).describe()));
+        }
+        output("%n%s%n%s%n%s. `%s`", table, turns.table(), machine(), command());
     }
 
-    private void measure(final Cluster cluster, final Samples samples)
+    private List<Sample> samplesOf(final Build build)
+    {
+        return samples.stream().filter(each -> each.system.equals(build.name())).toList();
+    }
+
+    private Optional<Sample> turn(final Build build, final int round) throws Exception
+    {
+        final List<Sample> measured = new ArrayList<>();
+        Cluster.run(build, KafkaSystems.setup(options, build, ++runs), options.plainJvmOptions(),
+            cluster -> measured.add(measure(cluster, round)));
+        return measured.stream().findFirst();
+    }
+
+    private Sample measure(final Cluster cluster, final int round)
     {
         final ClusterSetup setup = cluster.setup;
         try (Child client =
@@ -98,17 +114,17 @@ final class KafkaTransactionsCommand extends Scenario
             client.awaitRunning();
             final double first = rate(client, FIRST_SECONDS);
             client.letRun(Duration.ofSeconds(warmUpSeconds));
+            final StolenTime machine = new StolenTime();
             final long cpuNs = cluster.membersCpuNs();
             final double warm = rate(client, seconds);
-            samples.firstRates.add(first);
-            samples.warmRates.add(warm);
+            final Sample sample = new Sample(cluster.name(), round, machine.share(), first, warm, new ArrayList<>());
             output("- %s: %.1f/s at first, then %.1f/s, with %.1f ms of the servers' CPU for each",
                 cluster.spec.contender(), first, warm, (cluster.membersCpuNs() - cpuNs) / 1e6 / (warm * seconds));
             for (int kill = 1; kill <= kills; kill++)
             {
                 final int coordinator = (int)client.askNumber("coordinator");
                 final double pause = kill(cluster, client, coordinator);
-                samples.pauses.add(pause);
+                sample.pauses.add(pause);
                 output("  - broker %d killed: no commit for %.2f s", coordinator, pause);
                 if (kill < kills)
                 {
@@ -122,6 +138,7 @@ final class KafkaTransactionsCommand extends Scenario
                 throw new RunFailure("a consumer gets " + Math.abs(missing) + (missing > 0 ? " fewer" : " more") +
                     " records than were committed");
             }
+            return sample;
         }
     }
 

@@ -5,16 +5,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
+import java.util.Optional;
 
 import picocli.CommandLine.Mixin;
 
+import io.synod.bench.load.Load;
 import io.synod.bench.load.RunFailure;
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Contender;
@@ -22,8 +21,8 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.Keys;
 
 /**
- * A benchmark command that runs a list of loads on each compared system (contender). The contenders alternate in rounds
- * (A B A B), so that a noisy period affects all of them.
+ * A benchmark command that runs a list of loads on each compared system (contender). For each load, all contenders
+ * warm up, and then take {@link Turns}.
  */
 abstract class LoadCommand extends Scenario
 {
@@ -34,6 +33,7 @@ abstract class LoadCommand extends Scenario
 
     /** What has been measured so far. */
     Results results;
+    private final Turns turns = new Turns();
     private Report report;
     private int runs;
 
@@ -58,18 +58,12 @@ abstract class LoadCommand extends Scenario
         options.check();
         final List<Build> builds = options.classPaths().builds(contenders(), options.older);
         results = new Results(builds.stream().map(Build::name).toList(), cases(), new ArrayList<>());
-        report = new Report(options, command(), builds, results, new ArrayList<>());
+        report = new Report(options, command(), builds, results, turns, new ArrayList<>());
         try
         {
-            for (int round = 1; round <= options.rounds; round++)
+            for (final List<Case> group : byCluster(results.cases()))
             {
-                for (final List<Case> group : byCluster(results.cases()))
-                {
-                    for (final Build build : builds)
-                    {
-                        measure(build, group, round);
-                    }
-                }
+                measure(builds, group);
             }
         }
         finally
@@ -103,64 +97,136 @@ abstract class LoadCommand extends Scenario
         return groups;
     }
 
-    /**
-     * Runs cases on one cluster. If a case fails or loses commands, the remaining cases get a new cluster. A failed
-     * case has no result in the table, and the output of its processes stays on disk.
-     */
-    private void measure(final Build build, final List<Case> group, final int round) throws Exception
+    /** Runs cases that can share a cluster. */
+    private void measure(final List<Build> builds, final List<Case> group) throws Exception
     {
-        final Contender contender = build.contender();
-        // In a comparison of broadcasts, a broker runs only those, and does not sync, which is its default.
-        final boolean onlyBroadcasts = contender.isBroker() && results.cases().stream().anyMatch(Case::isBroadcast);
-        final Deque<Case> left = new ArrayDeque<>(
-            group.stream().filter(each -> each.suits(contender) && (each.isBroadcast() || !onlyBroadcasts)).toList());
-        final int subscriberProcesses = left.stream().mapToInt(each -> each.audience().processes()).max().orElse(0);
-        while (!left.isEmpty())
+        final ClusterRun.Limits limits = new ClusterRun.Limits(
+            Duration.ofSeconds(options.warmUpLimitSeconds), options.laterWarmUpLimit(), kills(), options.seconds);
+        final List<Entrant> entrants = builds.stream()
+            .map(build -> new Entrant(build, () -> launch(build, group), options.clients, limits)).toList();
+        try
         {
-            final Case first = left.element();
-            final Map<String, String> settings = settings(contender.name(), first.profile());
-            if (onlyBroadcasts)
+            for (int i = 0; i < group.size(); i++)
             {
-                settings.put(Contender.BROADCAST, "true");
+                final Case row = group.get(i);
+                measure(row, entrants.stream().filter(each -> runs(each.build, row)).toList());
+                final List<Case> left = group.subList(i + 1, group.size());
+                entrants.stream().filter(each -> left.stream().noneMatch(later -> runs(each.build, later)))
+                    .forEach(this::retire);
             }
-            final ClusterSetup setup = new ClusterSetup(
-                options.members, Cluster.findPorts(options.members + options.clients + subscriberProcesses),
-                options.out().resolve("run-" + ++runs), first.isForced() && !onlyBroadcasts, first.mtuLength(),
-                first.failOver(), settings);
-            try
-            {
-                Cluster.run(build, setup, options.jvmOptions(first.profile()),
-                    cluster -> measure(cluster, left, round));
-            }
-            catch (final RunFailure failure)
-            {
-                final Case failed = left.remove();
-                // A subscriber may have missed a command, and the medians of the other rounds must not hide that.
-                exitCode = failed.isBroadcast() ? 1 : exitCode;
-                final String line =
-                    "round " + round + " " + build.name() + " " + failed.describe() + ": " + failure.getMessage();
-                report.failures().add(line);
-                print(line);
-            }
+        }
+        finally
+        {
+            entrants.forEach(Entrant::abandon);
         }
     }
 
-    /** Runs the cases in the queue on one cluster, and removes each once it has a result. */
-    private void measure(final Cluster cluster, final Queue<Case> left, final int round) throws IOException
+    private void retire(final Entrant entrant)
     {
-        final ClusterRun run = new ClusterRun(cluster, options.clients, new ClusterRun.Limits(
-            Duration.ofSeconds(options.warmUpLimitSeconds), options.laterWarmUpLimit(), kills(), options.seconds));
-        Result result;
-        do
+        entrant.rest().flatMap(Rest::describe).ifPresent(report.notes()::add);
+        entrant.close();
+    }
+
+    private void measure(final Case row, final List<Entrant> entrants) throws Exception
+    {
+        for (final Entrant entrant : entrants)
         {
-            result = run.measure(left.element(), round);
-            left.remove();
-            results.all().add(result);
-            print(result.describe());
-            // Save after each measurement, so that the results survive if the benchmark is killed.
-            report.writeTables();
+            warmUp(entrant, row);
         }
-        while (!left.isEmpty() && result.clients().neverAcked() == 0);
+        turns.alternate(entrants, each -> each.build.name(), options.rounds(row),
+            (entrant, round) -> turn(entrant, row, round), this::record);
+        if (entrants.stream().anyMatch(each -> results.of(row, each.build.name()).isEmpty()))
+        {
+            exitCode = 1;
+        }
+    }
+
+    private void warmUp(final Entrant entrant, final Case row) throws IOException
+    {
+        try
+        {
+            entrant.warmUp(row);
+            rest(entrant, row);
+        }
+        catch (final RunFailure failure)
+        {
+            onFailure("warm-up", entrant, row, failure);
+        }
+    }
+
+    private Optional<Result> turn(final Entrant entrant, final Case row, final int round) throws IOException
+    {
+        try
+        {
+            final Result result = entrant.turn(row, round);
+            print(result.describe());
+            rest(entrant, row);
+            return Optional.of(result);
+        }
+        catch (final RunFailure failure)
+        {
+            onFailure("round " + round, entrant, row, failure);
+            return Optional.empty();
+        }
+    }
+
+    private void rest(final Entrant entrant, final Case row) throws IOException
+    {
+        final Optional<Rest> rest = entrant.rest();
+        if (rest.isPresent() && results.contenders().size() > 1)
+        {
+            final boolean isFullLoad = row.load().kind() == Load.Kind.WINDOW && row.load().window() > 1;
+            if (isFullLoad && row.isForced() && BenchOptions.isSynod(entrant.build.contender().name()))
+            {
+                rest.get().awaitJournals();
+            }
+            rest.get().begin();
+        }
+    }
+
+    private void record(final Result result) throws IOException
+    {
+        results.all().add(result);
+        // Save after each turn, so that the results survive if the benchmark is killed.
+        report.writeTables();
+    }
+
+    /** A failed turn has no result in the table, and the output of its processes stays on disk. */
+    private void onFailure(final String when, final Entrant entrant, final Case row, final RunFailure failure)
+    {
+        entrant.abandon();
+        // A subscriber may have missed a command, and the medians of the other rounds must not hide that.
+        exitCode = row.isBroadcast() ? 1 : exitCode;
+        final String line = when + " " + entrant.build.name() + " " + row.describe() + ": " + failure.getMessage();
+        report.notes().add("FAILED: " + line);
+        print(line);
+    }
+
+    private boolean runs(final Build build, final Case row)
+    {
+        return row.suits(build.contender()) && (row.isBroadcast() || !onlyBroadcasts(build));
+    }
+
+    /** In a comparison of broadcasts, a broker runs only those, and does not sync, which is its default. */
+    private boolean onlyBroadcasts(final Build build)
+    {
+        return build.contender().isBroker() && results.cases().stream().anyMatch(Case::isBroadcast);
+    }
+
+    private Cluster launch(final Build build, final List<Case> group) throws IOException
+    {
+        final Case first = group.get(0);
+        final Map<String, String> settings = settings(build.contender().name(), first.profile());
+        if (onlyBroadcasts(build))
+        {
+            settings.put(Contender.BROADCAST, "true");
+        }
+        final int subscriberProcesses = group.stream().mapToInt(each -> each.audience().processes()).max().orElse(0);
+        final ClusterSetup setup = new ClusterSetup(
+            options.members, Cluster.findPorts(options.members + options.clients + subscriberProcesses),
+            options.out().resolve("run-" + ++runs), first.isForced() && !onlyBroadcasts(build), first.mtuLength(),
+            first.failOver(), settings);
+        return Cluster.launch(build, setup, options.jvmOptions(first.profile()));
     }
 
     private Map<String, String> settings(final String contender, final Profile profile) throws IOException

@@ -15,6 +15,7 @@ enum Metric
     P99("p99, us", "%,.1f", result -> result.micros(99)),
     RATE("commands/s", "%,.0f", Result::rate),
     CPU("CPU s a million", "%.2f", Result::cpuSecondsPerMillion),
+    MEMBERS_CPU_EACH("members' CPU, us a command", "%,.1f", result -> result.perCommand(result.membersCpuNs()) / 1e3),
     ALLOCATION("bytes allocated", "%.1f", Result::allocatedByMemberPerCommand),
     DELAY_P50("delivery p50, us", "%,.0f", result -> result.deliveries().micros(50)),
     DELAY_P99("delivery p99, us", "%,.0f", result -> result.deliveries().micros(99)),
@@ -52,7 +53,7 @@ enum Metric
             case OPEN -> List.of(P50, P99);
             case PACED ->
                 row.audience().isLive() ? List.of(DELAY_P50, DELAY_P99, MEMBERS_CPU) : List.of(P50, P99, MEMBERS_CPU);
-            case WINDOW -> load.window() == 1 ? List.of(P50, P99) : List.of(RATE, CPU);
+            case WINDOW -> load.window() == 1 ? List.of(P50, P99, MEMBERS_CPU_EACH) : List.of(RATE, CPU);
         };
     }
 

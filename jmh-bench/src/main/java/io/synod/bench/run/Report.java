@@ -21,9 +21,10 @@ import static io.synod.bench.run.Text.format;
 
 /**
  * Writes the files of a comparison: {@code report.md}, {@code results.jsonl}, {@code latencies.hlog}, and plots. The
- * list {@code failures} has one line for each load that could not be measured.
+ * list {@code notes} has a line for each failed turn, and for the CPU time of each resting cluster.
  */
-record Report(BenchOptions options, String command, List<Build> builds, Results results, List<String> failures)
+record Report(
+    BenchOptions options, String command, List<Build> builds, Results results, Turns turns, List<String> notes)
 {
     private static final double[] PERCENTILES = { 50, 90, 99, 99.9, 99.99, 100 };
 
@@ -40,7 +41,7 @@ record Report(BenchOptions options, String command, List<Build> builds, Results 
             section("Medians and ranges of broadcasts", new Summary(results.broadcasts()).ranges()) +
             section("CPU time and allocation per command", summary.costs()) +
             section("Disturbed runs", disturbances()) +
-            section("Method", method() + "\n" + settings());
+            section("Method", method() + "\n" + turns.table() + "\n" + settings());
         Files.writeString(options.out().resolve("report.md"), text);
         try (JsonGenerator json =
             new JsonFactory().createGenerator(Files.newBufferedWriter(options.out().resolve("results.jsonl"))))
@@ -88,14 +89,15 @@ record Report(BenchOptions options, String command, List<Build> builds, Results 
             results.inTableOrder().filter(each -> each.conditions().isDisturbed()).map(each -> format(
                 "- round %d, %s, %s: %s\n", each.round(), each.spec().contender(), each.row().describe(),
                 each.conditions().describe())),
-            failures.stream().map(each -> "- FAILED: " + each + "\n")).collect(Collectors.joining());
+            notes.stream().map(each -> "- " + each + "\n")).collect(Collectors.joining());
     }
 
     private String method()
     {
         final List<Result> all = results.all();
         final int rounds = all.stream().mapToInt(Result::round).max().orElse(0);
-        return format("Synod %s; %s. Medians of %d alternating %s of %d s; %d members and %d %s, a process each. " +
+        return format("Synod %s; %s. Medians of up to %d alternating %s of %d s; %d members and %d %s. " +
+            "A ratio is the geometric mean of the rounds' ratios, with its 95%% confidence interval. " +
             "Of %d measurements, %d were noisy, and %d began at the warm-up limit.\n\n`%s`\n",
             Release.NAME, Scenario.machine(), rounds, rounds == 1 ? "round" : "rounds", options.seconds,
             options.members, options.clients, options.clients == 1 ? "client" : "clients", all.size(),

@@ -27,8 +27,14 @@ import static io.synod.bench.run.Text.format;
  */
 record Result(
     Case row, RunSpec spec, int round, ClientResult clients, Conditions conditions, long membersCpuNs,
-    List<ProcessUse> processes, List<Long> recoveriesNs, Deliveries deliveries)
+    List<ProcessUse> processes, List<Long> recoveriesNs, Deliveries deliveries) implements Turns.Outcome
 {
+    @Override
+    public double stolen()
+    {
+        return conditions.stolen();
+    }
+
     /** The CPU time of all members, in percent of one core. */
     double membersCpuPercent()
     {

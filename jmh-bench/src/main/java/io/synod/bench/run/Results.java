@@ -29,6 +29,11 @@ record Results(List<String> contenders, List<Case> cases, List<Result> all)
         return Metric.median(of(row, contender), metric::of);
     }
 
+    Interval ratio(final Metric metric, final Case row, final String contender, final String other)
+    {
+        return Interval.ofRatio(of(row, contender), of(row, other), metric::of);
+    }
+
     /** The cases that only append, with the contenders that have results for them. */
     Results appends()
     {

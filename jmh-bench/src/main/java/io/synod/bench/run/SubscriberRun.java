@@ -24,7 +24,6 @@ final class SubscriberRun
     private final Child writer;
     private final Audience audience;
     private final List<Child> live;
-    private final long firstNumber;
 
     /** Starts the subscribers that follow the load, if there are any. The writer must be between loads. */
     SubscriberRun(final Cluster cluster, final Child writer, final Audience audience)
@@ -32,7 +31,7 @@ final class SubscriberRun
         this.cluster = cluster;
         this.writer = writer;
         this.audience = audience;
-        firstNumber = appended();
+        final long firstNumber = appended();
         final int processes = audience.isLive() ? audience.processes() : 0;
         cluster.startSubscribers(processes);
         live = List.copyOf(cluster.subscribers.subList(0, processes));
@@ -43,7 +42,7 @@ final class SubscriberRun
         live.forEach(SubscriberRun::response);
     }
 
-    private long appended()
+    long appended()
     {
         writer.send(ClientMain.APPENDED);
         return Long.parseLong(writer.await(ClientMain.APPENDED, Child.TIMEOUT));
@@ -61,12 +60,15 @@ final class SubscriberRun
         live.forEach(process -> process.send(SubscriberMain.END + " " + atNs));
     }
 
-    /** Closes the subscribers, or runs the replay for about twice the given time. The load must have ended. */
-    Deliveries finish(final int seconds)
+    /**
+     * Closes the subscribers, or replays commands from {@code firstNumber} on for about twice the given time. The load
+     * must have ended.
+     */
+    Deliveries finish(final long firstNumber, final int seconds)
     {
         if (audience.isReplay())
         {
-            return replay(seconds);
+            return replay(firstNumber, seconds);
         }
         if (live.isEmpty())
         {
@@ -81,7 +83,14 @@ final class SubscriberRun
         return new Deliveries(delaysNs, lagNs, Double.NaN);
     }
 
-    private Deliveries replay(final int seconds)
+    /** Closes the subscribers of a load that was not measured, and checks the order of what they got. */
+    void cancel()
+    {
+        live.forEach(process -> process.send(SubscriberMain.FINISH + " 0"));
+        live.forEach(SubscriberRun::response);
+    }
+
+    private Deliveries replay(final long firstNumber, final int seconds)
     {
         final long numberLimit = appended();
         final long count = Math.min(MAX_REPLAYED, numberLimit - firstNumber);

@@ -92,10 +92,8 @@ record Summary(Results results)
         {
             for (final Metric metric : Metric.forCase(row))
             {
-                final double first = results.median(metric, row, results.contenders().get(0));
-                final List<String> ratios = others.stream().map(name -> results.median(metric, row, name))
-                    .map(other -> Double.isFinite(other) ? first / other : Double.NaN)
-                    .map(ratio -> Double.isFinite(ratio) ? format("**%.2f**", ratio) : "").toList();
+                final List<String> ratios = others.stream()
+                    .map(name -> results.ratio(metric, row, results.contenders().get(0), name).describe()).toList();
                 table.append(
                     row(row.describe() + ": " + metric.title, perContender(name -> range(metric, row, name)), ratios));
             }

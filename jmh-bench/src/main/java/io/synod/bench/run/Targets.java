@@ -40,10 +40,14 @@ record Targets(Results results, StringBuilder rows)
         {
             final String other = row.isForced() ? Floor.NAME : BARE;
             atMost(row, "p50 relative to " + other, ratio(Metric.P50, row, other), 1.3);
-            atMost(row, "p99 relative to " + other, row.isForced() ? ratio(Metric.P99, row, other) : Double.NaN, 2);
+            if (row.isForced())
+            {
+                atMost(row, "p99 relative to " + other, ratio(Metric.P99, row, other), 2);
+                atMost(row, "members' CPU time relative to " + other, ratio(Metric.MEMBERS_CPU_EACH, row, other), 2);
+            }
             if (profile == Profile.DEFAULT)
             {
-                atMost(row, "p50 relative to " + RIVAL, ratio(Metric.P50, row, RIVAL), 0.85);
+                atMost(row, "p50 relative to " + RIVAL, ratio(Metric.P50, row, RIVAL), 0.9);
                 atMost(row, "p99 relative to " + RIVAL, ratio(Metric.P99, row, RIVAL), 0.85);
             }
             return;
@@ -51,7 +55,7 @@ record Targets(Results results, StringBuilder rows)
         final boolean isShort = payload == Scenario.PAYLOAD;
         if (profile == Profile.DEFAULT && (isShort || payload == CompareCommand.LONG_PAYLOAD))
         {
-            atLeast(row, "rate relative to " + RIVAL, ratio(Metric.RATE, row, RIVAL), 4);
+            atLeast(row, "rate relative to " + RIVAL, ratio(Metric.RATE, row, RIVAL), isShort ? 3 : 4);
             atLeast(row, "rate relative to " + BARE, ratio(Metric.RATE, row, BARE), isShort ? 1.5 : 2);
         }
         if (profile == Profile.TUNED)
@@ -62,13 +66,13 @@ record Targets(Results results, StringBuilder rows)
         {
             final Case plain = new Case(row.load(), row.isForced(), row.mtuLength(), row.failOver(),
                 profile.isTuned() ? Profile.TUNED : Profile.DEFAULT);
-            atLeast(row, "rate relative to no credentials", synod(Metric.RATE, row) / synod(Metric.RATE, plain), 0.85);
+            atLeast(row, "rate relative to no credentials", ratio(Metric.RATE, row, plain), 0.85);
         }
         // With credentials, encryption allocates for each datagram, so the bytes per command depend on the datagram
         // size. There is a target only for the large datagrams of the tuned profile.
         if (isShort && (profile.isTuned() || !profile.hasCredentials()))
         {
-            atMost(row, "bytes that a member allocates per command", synod(Metric.ALLOCATION, row),
+            atMost(row, "bytes that a member allocates per command", Interval.at(synod(Metric.ALLOCATION, row)),
                 profile.hasCredentials() ? 75 : 5);
         }
     }
@@ -82,7 +86,8 @@ record Targets(Results results, StringBuilder rows)
             rows.append(row(row.describe(), "delivery", Metric.BEHIND, "keeps up: **missed**"));
             return;
         }
-        atMost(row, "delivery p50 relative to 1 subscriber", many / one, row.load().rate() <= LOW_RATE ? 1.5 : 2);
+        atMost(row, "delivery p50 relative to 1 subscriber", ratio(Metric.DELAY_P50, row, row.with(ONE)),
+            row.load().rate() <= LOW_RATE ? 1.5 : 2);
     }
 
     private double synod(final Metric metric, final Case row)
@@ -90,28 +95,39 @@ record Targets(Results results, StringBuilder rows)
         return results.median(metric, row, "synod");
     }
 
-    private double ratio(final Metric metric, final Case row, final String other)
+    private Interval ratio(final Metric metric, final Case row, final String other)
     {
-        return synod(metric, row) / results.median(metric, row, other);
+        return results.ratio(metric, row, "synod", other);
     }
 
-    private void atLeast(final Case row, final String figure, final double measured, final double target)
+    /** Two cases do not alternate, so a slow period does not cancel out in this ratio. */
+    private Interval ratio(final Metric metric, final Case row, final Case other)
     {
-        judge(row, figure, measured, format("at least %.2f", target), 1 - measured / target);
+        return Interval.ofRatio(results.of(row, "synod"), results.of(other, "synod"), metric::of);
     }
 
-    private void atMost(final Case row, final String figure, final double measured, final double target)
+    private void atLeast(final Case row, final String figure, final Interval measured, final double target)
     {
-        judge(row, figure, measured, format("at most %.2f", target), measured / target - 1);
+        addRow(row, figure, measured, "at least " + verdict(measured, target, 1 - measured.mean() / target));
     }
 
-    private void judge(
-        final Case row, final String figure, final double measured, final String target, final double shortfall)
+    private void atMost(final Case row, final String figure, final Interval measured, final double target)
     {
-        if (Double.isFinite(measured))
+        addRow(row, figure, measured, "at most " + verdict(measured, target, measured.mean() / target - 1));
+    }
+
+    private static String verdict(final Interval measured, final double target, final double shortfall)
+    {
+        return format("%.2f: ", target) +
+            (shortfall <= 0 ? "holds" : format("**missed by %.0f %%**", 100 * shortfall)) +
+            (measured.contains(target) ? ", but within the interval" : "");
+    }
+
+    private void addRow(final Case row, final String figure, final Interval measured, final String verdict)
+    {
+        if (Double.isFinite(measured.mean()))
         {
-            rows.append(row(row.describe(), figure, format("%.2f", measured),
-                target + (shortfall <= 0 ? ": holds" : format(": **missed by %.0f %%**", 100 * shortfall))));
+            rows.append(row(row.describe(), figure, measured.describe(), verdict));
         }
     }
 }

@@ -20,6 +20,7 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
 {
     static final int FIRST_SECONDS = 10;
     private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(500);
+    private static final Duration ACK_POLL = Duration.ofMillis(10);
 
     /**
      * Like {@link #await}, for a cluster's first load. Also measures {@link #firstRate}, if {@code limit} exceeds
@@ -53,6 +54,14 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
         {
             return new WarmUp(load.warmUpSeconds(), false, Double.NaN);
         }
+        final WarmUp outcome = awaitWarm(cluster, startsWide, limit);
+        cluster.others.forEach(client -> client.send(ClientMain.MEASURE));
+        return outcome;
+    }
+
+    /** Like {@link #await} for a load without a fixed warm-up, but leaves the clients in their warm-up. */
+    static WarmUp awaitWarm(final Cluster cluster, final boolean startsWide, final Duration limit)
+    {
         final long startNs = System.nanoTime();
         if (startsWide)
         {
@@ -60,8 +69,17 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
         }
         cluster.others.forEach(client -> client.send(ClientMain.NARROW));
         final boolean isSteady = awaitSteady(cluster, startNs + limit.toNanos());
-        cluster.others.forEach(client -> client.send(ClientMain.MEASURE));
         return new WarmUp(secondsSince(startNs), !isSteady, Double.NaN);
+    }
+
+    /** Lets a warm cluster run its load for a while from the first acknowledgement on, without measuring yet. */
+    static void leadIn(final Cluster cluster, final Duration time)
+    {
+        cluster.others.forEach(client -> client.send(ClientMain.NARROW));
+        final long before = acks(cluster);
+        final Child client = cluster.others.get(0);
+        client.letRunUntil("a command is acknowledged", Child.TIMEOUT, ACK_POLL, () -> acks(cluster) > before);
+        client.letRun(time);
     }
 
     private static boolean awaitSteady(final Cluster cluster, final long deadlineNs)
@@ -79,7 +97,8 @@ record WarmUp(double seconds, boolean isCutShort, double firstRate)
         }
     }
 
-    private static long acks(final Cluster cluster)
+    /** The commands that have been acknowledged so far. The clients must be in a warm-up. */
+    static long acks(final Cluster cluster)
     {
         cluster.others.forEach(client -> client.send(ClientMain.PROGRESS));
         return cluster.others.stream()

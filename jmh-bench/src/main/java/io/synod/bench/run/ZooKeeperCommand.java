@@ -2,20 +2,20 @@
 package io.synod.bench.run;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
+import java.util.Optional;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+import io.synod.bench.pause.StolenTime;
 import io.synod.bench.tree.TreeLoad;
 
 import static io.synod.bench.run.Text.format;
 import static io.synod.bench.run.Text.header;
+import static io.synod.bench.run.Text.row;
 
 @Command(
     name = "zookeeper",
@@ -49,11 +49,12 @@ final class ZooKeeperCommand extends ZooKeeperScenario
     private double warmUpSeconds = 60;
 
     /** The result of one load in one round, and the CPU time of all members per request. */
-    private record Sample(Cluster cluster, String load, TreeLoad.Figures figures, double cpuUs)
+    private record Sample(Cluster cluster, int round, double stolen, TreeLoad.Figures figures, double cpuUs)
+        implements Turns.Outcome
     {
     }
 
-    private final List<Sample> samples = new ArrayList<>();
+    private final Turns turns = new Turns();
 
     @Override
     void run() throws Exception
@@ -65,17 +66,17 @@ final class ZooKeeperCommand extends ZooKeeperScenario
         {
             warmUp(synod);
             warmUp(zooKeeper);
-            samples.clear();
-            for (int round = 0; round < rounds; round++)
+            final StringBuilder table = new StringBuilder(header(
+                "per second; p50, p99 in us; CPU time of the members for a request in us", "Synod", "ZooKeeper",
+                "times the rate (95% confidence interval)"));
+            for (final TreeLoad.Kind kind : kinds)
             {
-                runLoads(synod, seconds);
-                runLoads(zooKeeper, seconds);
+                for (final int count : clients)
+                {
+                    table.append(compare(synod, zooKeeper, kind, count));
+                }
             }
-            output("%n%s", header("per second; p50, p99 in us; CPU time of the members for a request in us", "Synod",
-                "ZooKeeper", "times the rate: median of the turns, least and most"));
-            samples.stream().map(Sample::load).distinct()
-                .forEach(load -> compare(load, samplesOf(synod, load), samplesOf(zooKeeper, load)));
-            output("%nMedians of %d turns.", rounds);
+            output("%n%s%nMedians of %d turns.%n%n%s", table, rounds, turns.table());
         }));
     }
 
@@ -91,43 +92,46 @@ final class ZooKeeperCommand extends ZooKeeperScenario
                 {
                     load.run(kind, WARM_IN_FLIGHT, secondsOfPart);
                 }
-            }
-            runLoads(cluster, secondsOfPart / clients.size());
-        }
-    }
-
-    private void runLoads(final Cluster cluster, final double secondsEach) throws IOException
-    {
-        final List<InetSocketAddress> servers = servers(cluster);
-        for (final TreeLoad.Kind kind : kinds)
-        {
-            for (final int count : clients)
-            {
-                try (TreeLoad load = new TreeLoad(servers, count, payload))
+                for (final int count : clients)
                 {
-                    final long cpuNs = cluster.membersCpuNs();
-                    final TreeLoad.Figures figures = load.run(kind, inFlight, secondsEach);
-                    final double cpuUs = (cluster.membersCpuNs() - cpuNs) / 1e3 / figures.requests();
-                    final String name = kind.name().toLowerCase(Locale.ROOT) + ", " + count + " clients";
-                    samples.add(new Sample(cluster, name, figures, cpuUs));
-                    print(format("%s %s: %,.0f a second, p50 %,.0f us, p99 %,.0f us, CPU time per request %,.0f us",
-                        cluster.spec.contender(), name, figures.rate(), figures.medianUs(), figures.p99Us(), cpuUs));
+                    runLoad(cluster, 0, kind, count, secondsOfPart / clients.size());
                 }
             }
         }
     }
 
-    private List<Sample> samplesOf(final Cluster cluster, final String load)
+    /** Returns a row of the table. */
+    private String compare(final Cluster synod, final Cluster zooKeeper, final TreeLoad.Kind kind, final int count)
+        throws Exception
     {
-        return samples.stream().filter(sample -> sample.cluster.equals(cluster) && sample.load.equals(load)).toList();
+        final List<Sample> ours = new ArrayList<>();
+        final List<Sample> theirs = new ArrayList<>();
+        turns.alternate(List.of(synod, zooKeeper), Cluster::name, rounds,
+            (cluster, round) -> Optional.of(runLoad(cluster, round, kind, count, seconds)),
+            sample -> (sample.cluster.equals(synod) ? ours : theirs).add(sample));
+        return row(name(kind, count), cell(ours), cell(theirs),
+            Interval.ofRatio(ours, theirs, each -> each.figures.rate()).describe());
     }
 
-    private void compare(final String load, final List<Sample> synod, final List<Sample> zooKeeper)
+    private Sample runLoad(
+        final Cluster cluster, final int round, final TreeLoad.Kind kind, final int count, final double duration)
+        throws IOException
     {
-        final List<Double> ratios = IntStream.range(0, synod.size())
-            .mapToObj(turn -> synod.get(turn).figures.rate() / zooKeeper.get(turn).figures.rate()).toList();
-        output("| %s | %s | %s | %.2f (%.2f to %.2f) |", load, cell(synod), cell(zooKeeper),
-            Metric.median(ratios, Double::doubleValue), Collections.min(ratios), Collections.max(ratios));
+        try (TreeLoad load = new TreeLoad(servers(cluster), count, payload))
+        {
+            final StolenTime machine = new StolenTime();
+            final long cpuNs = cluster.membersCpuNs();
+            final TreeLoad.Figures figures = load.run(kind, inFlight, duration);
+            final double cpuUs = (cluster.membersCpuNs() - cpuNs) / 1e3 / figures.requests();
+            print(format("%s %s: %,.0f a second, p50 %,.0f us, p99 %,.0f us, CPU time per request %,.0f us",
+                cluster.name(), name(kind, count), figures.rate(), figures.medianUs(), figures.p99Us(), cpuUs));
+            return new Sample(cluster, round, machine.share(), figures, cpuUs);
+        }
+    }
+
+    private static String name(final TreeLoad.Kind kind, final int count)
+    {
+        return kind.name().toLowerCase(Locale.ROOT) + ", " + count + " clients";
     }
 
     private static String cell(final List<Sample> turns)

@@ -37,6 +37,17 @@ final class BenchCommandTest
         assertTrue(said.toString().contains("--build: cannot read missing.jar"), said::toString);
     }
 
+    @Test
+    void theCostBenchmarkNamesAnInvalidOptionBeforeItNeedsRoot()
+    {
+        assertEquals(2, execute("cost", "--rewrite"));
+        assertTrue(said.toString().contains("name the file with --baseline"), said::toString);
+        assertEquals(2, execute("cost", "--baseline=missing.txt"));
+        assertTrue(said.toString().contains("missing.txt is no file"), said::toString);
+        assertEquals(2, execute("cost", "--scenarios=one", "--against=etcd"));
+        assertTrue(said.toString().contains("--against=etcd must be floor"), said::toString);
+    }
+
     private int execute(final String... args)
     {
         return BenchCommand.commandLine().setErr(new PrintWriter(said, true)).execute(args);

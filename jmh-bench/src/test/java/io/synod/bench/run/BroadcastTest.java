@@ -86,7 +86,7 @@ final class BroadcastTest
         final List<Build> builds = paths.builds(List.of("synod", "aeron"), checkout);
 
         assertEquals(List.of("synod", "synod-0.2.0", "aeron"), builds.stream().map(Build::name).toList());
-        assertEquals(jar + File.pathSeparator + builds.get(0).classPath(), builds.get(1).classPath());
+        assertEquals(jar + File.pathSeparator + Harness.classPath(), builds.get(1).classPath());
         assertEquals("-XX:Flags=" + flags, builds.get(1).flags(List.of()).get(0));
     }
 
@@ -116,8 +116,8 @@ final class BroadcastTest
 
     private static List<Case> cases(final String subscribers)
     {
-        return CommandLine.populateCommand(new CompareCommand(), "--sections=broadcast", "--subscribers=" + subscribers)
-            .cases();
+        return CommandLine.populateCommand(
+            new CompareCommand(), "--sections=broadcast", "--seconds=10", "--subscribers=" + subscribers).cases();
     }
 
     private static Deliveries delays(final long micros, final long lagMillis)

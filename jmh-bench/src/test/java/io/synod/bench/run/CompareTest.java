@@ -34,7 +34,7 @@ final class CompareTest
 
         assertEquals(
             List.of("default options, 100 B, 1024 in flight", "default options, 1024 B, 1024 in flight",
-                "default options, 100 B, one in flight", "default options, 100 B, leader killed at 1,000/s"),
+                "default options, 100 B, one in flight"),
             first.stream().filter(each -> !each.isBroadcast()).map(Case::describe).toList());
         assertEquals(12, first.stream().filter(Case::isBroadcast).count());
         assertTrue(first.stream().allMatch(each -> each.isForced() && each.mtuLength() == 1408));
@@ -67,8 +67,8 @@ final class CompareTest
         final List<Case> cases = cases();
         final Case plain = cases.get(0);
         final Case sealed = cases.stream().filter(each -> each.profile().hasCredentials()).findFirst().orElseThrow();
-        final List<Result> results = List.of(
-            result("synod", plain, 100_000), result("synod", plain, 300_400), result("synod", plain, 900_000),
+        final List<Result> results = Fixtures.inRounds(
+            result("synod", plain, 300_400), result("synod", plain, 100_000), result("synod", plain, 900_000),
             result("aeron-cluster", plain, 75_100), result("aeron", plain, 300_400), result("synod", sealed, 150_200));
         final Summary summary = new Summary(new Results(SYSTEMS, cases, results));
 
@@ -78,7 +78,7 @@ final class CompareTest
         assertContains("| default options, with overrides |", summary.medians(true));
         assertContains("| synod | 2.00 + 1.00 | 0.50 + 0.25 | 1.00 + 0.00 | 4.0 |", summary.costs());
         final String targets = Targets.table(summary.results());
-        assertContains("| rate relative to aeron-cluster | 4.00 | at least 4.00: holds |", targets);
+        assertContains("| rate relative to aeron-cluster | 4.00 | at least 3.00: holds |", targets);
         assertContains("| rate relative to aeron | 1.00 | at least 1.50: **missed by 33 %** |", targets);
         assertContains("| rate relative to no credentials | 0.50 |", targets);
         assertFalse(targets.contains("1024 B"), targets);
@@ -114,6 +114,24 @@ final class CompareTest
     }
 
     @Test
+    @Tag("once")
+    @Tag("release")
+    @Tag("slow")
+    void systemsThatSpinTakeTurnsOnOneClusterEachAndRestMeanwhile(@TempDir final Path out) throws Exception
+    {
+        final CommandLine bench = BenchCommand.commandLine();
+        assertEquals(0, bench.execute("latency", "--against=aeron", "--rounds=3", "--seconds=1", "--warm-up=1",
+            "--jvm=-XX:+UseSerialGC", "--jvm=-XX:TieredStopAtLevel=1", "--out=" + out));
+
+        final Results results = bench.getSubcommands().get("latency").<LoadCommand>getCommand().results;
+        assertEquals(List.of("synod", "aeron", "aeron", "synod", "synod", "aeron"),
+            results.all().stream().map(each -> each.spec().contender()).toList());
+        assertEquals(2, results.all().stream().map(Result::spec).distinct().count());
+        final String report = Files.readString(out.resolve("report.md"));
+        assertEquals(2, Pattern.compile("used [12]?\\d% of a core between").matcher(report).results().count(), report);
+    }
+
+    @Test
     void aNoisyMeasurementNamesItsCauses()
     {
         assertEquals("warm-up 12 s", new Conditions(Fixtures.WARM, 0, 0.01, 0.02, 0.03, 0.1).describe());
@@ -127,7 +145,7 @@ final class CompareTest
     @Tag("once")
     @Tag("release")
     @Tag("slow")
-    void oneClusterRunsAllDefaultCasesAndTheReportStatesItsFlags(@TempDir final Path out) throws Exception
+    void synodRunsAllDefaultCasesAndTheReportStatesItsFlags(@TempDir final Path out) throws Exception
     {
         final StringWriter screen = new StringWriter();
 

@@ -2,7 +2,9 @@
 package io.synod.bench.run;
 
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.HdrHistogram.Histogram;
@@ -38,6 +40,15 @@ final class Fixtures
             row, new RunSpec(contender, null), 1,
             new ClientResult(acks, 0, 0, 0, 1_000_000_000L, 0, latencies, List.of()),
             new Conditions(warmUp, 0, 0, 0, 0, 0), 2_000_000_000L, uses, List.of(), Deliveries.none());
+    }
+
+    /** Numbers the results of each case and contender from 1. */
+    static List<Result> inRounds(final Result... results)
+    {
+        final Map<List<?>, Integer> rounds = new HashMap<>();
+        return Stream.of(results).map(each -> new Result(
+            each.row(), each.spec(), rounds.merge(List.of(each.row(), each.spec()), 1, Integer::sum), each.clients(),
+            each.conditions(), each.membersCpuNs(), each.processes(), each.recoveriesNs(), each.deliveries())).toList();
     }
 
     /** Runs one round of a command that compares systems, and fails unless it measures something. */

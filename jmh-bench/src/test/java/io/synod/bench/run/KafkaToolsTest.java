@@ -2,6 +2,7 @@
 package io.synod.bench.run;
 
 import java.util.List;
+import java.util.Map;
 
 import org.junit.jupiter.api.Test;
 
@@ -42,16 +43,17 @@ final class KafkaToolsTest
     {
         final KafkaToolResults results = new KafkaToolResults(
             List.of("kafka-gateway", "kafka"), List.of(KafkaToolLoad.LARGE), List.of(
-            sample("kafka-gateway", 10_000), sample("kafka-gateway", 30_040), sample("kafka-gateway", 90_000),
-            sample("kafka", 20_000)));
+            sample("kafka-gateway", 1, 10_000), sample("kafka-gateway", 2, 30_040), sample("kafka-gateway", 3, 90_000),
+            sample("kafka", 2, 20_000)));
 
         assertTrue(results.medians().contains("| Produced per second | 1 KiB | 30,000 | 20,000 | 1.50 |\n"));
         assertTrue(results.medians().contains("| Fetched, MiB | 1 KiB | | | |\n"));
         assertTrue(results.ranges().contains("| 1 KiB | 10,000 to 90,000 | 20,000 to 20,000 |\n"));
     }
 
-    private static KafkaToolResults.Sample sample(final String contender, final double produced)
+    private static KafkaToolResults.Sample sample(final String contender, final int round, final double produced)
     {
-        return new KafkaToolResults.Sample(contender, KafkaToolLoad.LARGE, produced, 1, 1, 1, Double.NaN);
+        return new KafkaToolResults.Sample(contender, KafkaToolLoad.LARGE, round, 0,
+            Map.of(KafkaToolResults.Figure.PRODUCED, produced, KafkaToolResults.Figure.FETCHED, Double.NaN));
     }
 }

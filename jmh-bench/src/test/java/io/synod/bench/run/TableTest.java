@@ -19,17 +19,18 @@ final class TableTest
     @Test
     void mediansSpreadAndRatios()
     {
-        final List<Result> results = List.of(
+        final List<Result> results = Fixtures.inRounds(
             result("a", ONE, 10, 1000), result("a", ONE, 20, 1000), result("a", ONE, 60, 1000),
-            result("b", ONE, 40, 1000),
+            result("b", ONE, 40, 1000), result("b", ONE, 40, 1000), result("b", ONE, 60, 1000),
             result("a", MANY, 1, 30_000), result("b", MANY, 1, 10_000));
 
         final String[] lines = table(List.of("a", "b"), List.of(ONE, MANY), results);
 
         assertEquals("| | a | b | of b |", lines[0]);
-        assertEquals("| 100 B, one in flight: p50, us | 20.0 (10.0 to 60.0) | 40.0 | **0.50** |", lines[2]);
-        assertEquals("| 100 B, 64 in flight, fsync: commands/s | 3,000 | 1,000 | **3.00** |", lines[4]);
-        assertEquals("| 100 B, 64 in flight, fsync: CPU s a million | 100.00 | 300.00 | **0.33** |", lines[5]);
+        assertEquals("| 100 B, one in flight: p50, us | 20.0 (10.0 to 60.0) | 40.0 (40.0 to 60.0) | " +
+            "0.50 (0.09 to 2.80, 542% wide) |", lines[2]);
+        assertEquals("| 100 B, 64 in flight, fsync: commands/s | 3,000 | 1,000 | 3.00 |", lines[5]);
+        assertEquals("| 100 B, 64 in flight, fsync: CPU s a million | 100.00 | 300.00 | 0.33 |", lines[6]);
     }
 
     @Test

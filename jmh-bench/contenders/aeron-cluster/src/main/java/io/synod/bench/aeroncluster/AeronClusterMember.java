@@ -20,6 +20,7 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 
 import io.synod.bench.system.ClusterSetup;
 import io.synod.bench.system.Member;
+import io.synod.bench.system.RestingIdle;
 import io.synod.support.Daemon;
 
 /**
@@ -60,10 +61,9 @@ final class AeronClusterMember implements Member
             try (ConsensusModule module = ConsensusModule.launch(consensusModule(aeron, invoker)))
             {
                 final AgentInvoker consensus = module.conductorAgentInvoker();
-                final IdleStrategy idle = new YieldingIdleStrategy();
                 while (!isClosed)
                 {
-                    idle.idle(invoker.invoke() + consensus.invoke());
+                    RestingIdle.YIELDING.idle(invoker.invoke() + consensus.invoke());
                 }
             }
         }

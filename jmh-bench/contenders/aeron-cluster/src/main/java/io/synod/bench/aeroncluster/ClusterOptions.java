@@ -20,6 +20,7 @@ import org.agrona.concurrent.NoOpLock;
 
 import io.synod.bench.aeron.OneThreadDriver;
 import io.synod.bench.system.ClusterSetup;
+import io.synod.bench.system.RestingIdle;
 
 /** The Aeron Cluster options that the benchmark sets, with the reason for each. */
 record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driver)
@@ -153,7 +154,8 @@ record ClusterOptions(ClusterSetup setup, int memberId, MediaDriver.Context driv
 
     static IdleStrategy backoff()
     {
-        return new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100));
+        return new RestingIdle(
+            new BackoffIdleStrategy(10, 20, TimeUnit.MICROSECONDS.toNanos(1), TimeUnit.MICROSECONDS.toNanos(100)));
     }
 
     Aeron.Context client()

@@ -2,7 +2,8 @@
 package io.synod.bench.aeroncluster;
 
 import org.agrona.concurrent.IdleStrategy;
-import org.agrona.concurrent.YieldingIdleStrategy;
+
+import io.synod.bench.system.RestingIdle;
 
 /**
  * The idle strategy of the service's thread. On the leader it yields, because the service there responds to the client.
@@ -28,7 +29,7 @@ record ServiceIdle(EchoService service, IdleStrategy follower) implements IdleSt
     {
         if (service.isLeader())
         {
-            YieldingIdleStrategy.INSTANCE.idle();
+            RestingIdle.YIELDING.idle();
         }
         else
         {

@@ -118,6 +118,8 @@ public final class KafkaContender implements Contender
             "group.initial.rebalance.delay.ms", "0",
             "controlled.shutdown.enable", "false"));
         options.put("offsets.topic.num.partitions", "1");
+        // These only shorten the waits for the first cleaning, and for the space of a deleted topic.
+        options.putAll(Map.of("log.cleaner.backoff.ms", "1000", "log.segment.delete.delay.ms", "1000"));
         if (setup.isForced())
         {
             options.put("log.flush.interval.messages", "1");
@@ -160,13 +162,29 @@ public final class KafkaContender implements Contender
     static void createTopics(final String servers, final List<String> names, final int partitions, final int replicas)
         throws Exception
     {
+        createTopics(servers, names, partitions, replicas, Map.of());
+    }
+
+    static void createTopics(
+        final String servers, final List<String> names, final int partitions, final int replicas,
+        final Map<String, String> configs) throws Exception
+    {
         try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
         {
-            admin.createTopics(names.stream().map(name -> new NewTopic(name, partitions, (short)replicas)).toList())
+            admin.createTopics(
+                names.stream().map(name -> new NewTopic(name, partitions, (short)replicas).configs(configs)).toList())
                 .all().get(1, TimeUnit.MINUTES);
             awaitLeaders(admin, names.stream()
                 .flatMap(name -> IntStream.range(0, partitions).mapToObj(index -> new TopicPartition(name, index)))
                 .collect(Collectors.toMap(partition -> partition, partition -> OffsetSpec.latest())));
+        }
+    }
+
+    static void deleteTopic(final String servers, final String name) throws Exception
+    {
+        try (Admin admin = Admin.create(Map.<String, Object>of(SERVERS, servers)))
+        {
+            admin.deleteTopics(List.of(name)).all().get(1, TimeUnit.MINUTES);
         }
     }
 

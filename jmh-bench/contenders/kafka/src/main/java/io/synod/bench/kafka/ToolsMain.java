@@ -51,6 +51,9 @@ public final class ToolsMain
             {
                 case "create" -> KafkaContender.createTopics(args[0], List.of(args).subList(3, args.length),
                     Integer.parseInt(args[1]), Integer.parseInt(args[2]));
+                case "delete" -> KafkaContender.deleteTopic(args[0], args[1]);
+                case "compact" -> new CompactedTopic(args[0], args[1], Integer.parseInt(args[2]))
+                    .create(Integer.parseInt(args[3]), Long.parseLong(args[4]));
                 case "produce" -> ProducerPerformance.main(args);
                 case "consume" -> ConsumerPerformance.main(args);
                 default -> throw new IllegalArgumentException("unknown tool: " + words[0]);

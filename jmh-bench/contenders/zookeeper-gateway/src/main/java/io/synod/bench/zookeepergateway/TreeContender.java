@@ -55,6 +55,7 @@ public final class TreeContender extends ZooKeeperContender
     }
 
     @Override
+    @SuppressWarnings("deprecation") // With --older, this runs on 0.2.0, which has no builder for a NodeSetup.
     public Member startMember(final ClusterSetup setup, final int memberId) throws IOException
     {
         final String members = IntStream.range(0, setup.members())
@@ -71,8 +72,7 @@ public final class TreeContender extends ZooKeeperContender
         properties.putAll(setup.options());
         properties.keySet().removeIf(name -> name.toString().startsWith("bench."));
         final TreeMachine tree = new TreeMachine();
-        final SynodNode node =
-            SynodNode.builder(NodeSetup.load(properties)).stateMachine(ZooKeeperGateway.host(tree)).start();
+        final SynodNode node = SynodNode.launch(NodeSetup.load(properties), ZooKeeperGateway.host(tree));
         final ZooKeeperGateway gateway = ZooKeeperGateway.start(GatewayConfig.listen(
             new InetSocketAddress(InetAddress.getLoopbackAddress(), setup.port(memberId))), node, tree);
         return SynodContender.asMember(node, memberId, gateway);
