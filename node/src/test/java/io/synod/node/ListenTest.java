@@ -80,15 +80,23 @@ final class ListenTest
     }
 
     @Test
-    void listensAtAllAddressesOfTheMachine() throws Exception
+    void listensAtAllAddressesOfTheMachine()
     {
-        final int port = TestCluster.freePorts(1)[0];
-        try (SynodNode node = builder(0, "0=127.0.0.1:" + port).listen("0.0.0.0").start();
-            SynodClient client = SynodClient.connect(node.clientConfig()))
+        OwnNetwork.run(AtAllAddresses.class, directory);
+    }
+
+    static final class AtAllAddresses
+    {
+        public static void main(final String[] args) throws Exception
         {
-            assertTrue(node.awaitLeader(LONG));
-            assertEquals("127.0.0.1", node.clientConfig().responseHost());
-            assertEquals(1, client.append(COMMAND).get());
+            try (SynodNode node = SynodNode.builder(0, "0=127.0.0.1:20110", Path.of(args[0], "member"))
+                    .option("segmentLength", "4m").listen("0.0.0.0").start();
+                SynodClient client = SynodClient.connect(node.clientConfig()))
+            {
+                assertTrue(node.awaitLeader(LONG));
+                assertEquals("127.0.0.1", node.clientConfig().responseHost());
+                assertEquals(1, client.append(COMMAND).get());
+            }
         }
     }
 

@@ -214,11 +214,25 @@ final class NatTest
     }
 
     @Test
-    void reachesAMemberThatListensAtAllAddresses() throws Exception
+    void reachesAMemberThatListensAtAllAddresses()
     {
-        try (SynodClient client = SynodClient.connect(start(false, DriverMode.INVOKER, "0.0.0.0")))
+        OwnNetwork.run(AtAllAddresses.class, directory);
+    }
+
+    static final class AtAllAddresses
+    {
+        public static void main(final String[] args) throws Exception
         {
-            assertEquals(1, append(client));
+            final NatTest test = new NatTest();
+            test.directory = Path.of(args[0]);
+            try (SynodClient client = SynodClient.connect(test.start(false, DriverMode.INVOKER, "0.0.0.0")))
+            {
+                assertEquals(1, append(client));
+            }
+            finally
+            {
+                test.stop();
+            }
         }
     }
 }
