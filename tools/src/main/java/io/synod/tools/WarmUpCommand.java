@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 
 import org.agrona.IoUtil;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 import io.synod.processes.FreePorts;
 import io.synod.support.Daemon;
@@ -34,6 +35,10 @@ import io.synod.testkit.LoopbackPorts;
 final class WarmUpCommand implements Callable<Integer>
 {
     private static final long STOP_SECONDS = 60;
+    private static final int TRAINING_COMMANDS = 1_000_000;
+
+    @Option(names = "--profiles", hidden = true, description = "Also runs three members under load.")
+    private boolean wantsProfiles;
 
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException, TimeoutException
@@ -56,6 +61,10 @@ final class WarmUpCommand implements Callable<Integer>
                     URI.create("http://127.0.0.1:" + httpPort + "/" + page).toURL().openConnection(Proxy.NO_PROXY);
                 request.getResponseCode();
                 request.disconnect();
+            }
+            if (wantsProfiles && exitCode == 0 && new TrainingLoad().run(directory, TRAINING_COMMANDS) == 0)
+            {
+                throw new TimeoutException("three members on loopback acknowledged no command");
             }
             return exitCode;
         }
