@@ -19,7 +19,7 @@ final class LazyZeros
 
     private static final int SECTOR_LENGTH = 512;
 
-    private final SyncLoad load;
+    final SyncLoad load;
     private final Storage storage;
     private final Segments segments;
 
@@ -40,15 +40,9 @@ final class LazyZeros
     }
 
     /** Called after each fsync of records. */
-    void onSync(final long syncedFrom, final long syncedLimit, final long tailPosition)
+    void onSynced(final long syncedLimit)
     {
-        load.onSync(syncedLimit - syncedFrom, tailPosition - syncedLimit);
         from = Math.max(from, syncedLimit);
-    }
-
-    boolean isLoadHeavy()
-    {
-        return load.isHeavy();
     }
 
     /** Decides whether the next segment is lazy. */

@@ -316,6 +316,7 @@ public final class MappedJournal extends IndexedRecords implements Journal
     private long commitEntry(final byte kind, final long chainFrom, final long recoveryEnd, final Entry entry)
     {
         encoder.entry(entry).chain(chainFrom, recoveryEnd).body(tail.position());
+        syncer.load.onAppend(entry.commandCount());
         return commit(kind, RecordDescriptor.HEADER_LENGTH + entry.length());
     }
 

@@ -224,7 +224,7 @@ final class SegmentAllocator implements AutoCloseable
         // empty, if a long entry does not fit into it.
         final boolean isNeeded = bytesLeft < segmentLength / LATE_PART || segments.isNextMissed();
         // Finish a lazy file when the load ends, so that its zeros are synced in steps, not by the system in one burst.
-        final boolean isLeftOver = isLazy && !lazyZeros.isLoadHeavy();
+        final boolean isLeftOver = isLazy && !lazyZeros.load.isHeavy();
         return isUnfinished && isPaused && !isNeeded && !isLeftOver && !storage.isSmall();
     }
 

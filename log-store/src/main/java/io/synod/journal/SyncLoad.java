@@ -2,7 +2,7 @@
 package io.synod.journal;
 
 /**
- * Decides whether a journal is under <em>heavy load</em>: its fsyncs are large, and more records arrive during them.
+ * Decides whether a journal is under <em>heavy load</em>: its fsyncs are large, and each covers several commands.
  * Then the disk's bandwidth matters more than the fixed cost of an fsync. One command in flight is never a heavy load,
  * however long it is.
  */
@@ -14,14 +14,14 @@ final class SyncLoad
     /** An fsync also writes the zeros up to the end of its last piece, so it must cover several pieces to save much. */
     private static final int HEAVY_LENGTH = 4 * SegmentAllocator.PIECE_LENGTH;
     private static final int SEGMENT_PART = 16;
-    private static final int BACKLOG_PART = 32;
 
-    /** The averages cover about this many fsyncs. */
+    /** The average covers about this many fsyncs. */
     private static final int WINDOW = 16;
 
     private final int heavyLength;
+    private final Watermark commands = new Watermark();
     private long averageLength;
-    private long averageBacklog;
+    private long syncedCommands;
     private boolean isHeavy;
     private boolean hasSynced;
     private long lastSyncNs;
@@ -31,14 +31,20 @@ final class SyncLoad
         heavyLength = Math.min(HEAVY_LENGTH, segmentLength / SEGMENT_PART);
     }
 
-    /** Counts an fsync of {@code length} bytes, during which {@code backlog} more bytes were appended. */
-    void onSync(final long length, final long backlog)
+    /** The writer thread calls this for each entry. All other methods are for the thread that syncs. */
+    void onAppend(final int commandCount)
     {
-        averageLength += Math.floorDiv(length - averageLength, WINDOW);
-        averageBacklog += Math.floorDiv(backlog - averageBacklog, WINDOW);
+        commands.setRelease(commands.getPlain() + commandCount);
+    }
+
+    /** Counts an fsync that is about to begin. */
+    void onSync(final long length)
+    {
+        final long commandCount = commands.getAcquire() - syncedCommands;
+        syncedCommands += commandCount;
+        averageLength += Math.floorDiv((commandCount > 1 ? length : 0) - averageLength, WINDOW);
         // A load near the limit must not switch back and forth.
-        final int limit = isHeavy ? heavyLength / 2 : heavyLength;
-        isHeavy = averageLength >= limit && averageBacklog >= limit / BACKLOG_PART;
+        isHeavy = averageLength >= (isHeavy ? heavyLength / 2 : heavyLength);
         hasSynced = true;
     }
 
@@ -52,7 +58,6 @@ final class SyncLoad
         else if (nowNs - lastSyncNs >= IDLE_NS)
         {
             averageLength = 0;
-            averageBacklog = 0;
             isHeavy = false;
         }
     }

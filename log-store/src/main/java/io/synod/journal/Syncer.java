@@ -19,6 +19,7 @@ public final class Syncer
 {
     private static final long NOT_SHARED = Long.MAX_VALUE;
 
+    final SyncLoad load;
     private final Segments files;
     private final SegmentView segments;
     private final SegmentAllocator allocator;
@@ -57,6 +58,7 @@ public final class Syncer
         this.files = files;
         this.segments = segments;
         this.allocator = allocator;
+        this.load = allocator.lazyZeros.load;
         this.indexMemory = indexMemory;
         this.mark = mark;
         this.tail = tail;
@@ -314,13 +316,14 @@ public final class Syncer
 
     private void force(final long from, final long limit)
     {
+        load.onSync(limit - from);
         isFailed = true;
         final long startNs = System.nanoTime();
         segments.force(from, limit);
         forceTimes.accept(System.nanoTime() - startNs);
         isFailed = false;
         forces++;
-        allocator.lazyZeros.onSync(from, limit, tail.getAcquire());
+        allocator.lazyZeros.onSynced(limit);
         sharedFrom = NOT_SHARED;
         durable.setRelease(limit);
         isMarkDue = true;

@@ -29,7 +29,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class LazyZerosOnDiskTest
 {
     private static final long BALLOT = 1L << 8;
-    private static final int BODY_LENGTH = 500_000;
+    private static final int BODY_LENGTH = 250_000;
     private static final int FSYNCS = 50;
 
     @TempDir
@@ -58,16 +58,13 @@ final class LazyZerosOnDiskTest
         final long durableSlot;
         try (MappedJournal journal = open(disk))
         {
-            // The listener runs before an fsync is complete, so there is always a backlog.
-            journal.syncer().measure(ns -> append(journal));
-            append(journal);
             sync(journal);
             final long before = writtenBytes(disk);
             sync(journal);
-            final double ratio = (double)(writtenBytes(disk) - before) / FSYNCS / BODY_LENGTH;
+            final double ratio = (double)(writtenBytes(disk) - before) / FSYNCS / 2 / BODY_LENGTH;
             assertTrue(ratio > 1 && ratio < 1.2, "bytes written per byte: " + ratio);
 
-            durableSlot = lastSlot - 1;
+            durableSlot = lastSlot;
             run("cp", "--sparse=always", image, crashed);
 
             fillUp(disk);
@@ -123,10 +120,12 @@ final class LazyZerosOnDiskTest
         return isAppended;
     }
 
-    private static void sync(final MappedJournal journal)
+    private void sync(final MappedJournal journal)
     {
         for (int i = 0; i < FSYNCS; i++)
         {
+            append(journal);
+            append(journal);
             journal.syncer().doWork(0);
             journal.syncer().makeSegment(0);
         }

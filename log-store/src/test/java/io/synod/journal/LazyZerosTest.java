@@ -31,7 +31,8 @@ final class LazyZerosTest
         loadHeavily();
 
         final long end = (long)storage.namesEnding(".segment").size() * SEGMENT_LENGTH;
-        assertTrue(storage.delayedBytes() >= end - journal.tailPosition(), "unsynced: " + storage.delayedBytes());
+        // The headers are synced.
+        assertEquals((double)(end - journal.tailPosition()), (double)storage.delayedBytes(), 4096);
     }
 
     @Test
@@ -109,7 +110,7 @@ final class LazyZerosTest
         loadHeavily();
         storage.fillUp();
 
-        load(30, LONG_BODY);
+        load(50, LONG_BODY);
 
         assertTrue(journal.syncer().isOutOfSpace());
         assertFalse(append(LONG_BODY));
@@ -120,8 +121,8 @@ final class LazyZerosTest
     void startupAfterAPowerFailureReservesTheSpaceAgainOrNamesTheFullDisk()
     {
         loadHeavily();
-        journal.syncer().force();
         storage.losePower((name, block) -> false, changes -> 0);
+        storage.namesEnding(SegmentDescriptor.NEW_NAME).forEach(storage::delete);
         storage.fillUp();
 
         final String message = assertThrows(StorageFault.class, this::open).getMessage();
@@ -147,20 +148,15 @@ final class LazyZerosTest
         assertTrue(isMarked());
     }
 
-    /** Appends an entry during each fsync of records. */
-    private void load(final int fsyncs, final int bodyLength)
+    /** Nothing is appended during an fsync, as on a follower that syncs on its replica thread. */
+    private void load(final int fsyncs, final int length)
     {
-        append(bodyLength);
         for (int i = 0; i < fsyncs; i++)
         {
-            storage.whileForcing(() ->
-            {
-                storage.whileForcing(() -> {});
-                append(bodyLength);
-            });
+            append(length / 2);
+            append(length / 2);
             journal.syncer().doWork(nowNs);
         }
-        storage.whileForcing(() -> {});
     }
 
     private boolean append(final int bodyLength)
