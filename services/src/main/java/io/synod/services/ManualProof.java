@@ -2,7 +2,6 @@
 package io.synod.services;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Objects;
 import java.util.function.Function;
@@ -10,6 +9,7 @@ import java.util.function.LongSupplier;
 
 import io.synod.ReplicatedStateMachine.Snapshot;
 import io.synod.services.state.Isolation;
+import io.synod.support.Causes;
 
 /**
  * Restores each snapshot of a {@link ManualState} into a second instance, and compares the digests. It never calls the
@@ -124,7 +124,7 @@ final class ManualProof
         }
 
         /** Returns false if the heap is too small. */
-        private boolean tryVerify(final InputStream in) throws IOException
+        private boolean tryVerify(final Recording.Replay in) throws IOException
         {
             final long restoredDigest;
             try
@@ -134,15 +134,16 @@ final class ManualProof
                 LiveState.loaded(copy);
                 restoredDigest = copy.digest();
             }
-            catch (final OutOfMemoryError ex)
+            catch (final IOException | RuntimeException | OutOfMemoryError ex)
             {
-                return false;
-            }
-            catch (final IOException | RuntimeException ex)
-            {
+                // Reflection wraps what a constructor throws.
+                if (Causes.chainOf(ex).anyMatch(OutOfMemoryError.class::isInstance))
+                {
+                    return false;
+                }
                 throw failure("throws " + ex, ex);
             }
-            if (in.available() > 0)
+            if (in.isLeftUnread())
             {
                 throw failure("does not read all of the snapshot", null);
             }
@@ -153,7 +154,7 @@ final class ManualProof
             return true;
         }
 
-        private IOException failure(final String finding, final Exception cause)
+        private IOException failure(final String finding, final Throwable cause)
         {
             return new IOException(type.getSimpleName() + ".restore " + finding +
                 ": fix snapshot() or restore(), and flush every stream that the snapshot is written to", cause);

@@ -65,7 +65,7 @@ final class Recording extends OutputStream
     }
 
     /** Reading flushes the snapshot now and then, so that the member sees that it is not stuck. */
-    InputStream replay()
+    Replay replay()
     {
         final InputStream flushing = new FilterInputStream(new ByteArrayInputStream(kept.toByteArray()))
         {
@@ -76,13 +76,46 @@ final class Recording extends OutputStream
                 return in.read(bytes, offset, length);
             }
         };
-        return new BufferedInputStream(flushing, BYTES_PER_FLUSH)
+        return new Replay(flushing);
+    }
+
+    /** Accepts the same state machines as the stream of a real restore does. */
+    static final class Replay extends BufferedInputStream
+    {
+        /** The smallest buffer of the JDK's streams. */
+        private static final int SMALLEST_BUFFER = 512;
+
+        private int lastRequest;
+
+        private Replay(final InputStream in)
         {
-            @Override
-            public void close()
-            {
-                // As in a real restore, the state machine may close its stream.
-            }
-        };
+            super(in, BYTES_PER_FLUSH);
+        }
+
+        @Override
+        public synchronized int read() throws IOException
+        {
+            lastRequest = 1;
+            return super.read();
+        }
+
+        @Override
+        public synchronized int read(final byte[] bytes, final int offset, final int length) throws IOException
+        {
+            lastRequest = length == 0 ? lastRequest : length;
+            return super.read(bytes, offset, length);
+        }
+
+        /** A reader with a buffer may leave less than one buffer, as {@code GZIPInputStream} leaves its trailer. */
+        synchronized boolean isLeftUnread() throws IOException
+        {
+            return available() >= (lastRequest < SMALLEST_BUFFER ? 1 : lastRequest);
+        }
+
+        @Override
+        public void close()
+        {
+            // The state machine may close its stream.
+        }
     }
 }

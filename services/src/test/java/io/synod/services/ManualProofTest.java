@@ -14,7 +14,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Supplier;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.GZIPOutputStream;
 
 import org.junit.jupiter.api.Test;
 
@@ -98,6 +101,45 @@ class ManualProofTest
         }
     }
 
+    static final class Zipped extends Counter
+    {
+        @Override
+        public Snapshot snapshot()
+        {
+            final byte[] noise = new byte[(int)count];
+            new Random(1).nextBytes(noise);
+            return out ->
+            {
+                try (DataOutputStream data = new DataOutputStream(new GZIPOutputStream(out)))
+                {
+                    data.writeInt(noise.length);
+                    data.write(noise);
+                }
+            };
+        }
+
+        @Override
+        public void restore(final InputStream in) throws IOException
+        {
+            try (DataInputStream data = new DataInputStream(new GZIPInputStream(in)))
+            {
+                count = data.readInt();
+                data.readFully(new byte[(int)count]);
+            }
+        }
+    }
+
+    static final class Preallocated extends Counter
+    {
+        Preallocated(final ServiceContext context)
+        {
+            if (context.version() > 0)
+            {
+                throw new OutOfMemoryError("the heap has filled up since startup");
+            }
+        }
+    }
+
     private static Host<Counter> host(final Supplier<Counter> factory, final Bug bug)
     {
         final Host<Counter> host = Host.active(Service.of(StateTest.Anything.class, factory));
@@ -135,6 +177,27 @@ class ManualProofTest
             snapshot.writeTo(OutputStream.nullOutputStream());
         }
         assertEquals(2, only.count);
+    }
+
+    @Test
+    void aRestoreMayLeaveTheTrailerOfACompressedStreamUnread() throws IOException
+    {
+        final Host<Counter> host = host(Zipped::new, Bug.NONE);
+        // At some of these lengths, the trailer does not fit into the stream's buffer of 512 bytes.
+        for (int length = 480; length < 520; length++)
+        {
+            host.service.state().count = length;
+            host.snapshot();
+            assertEquals("", host.service.tables().get(0).note());
+        }
+    }
+
+    @Test
+    void aConstructorThatRunsOutOfMemoryDoesNotFailTheSnapshot() throws IOException
+    {
+        final Host<Preallocated> host = Host.active(Service.of(StateTest.Anything.class, Preallocated::new));
+        host.snapshot();
+        assertContains(host.service.tables(), "the heap has no space");
     }
 
     private static void assertUnverified(final Supplier<Counter> factory, final String reason) throws IOException

@@ -61,7 +61,7 @@ final class ServiceMutantTest
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
             "checkUnshared(used,", "checkUnshared(own,"),
         Mutant.of("A manual snapshot may change the digest", STATE, MANUAL, "restoredDigest != digest", "false"),
-        Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.available() > 0", "false"),
+        Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.isLeftUnread()", "false"),
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
             "!isOwn.test(each) || ", ""),
         Mutant.of("Every payload without annotations is JSON", STATE, "services/Encoding.java",
