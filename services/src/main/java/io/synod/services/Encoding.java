@@ -99,8 +99,12 @@ final class Encoding
             throw new IllegalArgumentException(type.getSimpleName() + " is not a timer's payload in the active " +
                 "version: let the class implement ServiceCallbacks<" + type.getSimpleName() + ">");
         }
-        return schema.has(PayloadCodec.ELEMENT) || (isFormat2 && payloads.isChangedByJson(payload)) ?
-            payloads.write(payload) : responses.writerFor(timerType).writeValueAsBytes(payload);
+        if (schema.has(PayloadCodec.ELEMENT))
+        {
+            return payloads.write(payload);
+        }
+        final byte[] graph = isFormat2 ? payloads.writeUnlessJson(payload) : null;
+        return graph != null ? graph : responses.writerFor(timerType).writeValueAsBytes(payload);
     }
 
     Object readTimer(final byte[] payload) throws IOException

@@ -209,6 +209,16 @@ class TimersTest
     }
 
     @Test
+    void aViewIsAlsoCopiedNextToASortedSetOrToItself()
+    {
+        final Set<String> view = new TreeMap<>(Map.of("ann", 1)).keySet();
+        for (final Teams teams : List.of(new Teams(new TreeSet<>(view), view), new Teams(view, view)))
+        {
+            assertEquals(teams, fired(teams, ""));
+        }
+    }
+
+    @Test
     void aViewInAPayloadBecomesACopy()
     {
         assertEquals(Set.of("ann"), fired(new Teams(new TreeMap<>(Map.of("ann", 1)).keySet(), null), "").first());

@@ -153,13 +153,13 @@ enum Container
             (this == CUSTOM && !CollectionKind.hasDefinedOrder(value));
     }
 
-    /** Whether a value of this kind puts its items in another order than that of their insertion. */
-    boolean reorders(final Object value)
+    /** Whether this kind changes the order of its items even without a comparator. */
+    boolean reorders()
     {
         return switch (this)
         {
             case TREE_SET, TREE_MAP, PRIORITY_QUEUE, ENUM_SET, ENUM_MAP, ACCESS_ORDER_MAP -> true;
-            default -> CollectionKind.comparatorOf(value) != null;
+            default -> false;
         };
     }
 

@@ -15,11 +15,12 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
 
+import io.synod.services.json.CollectionKind;
 import io.synod.services.json.Schema;
 
 /**
  * Stores the payloads of timers as object graphs, so that Jackson's annotations cannot hide or change a field. Payloads
- * without such annotations stay JSON, unless that would {@linkplain #isChangedByJson change them}.
+ * without such annotations stay JSON, unless that would {@linkplain #writeUnlessJson change them}.
  */
 public final class PayloadCodec
 {
@@ -28,6 +29,16 @@ public final class PayloadCodec
 
     /** No JSON starts with this byte, so pending timers need no conversion at an activation. */
     private static final byte MARK = 0;
+
+    /** What JSON would lose of a payload. */
+    private enum Loss
+    {
+        NOTHING,
+        /** Which objects are shared, or the class of a collection that sorts. The payload would still be equal. */
+        STRUCTURE,
+        /** A comparator or a subclass. */
+        MEANING
+    }
 
     private final StateTypes types;
     private final Layout layout;
@@ -61,14 +72,31 @@ public final class PayloadCodec
             each.annotationType().isAnnotationPresent(JacksonAnnotationsInside.class));
     }
 
-    /** Whether a payload has a collection that sorts, a mutable object twice, or an instance of a subclass. */
-    public boolean isChangedByJson(final Object payload)
+    /**
+     * Like {@link #write}, but returns null if JSON keeps the payload. It also does if only JSON can store an equal
+     * payload, for example by copying a view.
+     */
+    public byte[] writeUnlessJson(final Object payload)
     {
-        return !Values.isLeaf(payload) && isChangedByJson(payload, new ObjectNumbers());
+        final Loss loss = Values.isLeaf(payload) ? Loss.NOTHING : lossOf(payload);
+        try
+        {
+            return loss == Loss.NOTHING ? null : write(payload);
+        }
+        catch (final IllegalArgumentException ex)
+        {
+            if (loss == Loss.MEANING)
+            {
+                throw ex;
+            }
+            return null;
+        }
     }
 
-    private boolean isChangedByJson(final Object payload, final ObjectNumbers mutables)
+    private Loss lossOf(final Object payload)
     {
+        final ObjectNumbers mutables = new ObjectNumbers();
+        Loss loss = Loss.NOTHING;
         final Deque<Object> pending = new ArrayDeque<>(List.of(payload));
         for (Object value = pending.poll(); value != null; value = pending.poll())
         {
@@ -81,8 +109,9 @@ public final class PayloadCodec
                 isMutable = Array.getLength(value) > 0;
                 parts = value instanceof Object[] items ? Stream.of(items) : Stream.empty();
             }
-            else if (kind != null && !kind.reorders(value))
+            else if (kind != null && CollectionKind.comparatorOf(value) == null)
             {
+                loss = kind.reorders() ? Loss.STRUCTURE : loss;
                 isMutable = kind.isMutable();
                 parts = kind.itemsOf(value);
             }
@@ -93,15 +122,18 @@ public final class PayloadCodec
             }
             else
             {
-                return true;
+                return Loss.MEANING;
             }
             if (isMutable && mutables.meet(value) != ObjectNumbers.NONE)
             {
-                return true;
+                loss = Loss.STRUCTURE;
             }
-            parts.filter(part -> !Values.isLeaf(part)).forEach(pending::add);
+            else
+            {
+                parts.filter(part -> !Values.isLeaf(part)).forEach(pending::add);
+            }
         }
-        return false;
+        return loss;
     }
 
     private Stream<?> activePartsOf(final Object owner)

@@ -65,7 +65,7 @@ final class ServiceMutantTest
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
             "!isOwn.test(each) || ", ""),
         Mutant.of("Every payload without annotations is JSON", STATE, "services/Encoding.java",
-            "payloads.isChangedByJson(payload)", "false"),
+            "payloads.writeUnlessJson(payload)", "null"),
         Mutant.of("All members hash a large state", STATE, WHOLE,
             "isFormat2 ? MAX_SMALL_LENGTH : Long.MAX_VALUE", "Long.MAX_VALUE"),
         Mutant.of("Format 1 omits a large state from its digest", STATE, WHOLE,
