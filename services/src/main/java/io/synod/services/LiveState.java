@@ -202,18 +202,15 @@ final class LiveState
         {
             return running.manualProof == null ? manual.snapshot() : running.manualProof.snapshot(manual, context);
         }
-        if (context.isFormat2())
-        {
-            running.checkConstants();
-        }
+        running.checkConstants();
         return context.version == 0 ?
             OutputStream::flush : context.encoding.state.snapshot(instance, running::instance, LiveState::loaded);
     }
 
-    /** Says why the snapshots are not verified; empty if they are. */
+    /** Explains why the snapshots may be incomplete; usually empty. */
     String proofNote()
     {
-        return running.manualProof == null ? "" : running.manualProof.note();
+        return running.note();
     }
 
     /** Reads the state of the context's version. */

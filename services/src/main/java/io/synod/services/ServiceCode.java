@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.services;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -10,7 +9,6 @@ import java.util.stream.Stream;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.services.json.Schema;
-import io.synod.services.state.Constants;
 import io.synod.services.state.InitialValues;
 import io.synod.services.state.MigrationPlan;
 
@@ -39,7 +37,7 @@ final class ServiceCode
     private final InitialValues initialValues;
 
     /** Null before the start, and for a {@link ManualState}. */
-    private Constants.Baseline constants;
+    private StaticWatch statics;
 
     ServiceCode(final Class<?> service, final Function<ServiceContext, ?> factory, final ServiceContext context)
     {
@@ -52,7 +50,7 @@ final class ServiceCode
 
     void start()
     {
-        constants = type.state == null ? null : type.stored.constants.baseline();
+        statics = type.state == null ? null : new StaticWatch(type);
         manualProof = type.state == null ? new ManualProof(first, context, ManualProof::freeHeap) : null;
         if (previous != null)
         {
@@ -60,13 +58,23 @@ final class ServiceCode
         }
     }
 
-    /** Throws if a static field has changed since the start. */
-    void checkConstants() throws IOException
+    /** Warns if a static field has changed since the start. */
+    void checkConstants()
     {
-        if (constants != null)
+        if (statics != null)
         {
-            constants.check();
+            statics.check();
         }
+    }
+
+    /** The warning for the status page; empty if there is none. */
+    String note()
+    {
+        if (manualProof != null)
+        {
+            return manualProof.note();
+        }
+        return statics == null ? "" : statics.note();
     }
 
     Class<?> implementation()

@@ -6,17 +6,17 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The static fields that a service's code uses, and the fields of its enums. No snapshot has them, so they must not
- * change, and the state must not share a mutable object with them. Fields that are transient or made for several
- * threads are exempt, because they hold caches, settings and metrics.
+ * The static fields that a service's code uses, and the fields of its enums. No snapshot has them, so the state must
+ * not take a mutable object from them. A change is only reported, because it may be that of a harmless cache. Fields
+ * that are transient or made for several threads are exempt.
  */
 public final class Constants
 {
@@ -25,8 +25,12 @@ public final class Constants
     /** The static fields of the state's classes, which include the constants of its enums. */
     private final List<Field> own;
 
-    /** Those, and the final ones that their code uses, directly or through other classes of the application. */
-    private final Set<Field> used = new LinkedHashSet<>();
+    /** The final static fields of other classes that their code uses, directly or through the application's code. */
+    private final List<Field> foreign;
+
+    /** From before the first command. What a field gets later may come from the state, and differ between members. */
+    private final Baseline initial;
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
     Constants(final StateTypes types)
     {
@@ -36,11 +40,12 @@ public final class Constants
         own = classes.stream().flatMap(ClassReferences::fieldsOf).distinct()
             .filter(field -> Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
             .toList();
-        used.addAll(own);
         final String domain = ClassReferences.domainOf(types.root.getRawClass());
-        ClassReferences.from(classes, type -> ClassReferences.domainOf(type).equals(domain)).stream()
-            .flatMap(references -> references.statics.stream())
-            .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).forEach(used::add);
+        foreign = ClassReferences.from(classes, type -> ClassReferences.domainOf(type).equals(domain)).stream()
+            .flatMap(references -> references.statics.stream()).distinct()
+            .filter(field -> !own.contains(field) && !field.getType().isPrimitive())
+            .filter(field -> isWatched(field) && Modifier.isFinal(field.getModifiers())).toList();
+        initial = new Baseline();
     }
 
     private static boolean isWatched(final Field field)
@@ -52,25 +57,36 @@ public final class Constants
     /** Throws if a constant leads to an object that {@code isInState} accepts. */
     void checkUnshared(final Predicate<Object> isInState) throws IOException
     {
-        checkUnshared(used, isInState);
+        checkOwnUnshared(isInState);
+        for (final Field field : foreign)
+        {
+            checkField(field, dataIn(Internals.staticValueOf(field)), isInState);
+        }
     }
 
     /** For an activation. Other classes may hold what differs between members, and must not affect its outcome. */
     void checkOwnUnshared(final Predicate<Object> isInState) throws IOException
     {
-        checkUnshared(own, isInState);
+        for (int i = 0; i < own.size(); i++)
+        {
+            checkField(own.get(i), initial.values.get(i), isInState);
+        }
     }
 
-    private void checkUnshared(final Iterable<Field> fields, final Predicate<Object> isInState) throws IOException
+    private static void checkField(final Field field, final List<Object> data, final Predicate<Object> isInState)
+        throws IOException
     {
-        for (final Field field : fields)
+        if (data.stream().anyMatch(isInState))
         {
-            if (!field.getType().isPrimitive() && dataIn(Internals.staticValueOf(field)).stream().anyMatch(isInState))
-            {
-                throw new IOException("the state refers to a mutable object in " + nameOf(field) + ", and a restore " +
-                    "would make a second one: store a copy, or use an enum, an immutable record or List.of");
-            }
+            throw new IOException("the state refers to a mutable object in " + nameOf(field) + ", and a restore " +
+                "would make a second one: store a copy, or use an enum, an immutable record or List.of");
         }
+    }
+
+    /** Returns true once for each changed field, however many logs or simulated members run the service. */
+    public boolean markReported(final String change)
+    {
+        return reported.add(change);
     }
 
     /** Records the present values of the static fields of the state's classes. */
@@ -79,7 +95,7 @@ public final class Constants
         return new Baseline();
     }
 
-    /** Values that must not change. */
+    /** The contents of the static fields at one time. */
     public final class Baseline
     {
         private final List<List<Object>> values = own.stream().map(this::valuesOf).toList();
@@ -93,20 +109,18 @@ public final class Constants
             return dataIn(read(field, null));
         }
 
-        /** Throws, and names the field, if a value has changed. */
-        public void check() throws IOException
+        /** Names the fields that have changed since, as in "the static field Bank.lastId". */
+        public List<String> changes()
         {
-            for (int i = 0; i < own.size(); i++)
-            {
-                final List<Object> before = values.get(i);
-                final List<Object> now = valuesOf(own.get(i));
-                if (before.size() != now.size() ||
-                    !IntStream.range(0, now.size()).allMatch(at -> Values.isSame(before.get(at), now.get(at))))
-                {
-                    throw new IOException(nameOf(own.get(i)) + " has changed since startup, and no snapshot has " +
-                        "it: move it into the state, or declare the field transient if no command depends on it");
-                }
-            }
+            return IntStream.range(0, own.size()).filter(this::hasChanged).mapToObj(i -> nameOf(own.get(i))).toList();
+        }
+
+        private boolean hasChanged(final int index)
+        {
+            final List<Object> before = values.get(index);
+            final List<Object> now = valuesOf(own.get(index));
+            return before.size() != now.size() ||
+                !IntStream.range(0, now.size()).allMatch(at -> Values.isSame(before.get(at), now.get(at)));
         }
     }
 
@@ -150,12 +164,25 @@ public final class Constants
         final Container kind = Container.of(value);
         if (kind != null)
         {
-            return isForThreads(type) ? Stream.empty() : kind.itemsOf(value);
+            return isForThreads(type) ? Stream.empty() : itemsOf(kind, value);
         }
         final StoredClass stored = types.find(type);
         return stored != null && stored.json != null ? Stream.empty() : Internals.fieldsOf(type)
             .filter(field -> !Modifier.isStatic(field.getModifiers()) && isWatched(field) && field.trySetAccessible())
             .map(field -> read(field, value));
+    }
+
+    /** Other threads may change a cache meanwhile, under a lock that Synod does not know. */
+    private static Stream<?> itemsOf(final Container kind, final Object container)
+    {
+        try
+        {
+            return kind.itemsOf(container).toList().stream();
+        }
+        catch (final RuntimeException changedMeanwhile)
+        {
+            return Stream.empty();
+        }
     }
 
     private static boolean isForThreads(final Class<?> container)

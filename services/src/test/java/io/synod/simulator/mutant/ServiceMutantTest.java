@@ -59,7 +59,7 @@ final class ServiceMutantTest
         Mutant.of("A proof ignores changed keys", STATE, COMPARISON, "if (isHashed && ", "if (false && "),
         Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
-            "checkUnshared(used,", "checkUnshared(own,"),
+            "field : foreign)", "field : List.<Field>of())"),
         Mutant.of("A manual snapshot may change the digest", STATE, MANUAL, "restoredDigest != digest", "false"),
         Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.isLeftUnread()", "false"),
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
