@@ -209,7 +209,8 @@ record Demo(DemoCluster cluster, DemoPlan plan, DemoScreen screen)
 
     private void stopMembers()
     {
-        cluster.all.forEach(DemoMember::terminate);
+        // Close their input, because Windows has no SIGTERM.
+        cluster.all.stream().filter(DemoMember::isRunning).forEach(DemoMember::stop);
         for (final DemoMember member : cluster.all)
         {
             if (!member.awaitEnd())
