@@ -76,7 +76,7 @@
                                 <!-- Ant would keep it, because it is newer than the files. -->
                                 <delete file="${tree}.tar.gz"/>
                                 <copy todir="${tree}">
-                                    <fileset dir="../.." includes="synod,LICENSE,*.md,docs/**"/>
+                                    <fileset dir="../.." includes="synod,synod.cmd,LICENSE,*.md,docs/**"/>
                                     <fileset dir="src" includes="synod.*,synod-backup.*"/>
                                 </copy>
                                 <concat destfile="${tree}/THIRD-PARTY.txt" fixlastline="true" eol="lf">
