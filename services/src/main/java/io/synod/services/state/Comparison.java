@@ -88,6 +88,7 @@ final class Comparison
     /** The last counterpart of each object whose identity does not matter, so that a cycle ends. */
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
     private final Layout layout;
+    private final MutableSearch mutables;
     private final Progress progress;
     private final boolean isFormat1;
     private boolean checksOpaqueFields = true;
@@ -99,6 +100,7 @@ final class Comparison
         this.layout = layout;
         this.isFormat1 = isFormat1;
         this.progress = progress;
+        mutables = new MutableSearch(layout);
         scope = isFormat1 ? Scope.FORMAT_1 : Scope.STATE;
     }
 
@@ -223,7 +225,7 @@ final class Comparison
 
     private void compareObjects(final Layout.Form form, final Object live, final Object restored)
     {
-        if (!form.source().isRecord && !areNew(live, restored))
+        if (!form.source().isRecord && !mutables.isValueObject(live) && !areNew(live, restored))
         {
             return;
         }
@@ -250,7 +252,8 @@ final class Comparison
         if (isMutable ? areNew(live, restored) : visited.put(restored, live) != live)
         {
             scope = scope == Scope.COLLECTION ? scope : Scope.CUSTOM_ENCODING;
-            if (Internals.isOfJdk(live.getClass()) && !(live instanceof Comparator) && definesEquals(live.getClass()))
+            if (Internals.isOfJdk(live.getClass()) && !(live instanceof Comparator) &&
+                StoredClass.definesEquals(live.getClass()))
             {
                 require(live.equals(restored), "another value");
             }
@@ -259,12 +262,6 @@ final class Comparison
                 compareForeignFields(live, restored);
             }
         }
-    }
-
-    private static boolean definesEquals(final Class<?> type)
-    {
-        return Stream.of(type.getMethods())
-            .anyMatch(method -> method.getName().equals("equals") && method.getDeclaringClass() != Object.class);
     }
 
     private void compareForeignFields(final Object live, final Object restored)

@@ -202,7 +202,8 @@ final class GraphReader
             }
             case CONSTANT -> find(find(types.classes, in.name()).constants, in.name());
             case CUSTOM -> (place.json() != null ? place.json() : find(types.classes, in.name()).json).read(in.block());
-            case OBJECT -> openObject(place);
+            case OBJECT -> openObject(place, true);
+            case VALUE -> openObject(new Place(place.type()), false);
             case ARRAY -> open(new Assembly.OfArray(newArray(place), new Place(place.type().getContentType())));
             case BYTES ->
             {
@@ -257,14 +258,14 @@ final class GraphReader
             new ContainerAssembly(kind, target, place, in.below(Integer.MAX_VALUE), stack.peek().needsCompleteItems()));
     }
 
-    private Object openObject(final Place place) throws IOException
+    private Object openObject(final Place place, final boolean hasIdentity) throws IOException
     {
         final int index = in.below(headings.size() + 1);
         if (index == headings.size())
         {
             headings.add(new Heading());
         }
-        final Fields fields = new Fields(headings.get(index), place);
+        final Fields fields = new Fields(headings.get(index), place, hasIdentity);
         if (stack.size() == 1)
         {
             IntStream.range(0, fields.count).forEach(i -> homes.add(fields.placeOf(i)));
@@ -313,7 +314,7 @@ final class GraphReader
         private final Object[] arguments;
         private long mutablesBeforeItem;
 
-        Fields(final Heading heading, final Place place)
+        Fields(final Heading heading, final Place place, final boolean hasIdentity)
         {
             super(heading.fields.size());
             this.heading = heading;
@@ -324,7 +325,12 @@ final class GraphReader
             target = isReused ? place.initial() : stored.isRecord ? null : stored.create();
             twin = isReused ? place.twin() : stored.prototype;
             arguments = stored.isRecord ? heading.absent.clone() : null;
-            if (!stored.isRecord)
+            if (!hasIdentity)
+            {
+                // Its equals may ignore fields, so an initial value must not stand in for it.
+                mutablesMet++;
+            }
+            else if (!stored.isRecord)
             {
                 number(target);
             }

@@ -57,6 +57,7 @@ final class GraphWriter implements Input.Chunks
     private final Layout layout;
     private final Consumer<Object> observer;
     private Predicate<Object> hasIdentity = record -> true;
+    private MutableSearch mutables;
     private Fields root;
     private long mutablesMet;
     private boolean isShallow;
@@ -66,6 +67,7 @@ final class GraphWriter implements Input.Chunks
     {
         this.layout = layout;
         this.observer = observer;
+        mutables = new MutableSearch(layout);
         push(1, index -> graph);
     }
 
@@ -80,7 +82,8 @@ final class GraphWriter implements Input.Chunks
      */
     GraphWriter migrating(final Layout previous)
     {
-        hasIdentity = new MutableSearch(previous)::findsIn;
+        mutables = new MutableSearch(previous);
+        hasIdentity = mutables::findsIn;
         return this;
     }
 
@@ -259,17 +262,26 @@ final class GraphWriter implements Input.Chunks
             out.name(form.name());
             out.block(form.source().json.write(value));
         }
+        else if (form.isValueClass() && mutables.isValueObject(value))
+        {
+            open(Tag.VALUE, value, form);
+        }
         else if ((form.source().isRecord && numbers.numberOf(value) == ObjectNumbers.NONE) || begin(value))
         {
-            out.code(Tag.OBJECT);
-            writeHeading(form);
-            final Fields fields = new Fields(value, form);
-            if (stack.size() == 1)
-            {
-                fields.becomeRoot();
-            }
-            stack.push(fields);
+            open(Tag.OBJECT, value, form);
         }
+    }
+
+    private void open(final Tag tag, final Object value, final Layout.Form form)
+    {
+        out.code(tag);
+        writeHeading(form);
+        final Fields fields = new Fields(value, form);
+        if (stack.size() == 1)
+        {
+            fields.becomeRoot();
+        }
+        stack.push(fields);
     }
 
     private void writeHeading(final Layout.Form form)
@@ -334,7 +346,8 @@ final class GraphWriter implements Input.Chunks
                 out.code(Tag.CUSTOM);
                 out.block(part.field().json().write(value));
             }
-            else if (!isShallow || form.source().isRecord || Values.isLeaf(value) || value instanceof Record)
+            else if (!isShallow || form.source().isRecord || Values.isLeaf(value) || value instanceof Record ||
+                mutables.isValueObject(owner) || mutables.isValueObject(value))
             {
                 write(value, part.isRecreated());
             }

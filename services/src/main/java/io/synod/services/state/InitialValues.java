@@ -52,7 +52,7 @@ public final class InitialValues
     {
         final Layout single = new Layout(new HashMap<>(layout.forms()));
         single.forms().put(
-            instance.getClass(), new Layout.Form(root.name(), root.source(), List.of(part), root.constants()));
+            instance.getClass(), new Layout.Form(root.name(), root.source(), List.of(part), root.constants(), false));
         final CRC32C hash = new CRC32C();
         try
         {

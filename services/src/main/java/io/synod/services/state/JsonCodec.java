@@ -31,7 +31,8 @@ final class JsonCodec implements StateCodec
     {
         this.types = types;
         this.mapper = mapper;
-        written = Layout.of(types, name -> active.has(name) || !types.hasVisibleFields(name.split("\\.", 2)[0]));
+        written = Layout.of(types, name -> active.has(name) || name.endsWith(StoredClass.VALUE_MARK) ||
+            !types.hasVisibleFields(name.split("\\.", 2)[0]));
         compared = Layout.of(types, name -> active.has(name) || !types.visible.has(name));
     }
 

@@ -19,9 +19,10 @@ record Layout(Map<Class<?>, Form> forms)
     /**
      * How the instances of one class are written.
      *
-     * @param constants the names of an enum's constants.
+     * @param constants    the names of an enum's constants.
+     * @param isValueClass whether an instance with immutable contents has no identity.
      */
-    record Form(String name, StoredClass source, List<Part> parts, Map<Object, String> constants)
+    record Form(String name, StoredClass source, List<Part> parts, Map<Object, String> constants, boolean isValueClass)
     {
     }
 
@@ -52,7 +53,8 @@ record Layout(Map<Class<?>, Form> forms)
                 inOrder(stored.fields.values().stream().filter(field -> !field.isOpaque() && hasPart.test(field.name()))
                     .map(field -> new Part(field, field::get, false))),
                 stored.constants.keySet().stream().filter(hasPart)
-                    .collect(Collectors.toMap(stored.constants::get, name -> name))));
+                    .collect(Collectors.toMap(stored.constants::get, name -> name)),
+                hasPart.test(StoredClass.VALUE_MARK) && stored.isValueClass()));
         });
         return new Layout(forms);
     }

@@ -45,7 +45,7 @@ public final class MigrationPlan
             if (next != null)
             {
                 layout.forms().put(old.type,
-                    new Layout.Form(next.name, old, partsOf(old, next), constantsOf(old, next)));
+                    new Layout.Form(next.name, old, partsOf(old, next), constantsOf(old, next), old.isValueClass()));
             }
         }
         if (from.timer != null && rules.timers() == null && (to.timer == null || !converts(from.timer, to.timer)))

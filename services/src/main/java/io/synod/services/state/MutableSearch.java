@@ -2,15 +2,22 @@
 package io.synod.services.state;
 
 import java.lang.reflect.Array;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/** Looks through records, views and immutable collections for an object whose identity a restore keeps. */
+/** Looks through records, value classes, views and immutable collections for an object with an identity. */
 final class MutableSearch
 {
-    /** Earlier results, so that asking for each record of a chain, from its end, takes linear time. */
+    private record Visit(Object owner, Iterator<Object> contents)
+    {
+    }
+
+    /** Earlier results, so that a chain takes linear time. An object counts as mutable until its visit has ended. */
     private final IdentityHashMap<Object, Boolean> results = new IdentityHashMap<>();
     private final Layout layout;
 
@@ -19,31 +26,61 @@ final class MutableSearch
         this.layout = layout;
     }
 
-    /** Whether a value is, or holds, a mutable object. */
+    /** Whether an object belongs to a value class, and holds nothing mutable. */
+    boolean isValueObject(final Object object)
+    {
+        final Layout.Form form = layout.forms().get(object.getClass());
+        return form != null && form.isValueClass() && !findsIn(object);
+    }
+
+    /** Whether a value is, or holds, a mutable object or a cycle. */
     boolean findsIn(final Object value)
     {
-        final List<Object> pending = new ArrayList<>();
-        pending.add(value);
-        boolean isFound = false;
-        while (!isFound && !pending.isEmpty())
+        final Deque<Visit> path = new ArrayDeque<>();
+        boolean isFound = enter(value, path);
+        while (!isFound && !path.isEmpty())
         {
-            final Object next = pending.remove(pending.size() - 1);
-            isFound = results.containsKey(next) ? results.get(next) : !unpack(next, pending);
+            if (path.peek().contents.hasNext())
+            {
+                isFound = enter(path.peek().contents.next(), path);
+            }
+            else
+            {
+                results.put(path.pop().owner, false);
+            }
         }
-        results.put(value, isFound);
         return isFound;
+    }
+
+    /** Returns true if a value counts as mutable. Extends the path if that depends on its contents. */
+    private boolean enter(final Object value, final Deque<Visit> path)
+    {
+        final Boolean known = Values.isLeaf(value) ? Boolean.FALSE : results.get(value);
+        if (known != null)
+        {
+            return known;
+        }
+        final List<Object> contents = new ArrayList<>();
+        final boolean isMutable = !unpack(value, contents);
+        contents.removeIf(Values::isLeaf);
+        if (!contents.isEmpty())
+        {
+            results.put(value, true);
+            path.push(new Visit(value, contents.iterator()));
+        }
+        return isMutable;
     }
 
     /** Adds the contents of a value to a list. Returns false instead if the value is mutable. */
     private boolean unpack(final Object value, final List<Object> contents)
     {
-        if (Values.isLeaf(value) || (value.getClass().isArray() && Array.getLength(value) == 0))
+        if (value.getClass().isArray() && Array.getLength(value) == 0)
         {
             return true;
         }
         final Layout.Form form = layout.forms().get(value.getClass());
         final Container kind = Container.of(value);
-        if (form != null && form.source().isRecord)
+        if (form != null && (form.source().isRecord || form.isValueClass()))
         {
             form.parts().stream().filter(part -> part.field().json() == null)
                 .forEach(part -> contents.add(part.field().get(value)));

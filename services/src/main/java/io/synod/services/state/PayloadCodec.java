@@ -96,6 +96,7 @@ public final class PayloadCodec
     private Loss lossOf(final Object payload)
     {
         final ObjectNumbers mutables = new ObjectNumbers();
+        final MutableSearch search = new MutableSearch(layout);
         Loss loss = Loss.NOTHING;
         final Deque<Object> pending = new ArrayDeque<>(List.of(payload));
         for (Object value = pending.poll(); value != null; value = pending.poll())
@@ -117,7 +118,7 @@ public final class PayloadCodec
             }
             else if (form != null)
             {
-                isMutable = !form.source().isRecord;
+                isMutable = !form.source().isRecord && !search.isValueObject(value);
                 parts = activePartsOf(value);
             }
             else

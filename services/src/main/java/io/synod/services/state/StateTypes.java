@@ -98,6 +98,10 @@ public final class StateTypes
         classes.forEach((name, stored) ->
         {
             schema.accept(element(name), stored.json != null ? "custom" : stored.isRecord ? "record" : "class");
+            if (stored.isValueClass())
+            {
+                schema.accept(element(name + "." + StoredClass.VALUE_MARK), "with only final fields");
+            }
             stored.constants.keySet().forEach(constant -> schema.accept(element(name + "." + constant), "constant"));
             stored.fields.values().stream().filter(field -> !field.isOpaque())
                 .forEach(field -> schema.accept(element(name + "." + field.name()), describe(stored, field)));

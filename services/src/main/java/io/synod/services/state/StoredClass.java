@@ -2,6 +2,7 @@
 package io.synod.services.state;
 
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -15,6 +16,9 @@ import io.synod.services.json.CustomJson;
 /** A class, record or enum of the application that occurs in the state. Only {@link StateTypes} changes it. */
 final class StoredClass
 {
+    /** The part that marks a value class in a schema. It affects hashes, so the active version decides. */
+    static final String VALUE_MARK = "equals()";
+
     final String name;
     final Class<?> type;
     final boolean isRecord;
@@ -53,6 +57,21 @@ final class StoredClass
         {
             throw new StateException(type.getName() + " needs a constructor without parameters", ex);
         }
+    }
+
+    static boolean definesEquals(final Class<?> type)
+    {
+        return Stream.of(type.getMethods()).anyMatch(method -> method.getName().equals("equals") &&
+            method.getParameterCount() == 1 && method.getParameterTypes()[0] == Object.class &&
+            method.getDeclaringClass() != Object.class);
+    }
+
+    /** Whether this is a plain class that overrides {@code equals}, and whose fields are final and plainly stored. */
+    boolean isValueClass()
+    {
+        return !isRecord && constructor != null && fields.values().stream().allMatch(field ->
+            Modifier.isFinal(field.field().getModifiers()) && field.json() == null && !field.isOpaque()) &&
+            definesEquals(type);
     }
 
     /** A type parameter is its bound. */

@@ -25,7 +25,9 @@ enum Tag
     CONTAINER,
     BOOLEAN, BYTE, SHORT, CHAR, INT, LONG, FLOAT, DOUBLE, STRING, BIG_INTEGER, BIG_DECIMAL, ID, INSTANT,
     /** The name of a class of the JDK, such as {@code LocalDate}, and its text. */
-    TEXT;
+    TEXT,
+    /** Like {@link #OBJECT}, for an immutable instance of a value class. It gets no number. */
+    VALUE;
 
     static final List<Tag> ALL = List.of(values());
 

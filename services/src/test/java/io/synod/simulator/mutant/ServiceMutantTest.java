@@ -60,6 +60,8 @@ final class ServiceMutantTest
         Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
             "field : foreign)", "field : List.<Field>of())"),
+        Mutant.of("A value class has an identity in a payload", STATE, "services/state/PayloadCodec.java",
+            " && !search.isValueObject(value)", ""),
         Mutant.of("A manual snapshot may change the digest", STATE, MANUAL, "restoredDigest != digest", "false"),
         Mutant.of("A manual snapshot may be left unread", STATE, MANUAL, "in.isLeftUnread()", "false"),
         Mutant.of("A class with files gets a second instance", STATE, "services/state/Isolation.java",
@@ -80,6 +82,6 @@ final class ServiceMutantTest
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
-            MutantGroup.of(StateScripts.class, OF_STATES, 5));
+            MutantGroup.of(StateScripts.class, OF_STATES, 6));
     }
 }
