@@ -114,7 +114,7 @@ public final class NapIdleStrategy implements IdleStrategy
             sleeper.sleep(isResting ? restNs : sleepNs);
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
         }
-        else if (isResting || yields >= maxYields || shortWaits < SHORT_WAITS || !tryYield(nowNs))
+        else if (isResting || shortWaits < SHORT_WAITS || !yieldUntilWoken(nowNs))
         {
             sleeper.prepare();
         }
@@ -136,17 +136,26 @@ public final class NapIdleStrategy implements IdleStrategy
         }
     }
 
-    private boolean tryYield(final long startNs)
+    /**
+     * Returns true when there may be work, and false if the thread should sleep instead. Asking the sleeper between two
+     * yields costs less than a duty cycle, which visits every stream and replica.
+     */
+    private boolean yieldUntilWoken(final long nowNs)
     {
-        if (startNs - noYieldUntilNs < 0)
+        long startNs = nowNs;
+        while (yields < maxYields && startNs - noYieldUntilNs >= 0)
         {
-            return false;
+            yields++;
+            YieldingIdleStrategy.INSTANCE.idle();
+            final long endNs = clock.nanoTime();
+            noYieldUntilNs = endNs + (endNs - startNs >= SLOW_YIELD_NS ? NO_YIELD_NS : 0);
+            startNs = endNs;
+            if (sleeper.pollWakeUp())
+            {
+                return true;
+            }
         }
-        yields++;
-        YieldingIdleStrategy.INSTANCE.idle();
-        final long endNs = clock.nanoTime();
-        noYieldUntilNs = endNs + (endNs - startNs >= SLOW_YIELD_NS ? NO_YIELD_NS : 0);
-        return true;
+        return false;
     }
 
     @Override

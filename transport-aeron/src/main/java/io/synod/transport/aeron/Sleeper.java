@@ -33,6 +33,12 @@ public class Sleeper
         LockSupport.parkNanos(this, maxNs);
     }
 
+    /** Returns false if it is known that nothing would have ended a sleep since the last call. Does not block. */
+    boolean pollWakeUp()
+    {
+        return true;
+    }
+
     /** Cancels an announced sleep, because the thread has found work. */
     public final void cancel()
     {

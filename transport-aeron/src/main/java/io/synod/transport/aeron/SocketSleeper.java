@@ -29,8 +29,9 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
     private final Selector arrivals = open();
     /** The client threads that read, through shared memory, what this driver receives for them. */
     final Sleepers localClients = new Sleepers();
-    /** Whether a sleep has just updated the readiness flags. */
+    /** Whether a sleep or {@link #pollWakeUp} has just updated the readiness flags. */
     private boolean hasJustSlept;
+    private volatile boolean isWoken;
 
     @Override
     public ReadyFlag register(final DatagramChannel socket)
@@ -59,6 +60,28 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
             select(arrivals, 0);
         }
         hasJustSlept = false;
+    }
+
+    @Override
+    boolean pollWakeUp()
+    {
+        if (isWoken)
+        {
+            isWoken = false;
+            return true;
+        }
+        hasJustSlept = select(arrivals, 0) > 0;
+        return hasJustSlept;
+    }
+
+    @Override
+    public void wake()
+    {
+        super.wake();
+        if (!isWoken)
+        {
+            isWoken = true;
+        }
     }
 
     @Override
@@ -124,18 +147,12 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         }
     }
 
-    private static void select(final Selector selector, final long maxMs)
+    private static int select(final Selector selector, final long maxMs)
     {
         try
         {
-            if (maxMs == 0)
-            {
-                selector.selectNow(SocketSleeper::onReady);
-            }
-            else
-            {
-                selector.select(SocketSleeper::onReady, maxMs);
-            }
+            return maxMs == 0 ?
+                selector.selectNow(SocketSleeper::onReady) : selector.select(SocketSleeper::onReady, maxMs);
         }
         catch (final IOException ex)
         {
@@ -144,6 +161,7 @@ final class SocketSleeper extends Sleeper implements SocketWatcher, AutoCloseabl
         catch (final ClosedSelectorException ex)
         {
             // The media driver has been closed, which this thread is about to notice.
+            return 0;
         }
     }
 

@@ -1,6 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.transport.aeron;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
@@ -57,6 +62,30 @@ final class NapIdleStrategyTest
 
         strategy.idle(0);
         assertEquals(1, sleeper.sleeps);
+    }
+
+    @Test
+    void repeatsTheDriversCycleOnlyForAWakeUpOrADatagram() throws IOException
+    {
+        try (SocketSleeper sockets = new SocketSleeper();
+            DatagramChannel socket = DatagramChannel.open())
+        {
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0)).configureBlocking(false);
+            sockets.register(socket);
+            final NapIdleStrategy polling = new NapIdleStrategy(sockets, MAX_NS, () -> 0);
+
+            sockets.wake();
+            polling.idle(0);
+            assertFalse(sockets.isPrepared());
+            polling.idle(0);
+            assertTrue(sockets.isPrepared());
+
+            socket.send(ByteBuffer.allocate(1), socket.getLocalAddress());
+            sockets.sleep(TimeUnit.SECONDS.toNanos(10));
+            polling.idle(1);
+            polling.idle(0);
+            assertFalse(sockets.isPrepared());
+        }
     }
 
     @Test
