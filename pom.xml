@@ -661,6 +661,10 @@
                             <configuration>
                                 <sourceDirectories>
                                     <sourceDirectory>${project.basedir}/src/test/java</sourceDirectory>
+                                    <!-- Scripts compile these outside the build. -->
+                                    <sourceDirectory>${project.basedir}/.mvn</sourceDirectory>
+                                    <sourceDirectory>${project.basedir}/src/packaging</sourceDirectory>
+                                    <sourceDirectory>${project.basedir}/systems</sourceDirectory>
                                 </sourceDirectories>
                             </configuration>
                         </execution>
