@@ -110,6 +110,8 @@ final class RetentionTest
             // These commands precede the fetched ones in its journal. Truncation must not take them for the oldest.
             append(cluster.node(0), 100);
             TestCluster.assertDecided(last + 100, cluster.node(2));
+            final long reported = Statuses.of(cluster.node(2).admin()).get(2).log.firstSequence();
+            assertTrue(reported > 101, "the member claims to have the commands from " + reported);
             append(cluster.node(0), 10_000);
             last += 10_100;
             TestCluster.assertDecided(last, cluster.node(2));

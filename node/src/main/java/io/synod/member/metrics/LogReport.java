@@ -46,7 +46,8 @@ public final class LogReport
             // While the first entry's header is damaged, keep the earlier value. A later one would make readers skip.
             if (!isDecided || journal.readHeader(firstSlot, entry))
             {
-                publishedFirstSlot = firstSlot;
+                // While a member copies the entries below a peer's snapshot, its log has no decided first entry yet.
+                publishedFirstSlot = isDecided ? firstSlot : 0;
                 metrics.set(Metric.FIRST_SEQUENCE, isDecided ? entry.firstSequence() : replica.decidedSequence() + 1);
             }
         }
