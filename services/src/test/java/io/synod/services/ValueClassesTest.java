@@ -162,6 +162,38 @@ class ValueClassesTest
         }
     }
 
+    interface Indexed
+    {
+        final class Level extends Amount
+        {
+            transient int orders;
+
+            Level()
+            {
+                super(0);
+            }
+        }
+
+        final class State implements Anything, ServiceCallbacks<String>
+        {
+            final List<Level> levelsOfOrders = new ArrayList<>();
+            Level best = new Level();
+
+            @Override
+            public void touch()
+            {
+                levelsOfOrders.add(best);
+                best.orders++;
+            }
+
+            @Override
+            public void onLoaded()
+            {
+                levelsOfOrders.forEach(level -> level.orders++);
+            }
+        }
+    }
+
     private static Service<State> create()
     {
         return Service.of(Anything.class, State::new);
@@ -209,6 +241,15 @@ class ValueClassesTest
             assertSame(restored.get(0), restored.get(1));
             assertSame(restored.get(0).parts.get(1), restored.get(2));
         }
+    }
+
+    @Test
+    void anObjectWithATransientFieldStaysShared() throws Exception
+    {
+        final Host<Indexed.State> live = Host.active(Service.of(Anything.class, Indexed.State::new));
+        touch(live);
+        touch(live);
+        assertEquals(2, live.restoredAs(Service.of(Anything.class, Indexed.State::new)).service.state().best.orders);
     }
 
     @Test

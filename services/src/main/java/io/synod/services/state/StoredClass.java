@@ -71,7 +71,14 @@ final class StoredClass
     {
         return !isRecord && constructor != null && fields.values().stream().allMatch(field ->
             Modifier.isFinal(field.field().getModifiers()) && field.json() == null && !field.isOpaque()) &&
-            definesEquals(type);
+            !hasTransientFields() && definesEquals(type);
+    }
+
+    /** Such a field may hold an index, which all that share the object must see. */
+    private boolean hasTransientFields()
+    {
+        return Internals.fieldsOf(type).anyMatch(field -> Modifier.isTransient(field.getModifiers()) &&
+            !Modifier.isStatic(field.getModifiers()) && !field.isSynthetic());
     }
 
     /** A type parameter is its bound. */
