@@ -15,6 +15,7 @@ import java.util.Arrays;
  * the monotonic clock either jumps too, or stands still as on Linux. libfaketime cannot set the two clocks separately,
  * so this class loader redirects the calls of every class on the class path.
  */
+@SuppressWarnings("ByteBufferBackingArray") // Each buffer wraps a whole array.
 public final class SleepingClocks extends ClassLoader
 {
     private static final Duration NIGHT = Duration.ofHours(8);

@@ -22,10 +22,10 @@ class PulsesTest implements Pulses.Owner
         pulses.logCount(600);
 
         assertEquals(300, silenceUntilLostMs());
-        assertEquals(800, silenceUntilLostMs(), 10);
-        assertEquals(2140, silenceUntilLostMs(), 10);
-        assertEquals(2940, silenceUntilLostMs(), 10);
-        assertEquals(2940, silenceUntilLostMs(), 10);
+        assertEquals(800, (double)silenceUntilLostMs(), 10);
+        assertEquals(2140, (double)silenceUntilLostMs(), 10);
+        assertEquals(2940, (double)silenceUntilLostMs(), 10);
+        assertEquals(2940, (double)silenceUntilLostMs(), 10);
     }
 
     @Test
