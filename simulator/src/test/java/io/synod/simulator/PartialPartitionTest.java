@@ -21,8 +21,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /**
  * A leader within four leader timeouts in every shape of links that leaves a member connected to a quorum
- * ({@code docs/internals/protocol.md} 6 and 11; {@code docs/internals/known-bugs.md}, history 22 to 24). The shapes are
- * those of "Omni-Paxos" (EuroSys 2023).
+ * ({@code docs/internals/protocol.md} 6 and 11; {@code docs/internals/bugs-of-other-systems.md}, history 22 to 24).
+ * The shapes are those of "Omni-Paxos" (EuroSys 2023).
  */
 @Tag("once")
 @Tag("slow")

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
  *
  * @param name a sentence that describes the bug.
  * @param rule the broken rule: a section of {@code docs/internals/protocol.md} with the rule's name, or an invariant.
- *     "history" with a number refers to a similar bug of another system in {@code docs/internals/known-bugs.md}.
+ *     "history" with a number refers to a similar bug of another system in
+ *     {@code docs/internals/bugs-of-other-systems.md}.
  */
 record Mutant(String name, String rule, List<Edit> edits)
 {

@@ -5,7 +5,7 @@ import java.util.List;
 
 /**
  * Mistakes in the journal: rules of {@code docs/internals/journal.md}, and bugs of other systems,
- * {@code docs/internals/known-bugs.md}.
+ * {@code docs/internals/bugs-of-other-systems.md}.
  */
 final class StorageMutants
 {

@@ -33,7 +33,7 @@ final class ScenarioMutantTest
 
     /**
      * A story that notices a mistake in the core. The broken rule is given by its name in the specification or its
-     * number in the history of docs/internals/known-bugs.md.
+     * number in the history of docs/internals/bugs-of-other-systems.md.
      */
     record Broken(String rule, String story, String ending, List<Patch> patches)
     {
