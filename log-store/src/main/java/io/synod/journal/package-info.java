@@ -15,10 +15,8 @@
  *   for tools       JournalInspection: reads a journal, also of a running member, and changes nothing
  * </pre>
  * <dl>
- * <dt>For most applications</dt>
- * <dd>{@link Durability}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link StorageFault}</dd>
+ * <dd>{@link Durability}, {@link StorageFault}</dd>
  * <dt>Only for compatibility</dt>
  * <dd>{@link JournalConfig}</dd>
  * </dl>

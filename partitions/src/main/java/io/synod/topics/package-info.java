@@ -5,12 +5,12 @@
  * cluster stores the group's progress.
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link ConsumerOptions}, {@link Header}, {@link Producer}, {@link ProducerRecord}, {@link RecordId},
- * {@link Topic}, {@link TopicListener}, {@link TopicRecord}, {@link Topics}</dd>
+ * <dd>{@link ConsumerOptions}, {@link PartitionException}, {@link Producer}, {@link ProducerRecord}, {@link RecordId},
+ * {@link Topic}, {@link TopicConsumer}, {@link TopicListener}, {@link TopicRecord}, {@link Topics}</dd>
  * <dt>Advanced</dt>
  * <dd>{@link Assignment}, {@link AssignmentListener}, {@link ConsumerGroup}, {@link EncodedRecord},
- * {@link GroupStatus}, {@link NumberedProducer}, {@link PartitionException}, {@link PartitionStatus},
- * {@link TopicConsumer}, {@link TopicGap}, {@link TopicInfo}</dd>
+ * {@link GroupStatus}, {@link Header}, {@link NumberedProducer}, {@link PartitionStatus}, {@link TopicGap},
+ * {@link TopicInfo}</dd>
  * </dl>
  * May import {@code io.synod.topics.format}, {@code io.synod.topics.lag}, {@code io.synod.topics.compaction},
  * {@code io.synod.topics.reading}, {@code io.synod.topics.transactional}, {@code io.synod.store},

@@ -4,9 +4,7 @@
  * log: {@link io.synod.testing.Replay}.
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link LocalCluster}</dd>
- * <dt>Advanced</dt>
- * <dd>{@link Replay}</dd>
+ * <dd>{@link LocalCluster}, {@link Replay}</dd>
  * </dl>
  * May import: node, log-store and testkit.
  */

@@ -11,15 +11,14 @@
  *   DistributedBarrier, LiveConfig   LiveKeys                      a local copy of keys that is kept up to date
  * </pre>
  * <dl>
- * <dt>For most applications</dt>
- * <dd>{@link DistributedLock}, {@link ElectionListener}, {@link HeldLock}, {@link LeaderElection},
- * {@link LostLockException}, {@link SingletonJob}</dd>
  * <dt>Advanced</dt>
  * <dd>{@link Acquirable}, {@link Candidate}, {@link ClaimedElement}, {@link DistributedBarrier},
- * {@link DistributedCounter}, {@link DistributedQueue}, {@link DistributedReadWriteLock}, {@link DistributedRegister},
- * {@link DistributedSemaphore}, {@link EtcdElection}, {@link EtcdLock}, {@link FencedResource}, {@link HeldName},
- * {@link LiveConfig}, {@link LiveKeys}, {@link Registration}, {@link ServiceRegistry}, {@link StaleTokenException},
- * {@link UniqueNames}, {@link WorkAllocation}, {@link WorkListener}</dd>
+ * {@link DistributedCounter}, {@link DistributedLock}, {@link DistributedQueue}, {@link DistributedReadWriteLock},
+ * {@link DistributedRegister}, {@link DistributedSemaphore}, {@link ElectionListener}, {@link EtcdElection},
+ * {@link EtcdLock}, {@link FencedResource}, {@link HeldLock}, {@link HeldName}, {@link LeaderElection},
+ * {@link LiveConfig}, {@link LiveKeys}, {@link LostLockException}, {@link Registration}, {@link ServiceRegistry},
+ * {@link SingletonJob}, {@link StaleTokenException}, {@link UniqueNames}, {@link WorkAllocation},
+ * {@link WorkListener}</dd>
  * </dl>
  * May import: {@code io.synod.store} and {@code io.synod}, nothing else of Synod.
  */

@@ -20,12 +20,13 @@
  * </pre>
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link Change}, {@link Condition}, {@link HeldLease}, {@link KeyRange}, {@link KeyValue}, {@link Op},
- * {@link Store}, {@link StoreException}, {@link StoreMachine}, {@link Txn}, {@link TxnResult}, {@link Watch},
+ * <dd>{@link Change}, {@link Condition}, {@link KeyRange}, {@link KeyValue}, {@link Op}, {@link Store},
+ * {@link StoreException}, {@link StoreMachine}, {@link Txn}, {@link TxnResult}, {@link Watch},
  * {@link WatchListener}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link Add}, {@link Delete}, {@link LeaseStatus}, {@link LeaseTable}, {@link OpResult}, {@link Put},
- * {@link Read}, {@link ReadResult}, {@link Refusal}, {@link StoreCapacity}, {@link StoreKind}, {@link StoreStatus}</dd>
+ * <dd>{@link Add}, {@link Delete}, {@link HeldLease}, {@link LeaseStatus}, {@link LeaseTable}, {@link OpResult},
+ * {@link Put}, {@link Read}, {@link ReadResult}, {@link Refusal}, {@link StoreCapacity}, {@link StoreKind},
+ * {@link StoreStatus}</dd>
  * </dl>
  * May import: {@code io.synod}, {@code io.synod.machines.refusal} and {@code io.synod.store.engine}, nothing else of
  * Synod.

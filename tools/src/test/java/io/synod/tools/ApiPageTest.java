@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,8 +32,9 @@ final class ApiPageTest
     private static final Pattern MARK = Pattern.compile("(?m)^(@Internal$| \\* Internal: )");
     private static final Pattern NESTING =
         Pattern.compile("(?ms)^public record .*^    [a-z ]*(class|enum|interface|record) ");
+    private static final String FIRST = "For most applications";
     private static final String COMPATIBILITY = "Only for compatibility";
-    private static final List<String> TIERS = List.of("For most applications", "Advanced", COMPATIBILITY);
+    private static final List<String> TIERS = List.of(FIRST, "Advanced", COMPATIBILITY);
     private static final Pattern LINK = Pattern.compile("\\{@link (\\w+)}");
     private static final Pattern RETIRED =
         Pattern.compile("(?m)^(@Deprecated| \\* This type is public only for compatibility)");
@@ -141,6 +143,25 @@ final class ApiPageTest
             }
         }
         assertEquals("", String.join("\n", wrong));
+    }
+
+    @Test
+    void theFirstTierIsWhatTheMainGuidesUse() throws IOException
+    {
+        final Set<String> used = GuideTypes.simpleNames();
+        final List<String> wrong = new ArrayList<>();
+        for (final Path module : publishedModules())
+        {
+            for (final String type : ApiSources.apiTypes(module))
+            {
+                final boolean isFirst = listedIn(FIRST, ApiSources.sourceOf(module, type)).contains(simpleName(type));
+                if (isFirst != used.contains(simpleName(type)))
+                {
+                    wrong.add(type + (isFirst ? " is in no main guide" : " is missing from the first tier"));
+                }
+            }
+        }
+        assertEquals("", String.join("\n", wrong), "change the type's tier in its package-info, or change the guide");
     }
 
     /** The manual's programs and fragments are compiled with warnings as errors. This checks the text around them. */

@@ -4,9 +4,9 @@
  * {@link io.synod.kafka.EmbeddedKafka} starts a member with a gateway for a test.
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link EmbeddedKafka}</dd>
+ * <dd>{@link EmbeddedKafka}, {@link KafkaGatewayConfig}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link KafkaGateway}, {@link KafkaGatewayConfig}</dd>
+ * <dd>{@link KafkaGateway}</dd>
  * </dl>
  * May import: the packages below this one, {@code io.synod}, {@code io.synod.node} and {@code io.synod.topics}.
  */

@@ -6,9 +6,9 @@
  * </pre>
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link BatchHandler}, {@link JdbcSink}, {@link SinkBuilder}, {@link SinkException}</dd>
+ * <dd>{@link BatchHandler}, {@link JdbcSink}, {@link SinkBuilder}, {@link SkipHandler}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link SkipHandler}</dd>
+ * <dd>{@link SinkException}</dd>
  * </dl>
  * May import: the API of Synod, topics and node, and the SPI.
  */

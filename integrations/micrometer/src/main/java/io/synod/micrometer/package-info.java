@@ -7,7 +7,7 @@
  *                                                       ---&gt; Sample (the value of one time series)
  * </pre>
  * <dl>
- * <dt>For most applications</dt>
+ * <dt>Advanced</dt>
  * <dd>{@link SynodMetrics}</dd>
  * </dl>
  * May import: {@code io.synod.node}, {@code io.synod.support}, {@code io.synod.spi} and Micrometer.

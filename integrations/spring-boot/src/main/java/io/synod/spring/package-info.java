@@ -11,9 +11,9 @@
  * </pre>
  * <dl>
  * <dt>For most applications</dt>
- * <dd>{@link NewLog}, {@link NewTopic}, {@link SynodListener}, {@link SynodTemplate}</dd>
+ * <dd>{@link NewTopic}, {@link SynodListener}, {@link SynodTemplate}</dd>
  * <dt>Advanced</dt>
- * <dd>{@link SynodAutoConfiguration}, {@link SynodProperties}</dd>
+ * <dd>{@link NewLog}, {@link SynodAutoConfiguration}, {@link SynodProperties}</dd>
  * </dl>
  * May import: the API of {@code synod-node}, {@code synod-partitions}, {@code synod-jdbc} and {@code synod-micrometer},
  * {@code io.synod.support}, Micrometer, Jackson and Spring.
