@@ -335,11 +335,17 @@ public final class Survivor implements AutoCloseable
     /** Like {@link #copy(BackupWriter)}, and adds commands after the last entry. */
     public void copy(final BackupWriter into, final List<byte[]> commands) throws IOException
     {
+        copy(into, commands, System.currentTimeMillis());
+    }
+
+    /** Like {@link #copy(BackupWriter, List)}, with the backup's time, so that equal logs give equal bytes. */
+    public void copy(final BackupWriter into, final List<byte[]> commands, final long writtenMs) throws IOException
+    {
         final SkippedLines skipped = SkippedLines.read(directory).through(lastSequence());
         final SnapshotReader snapshot = openSnapshot();
         final ExtendedLog log =
             new ExtendedLog(journal::read, lastSlot, snapshot == null ? null : snapshot.head(), commands);
-        final BackupHead head = new BackupHead(files.clusterId(), System.currentTimeMillis(), firstSlot, log.lastSlot(),
+        final BackupHead head = new BackupHead(files.clusterId(), writtenMs, firstSlot, log.lastSlot(),
             snapshot == null ? null : snapshot.info()).with(skipped);
         final UnsafeBuffer piece = new UnsafeBuffer(new byte[PIECE_LENGTH]);
         try (BackupSource source = new BackupSource(head, snapshot, log))

@@ -46,8 +46,8 @@ final class GroupRepair
         this.report = report;
     }
 
-    /** {@code positions} are those of all atomic appenders, by name. */
-    static void repairAll(
+    /** {@code positions} are those of all atomic appenders, by name. Returns the groups that have dead letters. */
+    static DeadLetterCheck repairAll(
         final Collection<? extends LogCopy> copies,
         final Map<String, MachineKind> kinds,
         final Map<String, List<LogPosition>> positions,
@@ -65,7 +65,7 @@ final class GroupRepair
                 letters.add(topic.get(), stored);
             });
         }
-        letters.report(copies, report);
+        return letters;
     }
 
     /** Empty if the log cannot be read. */

@@ -6,12 +6,17 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.synod.MachineKind;
+import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.MessageLink;
 import io.synod.messaging.MessageLinks;
+import io.synod.messaging.Messaging;
 import io.synod.recovery.copy.Finding;
 import io.synod.recovery.copy.LogCopy;
+import io.synod.store.StoreKind;
+import io.synod.topics.format.TopicLogs;
 import io.synod.transactions.partition.StoreRepair;
 
 /**
@@ -41,9 +46,32 @@ public final class Resolution
         {
             link.repair(findings::add);
         }
-        GroupRepair.repairAll(copies, kinds, links.repairPositions(findings::add), findings::add);
+        GroupRepair.repairAll(copies, kinds, links.repairPositions(findings::add), findings::add)
+            .report(copies, findings::add);
         KafkaRepair.repairAll(copies, kinds, findings::add);
         findings.sort(Comparator.comparing(Finding::kind));
+        return findings;
+    }
+
+    /**
+     * Repairs only atomic appenders, their targets and consumer groups, and does nothing if there is no appender. It
+     * uses no kind from the class path, so all members that restore one backup append the same commands.
+     */
+    public static List<Finding> resolveAppenders(final Collection<? extends LogCopy> copies)
+    {
+        final MachineKind appender = new AtomicAppender.AppenderKind();
+        final Predicate<LogCopy> isAppender = copy -> copy.options().machine().orElse("").equals(appender.name());
+        final List<Finding> findings = new ArrayList<>();
+        if (copies.stream().anyMatch(isAppender))
+        {
+            final Map<String, MachineKind> kinds =
+                Map.of(appender.name(), appender, TopicLogs.GROUPS_KIND, new StoreKind());
+            final MessageLinks links = new MessageLinks(
+                copies.stream().filter(isAppender.or(copy -> !Messaging.hasOutbox(copy.options()))).toList(), kinds,
+                findings::add);
+            links.all().forEach(link -> link.repair(findings::add));
+            GroupRepair.repairAll(copies, kinds, links.repairPositions(findings::add), findings::add);
+        }
         return findings;
     }
 }

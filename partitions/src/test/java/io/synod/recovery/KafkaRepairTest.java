@@ -31,6 +31,7 @@ import io.synod.messaging.Messaging;
 import io.synod.recovery.copy.Finding;
 import io.synod.recovery.copy.Finding.Kind;
 import io.synod.recovery.copy.LogCopy;
+import io.synod.simulator.mutant.TestScript;
 import io.synod.store.Op;
 import io.synod.store.StoreMachine;
 import io.synod.store.Txn;
@@ -55,7 +56,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Recovers a store, two output partitions, and an input topic with its groups, each of which may have lost its end. */
-final class KafkaRepairTest
+public final class KafkaRepairTest
 {
     private static final MachineKind APPENDER = new AtomicAppender.AppenderKind();
     private static final Map<String, MachineKind> KINDS =
@@ -296,6 +297,20 @@ final class KafkaRepairTest
     {
         transform(100, 110);
         assertEquals(List.of(Finding.Kind.OFFSET), recover().stream().map(Finding::kind).toList());
+        assertEquals(100, groupOffset());
+    }
+
+    public static TestScript.Result run(final long seed) throws Exception
+    {
+        return TestScript.run(KafkaRepairTest.class);
+    }
+
+    @Test
+    void aRestoreWithoutACutMovesTheGroupOfATransformBackToo()
+    {
+        transform(100, 110);
+        assertEquals(List.of(Kind.OFFSET), Resolution.resolveAppenders(copies).stream().map(Finding::kind).toList());
+        groups.repairs.forEach(groups::add);
         assertEquals(100, groupOffset());
     }
 

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.messaging.RecoveredAppenderSeeds;
+import io.synod.recovery.KafkaRepairTest;
 import io.synod.recovery.RecoveredStoreSeeds;
 
 /** Breaks each rule of a recovery's repairs, and expects the simulations of random cuts to notice. */
@@ -61,11 +62,18 @@ final class RecoveryMutantTest
         Mutant.of("A group's offset stays beyond the end", RULE, "recovery/GroupRepair.java",
             "offset.sequence() > end", "offset.sequence() > end + 1"));
 
+    private static final List<Mutant> OF_TRANSFORMS = List.of(
+        Mutant.of("A group stays ahead of its appender", RULE, "recovery/GroupRepair.java",
+            "transformed < Math.min(end, offset.sequence())", "transformed < 0"),
+        Mutant.of("A restore without a cut repairs nothing", "backup.md", "recovery/Resolution.java",
+            "anyMatch(isAppender)", "allMatch(isAppender)"));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(),
             MutantGroup.of(RecoveredStoreSeeds.class, OF_STORES, 500),
-            MutantGroup.of(RecoveredAppenderSeeds.class, OF_APPENDERS, 500));
+            MutantGroup.of(RecoveredAppenderSeeds.class, OF_APPENDERS, 500),
+            MutantGroup.of(KafkaRepairTest.class, OF_TRANSFORMS, 1));
     }
 }

@@ -20,6 +20,7 @@ import io.synod.backup.BackupSummary;
 import io.synod.backup.Restore;
 import io.synod.diagnosis.StatusFormat;
 import io.synod.logs.LogDirectories;
+import io.synod.messaging.AtomicAppender;
 import io.synod.node.NodeConfig;
 import io.synod.node.NodeSetup;
 import io.synod.recovery.DeadLetterCheck;
@@ -153,10 +154,12 @@ public final class RestoreCommand extends ToolCommand
         }
         else
         {
+            final int replicas =
+                new SetRestore(backup, shortened, isAllRetained, config, each -> printError("warning: " + each)).run();
             out().println(config.dataDirectory() + " is restored as member " + config.memberId() + ", with " +
-                StatusFormat.number(new SetRestore(backup, shortened, isAllRetained, config).run()) +
-                " of the named logs");
+                StatusFormat.number(replicas) + " of the named logs");
             warnOfExpiry(set);
+            warnOfTransforms(set);
             shortened.forEach(log -> printError("warning: " + RestorePoints.consequenceOf(log)));
             if (!set.isComplete() || !shortened.isEmpty())
             {
@@ -167,6 +170,17 @@ public final class RestoreCommand extends ToolCommand
         }
         out().println(READERS);
         return Exit.OK;
+    }
+
+    /** Only a position in an appender shows that a group belongs to a transform. */
+    private void warnOfTransforms(final BackupSet set)
+    {
+        if ((!set.isComplete() || set.cut() == BackupSet.Cut.RECOVERED) &&
+            set.namedLogs().stream().anyMatch(log -> AtomicAppender.isTarget(log.options())))
+        {
+            printError("warning: a transform skips input if its appender is missing, or has lost all batches of an " +
+                "input partition. Before you start such a transform, move its group back with 'synod group reset'");
+        }
     }
 
     /** Covers the groups that have a replica on this member. */
