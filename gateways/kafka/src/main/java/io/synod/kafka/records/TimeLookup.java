@@ -10,11 +10,13 @@ import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
+import io.synod.SynodException;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.topics.format.BatchRecords;
 import io.synod.topics.format.LargeRecord;
@@ -53,6 +55,7 @@ final class TimeLookup implements RecordSink
     private final BooleanSupplier isOver;
     private long startSequence;
     private PartitionCursor cursor;
+    private boolean hasSkipped;
 
     // The range that is being read. A record matches if its timestamp exceeds floorMs.
     private Range range;
@@ -85,9 +88,11 @@ final class TimeLookup implements RecordSink
     /**
      * Finds the first record whose timestamp is at least the given one, which must not be negative.
      *
-     * @param earliest returns the sequence before which no gap is read. It is called only if there is a gap.
+     * @param earliest returns the sequence before which only a record that exceeds the {@link TimestampLead} can match.
+     *                 It is called only if there is a gap.
+     * @param isLate   whether the search must stop reading the gaps before that sequence.
      */
-    Found findFirst(final long timestampMs, final LongSupplier earliest)
+    Found findFirst(final long timestampMs, final LongSupplier earliest, final BooleanSupplier isLate)
     {
         return run(() ->
         {
@@ -95,16 +100,49 @@ final class TimeLookup implements RecordSink
             final long gapsFrom = ranges.stream().anyMatch(Range::isGap) ? earliest.getAsLong() : startSequence;
             for (final Range whole : ranges)
             {
+                final Range old = new Range(whole.from(), Math.min(whole.limit(), gapsFrom), TimeIndex.UNKNOWN, 0);
+                if (whole.isGap() && old.from() < old.limit() && matchesEarly(old, timestampMs, isLate))
+                {
+                    return found;
+                }
                 final Range each = whole.isGap() ?
                     new Range(Math.max(whole.from(), gapsFrom), whole.limit(), TimeIndex.UNKNOWN, 0) : whole;
                 if (each.from() < each.limit() && each.highestMs() >= timestampMs &&
-                    !read(each, timestampMs - 1).equals(NOTHING))
+                    !read(each, timestampMs - 1, isOver).equals(NOTHING))
                 {
                     return found;
                 }
             }
             return NOTHING;
         });
+    }
+
+    /** Searches an old gap. A match is unlikely there, so neither its size nor an unreadable command fails a search. */
+    private boolean matchesEarly(final Range gap, final long timestampMs, final BooleanSupplier isLate)
+    {
+        try
+        {
+            if (!isLate.getAsBoolean())
+            {
+                return !read(gap, timestampMs - 1, isLate).equals(NOTHING);
+            }
+        }
+        catch (final LogTruncatedException ex)
+        {
+            throw ex;
+        }
+        catch (final ApiException | SynodException ex)
+        {
+            closeCursor();
+        }
+        hasSkipped = true;
+        return false;
+    }
+
+    /** Whether {@link #findFirst} has left part of an old gap unread, and so relies on the {@link TimestampLead}. */
+    boolean hasSkipped()
+    {
+        return hasSkipped;
     }
 
     /** Finds the first record with the highest timestamp. */
@@ -115,7 +153,7 @@ final class TimeLookup implements RecordSink
         {
             // Index the gaps first, which needs no decompression.
             index.cover(startSequence, endSequence).stream().filter(Range::isGap)
-                .forEach(gap -> read(gap, Long.MAX_VALUE));
+                .forEach(gap -> read(gap, Long.MAX_VALUE, isOver));
             final List<Range> ranges = index.cover(startSequence, endSequence);
             ranges.sort(Comparator.comparingLong(Range::highestMs).reversed());
             Found best = NOTHING;
@@ -123,7 +161,7 @@ final class TimeLookup implements RecordSink
             {
                 if (new Found(each.from() - 1, each.highestMs()).isBetterThan(best))
                 {
-                    final Found inRange = read(each, Math.max(0, best.timestampMs) - 1);
+                    final Found inRange = read(each, Math.max(0, best.timestampMs) - 1, isOver);
                     best = inRange.isBetterThan(best) ? inRange : best;
                 }
             }
@@ -151,7 +189,7 @@ final class TimeLookup implements RecordSink
         }
     }
 
-    private Found read(final Range next, final long nextFloorMs)
+    private Found read(final Range next, final long nextFloorMs, final BooleanSupplier mustStop)
     {
         range = next;
         floorMs = nextFloorMs;
@@ -166,7 +204,7 @@ final class TimeLookup implements RecordSink
         }
         while (cursor.nextSequence() < range.limit() && !isFinished())
         {
-            if (isOver.getAsBoolean())
+            if (mustStop.getAsBoolean())
             {
                 throw Errors.REQUEST_TIMED_OUT.exception();
             }

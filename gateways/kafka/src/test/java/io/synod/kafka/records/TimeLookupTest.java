@@ -23,6 +23,7 @@ import io.synod.OrderedLog;
 import io.synod.Subscription;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.kafka.records.TimeLookup.Found;
+import io.synod.simulator.mutant.TestScript;
 import io.synod.topics.format.BatchBuilder;
 import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.LargeRecord;
@@ -31,11 +32,12 @@ import io.synod.topics.format.StoredBatch;
 import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Searches with an index, compared with a search of all records. */
-class TimeLookupTest
+public final class TimeLookupTest
 {
     private static final long STORED_MS = 50;
     private static final int MAX_RANGES = 16;
@@ -216,7 +218,8 @@ class TimeLookupTest
             else
             {
                 final long wantedMs = random.nextInt((int)log.end() / 3 + disorder + 1);
-                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1), seed);
+                assertEquals(log.expected(wantedMs),
+                    log.lookup().findFirst(wantedMs, () -> 1 + random.nextLong(log.end()), () -> false), seed);
             }
             assertEquals(0, log.openCount, seed);
             assertTrue(log.index.cover(1, log.end()).stream().filter(range -> !range.isGap()).count() <= MAX_RANGES);
@@ -241,7 +244,7 @@ class TimeLookupTest
     {
         for (long wantedMs = log.end() - retained; wantedMs <= log.end(); wantedMs += 50)
         {
-            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1));
+            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1, () -> true));
             assertTrue(log.readCount <= 3 * retained / MAX_RANGES, log.readCount + " commands");
         }
         assertEquals(log.expectedHighest(), log.lookup().findHighest());
@@ -262,7 +265,7 @@ class TimeLookupTest
         {
             log.index.add(log.append(1, false, log::end));
         }
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1, () -> true));
         assertEquals(1000, log.readCount);
         assertReadsLittle(log, 2000);
     }
@@ -276,8 +279,9 @@ class TimeLookupTest
         log.index.add(log.append(1, false, () -> nextDayMs));
         final TimestampLead lead =
             TimestampLead.of(TopicLogs.withConfig(LogOptions.defaults(), TimestampLead.CONFIG, "86400001"));
+        final long earliest = lead.earliestStorageMs(nextDayMs) <= STORED_MS ? 1 : log.end();
         assertEquals(new Found(100, nextDayMs + 1),
-            log.lookup().findFirst(nextDayMs, () -> lead.earliestStorageMs(nextDayMs) <= STORED_MS ? 1 : log.end()));
+            log.lookup().findFirst(nextDayMs, () -> earliest, () -> true));
     }
 
     @Test
@@ -288,10 +292,10 @@ class TimeLookupTest
         log.commands.addAll(List.of(
             large.startingAt(0).fragment(new byte[20], 0, 26), large.fragment(new byte[20], 10, 26), large.stub()));
         log.append(1, false, () -> 8);
-        assertEquals(new Found(2, 9), log.lookup().findFirst(5, () -> 1));
+        assertEquals(new Found(2, 9), log.lookup().findFirst(5, () -> 1, () -> true));
 
         log.truncate(2);
-        assertEquals(new Found(3, 8), log.lookup().findFirst(5, () -> 1));
+        assertEquals(new Found(3, 8), log.lookup().findFirst(5, () -> 1, () -> true));
         assertEquals(new Found(3, 8), log.lookup().findHighest());
     }
 
@@ -300,7 +304,25 @@ class TimeLookupTest
     {
         final Log log = logInOrder(3, false);
         log.commands.add(new byte[0]);
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(9, () -> 1));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(9, () -> 1, () -> true));
+    }
+
+    public static TestScript.Result run(final long seed) throws Exception
+    {
+        return TestScript.run(TimeLookupTest.class);
+    }
+
+    @Test
+    void findsARecordThatExceedsTheTopicsLimitOrReportsThatItRanOutOfTime()
+    {
+        final Log log = logInOrder(2000, false);
+        final TimeLookup hurried = log.lookup();
+        assertEquals(TimeLookup.NOTHING, hurried.findFirst(1950, log::end, () -> log.readCount >= 1500));
+        assertTrue(hurried.hasSkipped());
+
+        final TimeLookup next = log.lookup();
+        assertEquals(new Found(1949, 1950), next.findFirst(1950, log::end, () -> log.readCount >= 1500));
+        assertFalse(next.hasSkipped());
     }
 
     @Test
@@ -308,17 +330,17 @@ class TimeLookupTest
     {
         final Log log = logInOrder(10, false);
         log.commands.set(5, new byte[] {9});
-        assertEquals(new Found(8, 9), log.lookup().findFirst(9, () -> 7));
+        assertEquals(new Found(8, 9), log.lookup().findFirst(9, () -> 7, () -> false));
     }
 
     @Test
     void skipsGapsBeforeTheEarliestSequenceAndLeavesThemToLaterSearches()
     {
         final Log log = logInOrder(2000, false);
-        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901));
+        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901, () -> true));
         assertEquals(50, log.readCount);
-        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1));
-        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end));
+        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1, () -> true));
+        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end, () -> true));
     }
 
     @Test
@@ -358,8 +380,8 @@ class TimeLookupTest
     {
         final Log log = logInOrder(2000, false);
         assertThrows(TimeoutException.class,
-            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1));
-        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1));
+            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1, () -> true));
+        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1, () -> true));
         assertTrue(log.readCount < 700, log.readCount + " commands");
     }
 
@@ -370,8 +392,8 @@ class TimeLookupTest
         log.commands.set(5, new byte[] {9});
         for (int attempt = 0; attempt < 2; attempt++)
         {
-            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1));
+            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1, () -> true));
         }
-        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1));
+        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1, () -> true));
     }
 }
