@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.logging.Logger;
+import java.util.stream.IntStream;
 
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
@@ -31,9 +34,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.Codec;
+import io.synod.LogInfo;
 import io.synod.LogOptions;
 import io.synod.OrderedLog;
+import io.synod.Start;
 import io.synod.spi.LocalReplica;
+import io.synod.spi.PartitionMarks;
 import io.synod.topics.ConsumerOptions;
 import io.synod.topics.PartitionException;
 import io.synod.topics.Topic;
@@ -229,13 +235,9 @@ class LargeRecordsTest
 
         log.append(commandOf("native")).get();
         assertEquals(5, topics.deleteBefore("expired", 0, Long.MAX_VALUE).get());
-        for (int id = 0; id < 3; id++)
-        {
-            final int member = id;
-            KafkaCluster.await("the deletion", () ->
-                cluster.node(member).localMember().replica(log.logId())
-                .map(LocalReplica::firstSequence).orElse(0L) == 5);
-        }
+        awaitFirstSequence(log.logId(), 5);
+        cluster.node(0).logs()
+            .alter("expired/0", options -> new PartitionMarks("expired/0", options).withLargeRecords()).get();
         log.appendAll(List.of(commandOf("first"), stub, commandOf("next"))).get();
 
         final List<String> expected = List.of(summary(4, "first"), summary(6, "next"));
@@ -253,6 +255,38 @@ class LargeRecordsTest
             logger.setFilter(null);
         }
         assertEquals(expected, consumeNatively(topic, 2));
+    }
+
+    @Test
+    void aConsumerThatRetentionOvertakesInsideARecordGetsAnError() throws Exception
+    {
+        final Topic topic = cluster.createTopic("overtaken", 1);
+        final TopicPartition partition = new TopicPartition("overtaken", 0);
+        final KafkaProducer<String, String> producer = producer("gzip");
+        final long large = producer.send(new ProducerRecord<>("overtaken", "row ".repeat(700_000))).get().offset();
+        producer.send(new ProducerRecord<>("overtaken", "next")).get();
+        // Like retention, this mark takes no account of fragments.
+        final LogInfo log = cluster.node(0).logs().find("overtaken/0").get().orElseThrow();
+        cluster.node(0).logs().alter(log.name(), options -> PartitionMarks.of(log).withDeletedThrough(log.id(), 1)).get();
+        awaitFirstSequence(log.id(), 2);
+
+        for (long offset = 1; offset <= large; offset++)
+        {
+            final KafkaConsumer<String, String> strict = cluster.consumer("auto.offset.reset", "none");
+            strict.assign(List.of(partition));
+            strict.seek(partition, offset);
+            assertThrows(OffsetOutOfRangeException.class, () -> KafkaCluster.poll(strict, 1));
+        }
+        assertEquals(List.of(summary(large + 1, "next")), fetch("overtaken", 1, 1));
+        assertEquals(large + 1, cluster.consumer().beginningOffsets(List.of(partition)).get(partition));
+        topic.group("g").reset(Start.beginning());
+        assertEquals(large + 1, cluster.consumer("group.id", "g").committed(Set.of(partition)).get(partition).offset());
+    }
+
+    private static void awaitFirstSequence(final int logId, final long sequence) throws Exception
+    {
+        KafkaCluster.await("the deletion", () -> IntStream.range(0, 3).allMatch(id ->
+            cluster.node(id).localMember().replica(logId).map(LocalReplica::firstSequence).orElse(0L) == sequence));
     }
 
     @Test

@@ -50,6 +50,7 @@ public final class TopicCache
     private final LocalCatalog catalog;
     private final CatalogSync sync;
     private final Histories histories;
+    private final Starts starts;
     private final Map<String, Entry> entries = new ConcurrentHashMap<>();
     private final Map<String, CompletableFuture<KafkaTopic>> lookups = new ConcurrentHashMap<>();
     /** The {@link Partition#acknowledgedEnd} of each open log. It outlasts a change of the log's topic. */
@@ -62,6 +63,12 @@ public final class TopicCache
         this.catalog = catalog;
         sync = new CatalogSync(catalog);
         histories = new Histories(logs, catalog);
+        starts = new Starts(logs, this::optionsOf);
+    }
+
+    public Starts starts()
+    {
+        return starts;
     }
 
     public Histories histories()

@@ -159,7 +159,7 @@ final class GatewayContext implements CoordinatorContext
                 .thenCompose(open -> CompactedSearch.status(open, Consistency.LINEARIZABLE))
                 .orTimeout(STATUS_SECONDS, TimeUnit.SECONDS).thenApply(CompactedStatus::firstSequence);
         }
-        return CompletableFuture.completedFuture(
+        return topics.starts().of(log.info(),
             Math.max(topics.histories().of(log.info()).startOffset() + 1, log.leader().orElseThrow().firstSequence()));
     }
 

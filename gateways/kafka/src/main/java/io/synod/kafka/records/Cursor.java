@@ -18,7 +18,6 @@ import io.synod.kafka.cluster.Partition;
 import io.synod.kafka.protocol.Futures;
 import io.synod.kafka.protocol.MemoryBudget;
 import io.synod.spi.LocalJournal;
-import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.CompactedReader;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.LocalPages;
@@ -48,6 +47,12 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
 
         /** Takes the marker that ends a transaction. */
         boolean addMarker(long timeNs, boolean isCommit);
+
+        /** As {@link RecordSink#onLargeDeleted}. */
+        default void onLargeDeleted(final LogTruncatedException truncation)
+        {
+            throw truncation;
+        }
     }
 
     /**
@@ -293,13 +298,10 @@ final class Cursor implements PartitionSource, RecordSink, AutoCloseable
         return sink.addMarker(timeNs, isCommit);
     }
 
-    /** An error would reset the consumer: to the start, which leads here again, or past all intact records. */
     @Override
     public void onLargeDeleted(final LogTruncatedException truncation)
     {
-        BackgroundLog.warn("a Kafka consumer skips the large record at offset " + (truncation.wantedSequence() - 1) +
-            " of " + partition.info().name() + ", whose first part has been deleted. If it needs records of that " +
-            "age, raise the topic's retention");
+        sink.onLargeDeleted(truncation);
     }
 
     /** The length of the records in the last response. */

@@ -154,7 +154,13 @@ public final class ListOffsetsApi implements AutoCloseable
         }
         return firstSequenceOf(query.partition()).thenApply(first -> Math.max(first, startSequence))
             .thenCompose(first -> timestampMs >= 0 || timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
-            search.find(query, first, endSequence) : CompletableFuture.completedFuture(new Found(first - 1, -1)));
+            search.find(query, first, endSequence) : startOf(query.partition().info(), first));
+    }
+
+    private CompletableFuture<Found> startOf(final LogInfo log, final long firstKept)
+    {
+        return Compaction.isOn(log.options()) ? CompletableFuture.completedFuture(new Found(firstKept - 1, -1)) :
+            topics.starts().of(log, firstKept).thenApply(start -> new Found(start - 1, -1));
     }
 
     private CompletableFuture<Long> firstSequenceOf(final Partition partition)

@@ -13,10 +13,12 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.BaseRecords;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
+import io.synod.LogTruncatedException;
 import io.synod.Subscription;
 import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Partition;
 import io.synod.spi.LocalReplica;
+import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.compaction.TombstonesRemovedException;
@@ -193,6 +195,25 @@ final class PartitionFetch
             records.addMarker(cursor.currentOffset(), timeNs, isCommit);
             bytes = records.bytes();
             return true;
+        }
+
+        @Override
+        public void onLargeDeleted(final LogTruncatedException truncation)
+        {
+            final Boolean isOutOfRange =
+                context.topics().starts().isAfter(partition.info(), truncation.wantedSequence()).getNow(null);
+            if (isOutOfRange == null)
+            {
+                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the partition's start is being read");
+            }
+            if (isOutOfRange)
+            {
+                throw truncation;
+            }
+            // An error would reset the consumer: to the start, which leads here again, or past all intact records.
+            BackgroundLog.warn("a Kafka consumer skips the large record at offset " +
+                (truncation.wantedSequence() - 1) + " of " + partition.info().name() + ", whose first part has been " +
+                "deleted. If it needs records of that age, raise the topic's retention");
         }
 
         /** Estimates how long the records will become, so that their buffer seldom grows. */

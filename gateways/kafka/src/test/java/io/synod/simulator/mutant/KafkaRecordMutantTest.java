@@ -7,14 +7,20 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.kafka.cluster.LeadingPartsTest;
 import io.synod.kafka.records.LongBatchesTest;
+import io.synod.kafka.records.TimeLookupTest;
 
-/** Breaks the rules for long batches. */
+/** Breaks the rules for long batches, a partition's start, and searches by time. */
 @Tag("once")
 @Tag("slow")
 class KafkaRecordMutantTest
 {
     private static final String LONG = "kafka/records/LongBatches.java";
+    private static final String PARTS = "kafka/cluster/LeadingParts.java";
+    private static final String LOOKUP = "kafka/records/TimeLookup.java";
+    private static final String LARGE = "kafka.md, large records";
+    private static final String TIME = "kafka.md, offsets by time";
     private static final String RULE = "kafka.md, produce";
     private static final List<Mutant> MUTANTS = List.of(
         Mutant.of("A long batch is always divided", RULE, LONG, "length >= rejectedLength", "length >= 0"),
@@ -23,9 +29,18 @@ class KafkaRecordMutantTest
         Mutant.of("A resend repeats the group that was cut", RULE, LONG, "missing >= group.size()", "missing > 0"),
         Mutant.of("Parts count as contiguous", RULE, LONG, "next == first + count", "next > 0"));
 
+    private static final List<Mutant> OF_STARTS = List.of(
+        Mutant.of("A partition starts at a cut record", LARGE, PARTS, "start = sequence + 1;", "start = sequence;"),
+        Mutant.of("The start passes an intact record", LARGE, PARTS, ">= firstKept", "> firstKept"));
+
+    private static final List<Mutant> OF_SEARCHES = List.of(
+        Mutant.of("Old gaps are never read", TIME, LOOKUP, "!isLate.getAsBoolean()", "isLate == null"),
+        Mutant.of("An unread gap is not reported", TIME, LOOKUP, "hasSkipped = true;", ""));
+
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
-        return MutantSuite.of(getClass(), MutantGroup.of(LongBatchesTest.class, MUTANTS, 1));
+        return MutantSuite.of(getClass(), MutantGroup.of(LongBatchesTest.class, MUTANTS, 1),
+            MutantGroup.of(LeadingPartsTest.class, OF_STARTS, 1), MutantGroup.of(TimeLookupTest.class, OF_SEARCHES, 1));
     }
 }
