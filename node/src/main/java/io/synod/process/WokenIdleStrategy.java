@@ -20,7 +20,7 @@ final class WokenIdleStrategy implements IdleStrategy
     /** Bounds the sleep, because some kinds of work do not wake the thread. */
     static final long MAX_SLEEP_NS = 8_000_000L;
 
-    /** The longest sleep once the thread has had no work for a quarter of a second. */
+    /** The longest sleep of a thread that has had no work for at least that long. */
     private static final long REST_NS = 100_000_000L;
 
     private final IdleStrategy awake;

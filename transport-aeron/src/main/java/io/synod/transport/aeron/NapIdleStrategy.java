@@ -39,7 +39,7 @@ public final class NapIdleStrategy implements IdleStrategy
     private static final long SLOW_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long NO_YIELD_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** After this long without activity, a thread rests (see {@link #resting}). */
+    /** After this long without activity, a thread no longer polls before it sleeps. */
     private static final long QUIET_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final int maxYields =
@@ -80,8 +80,8 @@ public final class NapIdleStrategy implements IdleStrategy
     }
 
     /**
-     * Lets the thread rest after a quarter of a second without activity: it no longer polls before it sleeps, and each
-     * sleep may last {@code longestNs}. Call this before the thread starts.
+     * Lets the thread sleep for as long as it has had no activity, up to {@code longestNs}. It thus also rests between
+     * rare commands, such as the five ticks a second of a store with leases. Call this before the thread starts.
      *
      * @param isActivity decides from an iteration's work count whether there was activity. It runs on the idling
      *                   thread, and should ignore routine work such as heartbeats.
@@ -108,13 +108,13 @@ public final class NapIdleStrategy implements IdleStrategy
         isIdle = true;
         activeNs = wasActive ? nowNs : activeNs;
         wasActive = false;
-        final boolean isResting = nowNs - activeNs >= QUIET_NS;
+        final long quietNs = nowNs - activeNs;
         if (sleeper.isPrepared())
         {
-            sleeper.sleep(isResting ? restNs : sleepNs);
+            sleeper.sleep(Math.max(sleepNs, Math.min(restNs, quietNs)));
             sleepNs = Math.min(2 * sleepNs, maxSleepNs);
         }
-        else if (isResting || shortWaits < SHORT_WAITS || !yieldUntilWoken(nowNs))
+        else if (quietNs >= QUIET_NS || shortWaits < SHORT_WAITS || !yieldUntilWoken(nowNs))
         {
             sleeper.prepare();
         }

@@ -168,6 +168,21 @@ final class NapIdleStrategyTest
     }
 
     @Test
+    void wakesRarelyBetweenRareCommands()
+    {
+        strategy.resting(TimeUnit.MILLISECONDS.toNanos(100), workCount -> workCount > 0);
+        strategy.idle(1);
+        idleUntilAnnounced();
+        while (nowNs < TimeUnit.MILLISECONDS.toNanos(200))
+        {
+            strategy.idle(0);
+            assertTrue(sleeper.lastNs <= Math.max(MAX_NS, nowNs), "a deadline is at most doubled");
+            nowNs += sleeper.lastNs;
+        }
+        assertTrue(sleeper.sleeps < 10, sleeper.sleeps + " sleeps");
+    }
+
+    @Test
     void restsWhileItHasOnlyRoutineWork()
     {
         final long restNs = TimeUnit.MILLISECONDS.toNanos(50);
