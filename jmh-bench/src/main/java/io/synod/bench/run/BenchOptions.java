@@ -102,7 +102,7 @@ final class BenchOptions extends ClusterOptions
 
     List<String> contenders()
     {
-        return isWithoutSynod ? against : Stream.concat(Stream.of("synod"), against.stream()).toList();
+        return isWithoutSynod ? against : Stream.concat(Stream.of("synod"), against.stream()).distinct().toList();
     }
 
     Load window(final int payload, final int window)
