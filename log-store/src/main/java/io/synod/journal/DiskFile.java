@@ -22,6 +22,9 @@ import io.synod.system.PortableFiles;
  */
 final class DiskFile implements Storage.NewFile
 {
+    /** Zeros are synced in parts of this length. One fsync at the end would delay those of records for too long. */
+    private static final int SYNC_LENGTH = 1 << 20;
+
     private final Path path;
     private final int length;
     private final Consumer<IOException> onDiskFull;
@@ -32,6 +35,7 @@ final class DiskFile implements Storage.NewFile
 
     private FileChannel channel;
     private int filled;
+    private int synced;
     private boolean isBegun;
 
     DiskFile(
@@ -81,10 +85,10 @@ final class DiskFile implements Storage.NewFile
                 channel = openChannel();
             }
             fillTo((int)Math.min(length, (long)filled + fillLength));
-            if (!isBegun && length > zeros.capacity())
+            if (!isBegun && length > zeros.capacity() && (filled - synced >= SYNC_LENGTH || filled == length))
             {
-                // Sync after each step. A single fsync at the end would delay the fsyncs of records for too long.
                 channel.force(false);
+                synced = filled;
             }
             return true;
         }

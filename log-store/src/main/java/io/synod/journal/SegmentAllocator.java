@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>
  * A file is filled in small steps, at most twice as fast as the writer appends. All members reach the end of a segment
  * at the same time, so filling a whole file in one burst would slow down the whole cluster. At {@link
- * Durability#FLUSHED} each step is synced, unless the segment is {@linkplain LazyZeros lazy}.
+ * Durability#FLUSHED} each MiB is synced, unless the segment is {@linkplain LazyZeros lazy}.
  */
 final class SegmentAllocator implements AutoCloseable
 {
@@ -307,9 +307,16 @@ final class SegmentAllocator implements AutoCloseable
 
     private boolean fill()
     {
-        final int length = isForced ? STEP_LENGTH : PIECE_LENGTH;
+        final int length = isForced ? stepLength() : PIECE_LENGTH;
         filled += length;
         return backOffUnless(unfinished.fill(length));
+    }
+
+    /** Records wait for their fsync during a step, so it is only as long as it must be to outrun the writer. */
+    private int stepLength()
+    {
+        final long pieces = MAX_SPEED_RATIO * (1 + lazyZeros.load.averageLength() / PIECE_LENGTH);
+        return isLate ? STEP_LENGTH : (int)Math.min(STEP_LENGTH, pieces * PIECE_LENGTH);
     }
 
     private boolean backOffUnless(final boolean hasRoom)

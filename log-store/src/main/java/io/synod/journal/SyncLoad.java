@@ -62,6 +62,12 @@ final class SyncLoad
         }
     }
 
+    /** The average length of recent fsyncs, where one with a single command counts as 0. */
+    long averageLength()
+    {
+        return averageLength;
+    }
+
     boolean isHeavy()
     {
         return isHeavy;

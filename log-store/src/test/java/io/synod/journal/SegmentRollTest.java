@@ -46,6 +46,29 @@ final class SegmentRollTest
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 60_000, 200_000})
+    void aStepBetweenTwoFsyncsIsShortButOutrunsTheWriter(final int fsyncLength)
+    {
+        final BlockStorage storage = new BlockStorage();
+        final Segments segments = new Segments(0, LONG_SEGMENT);
+        try (SegmentAllocator maker = maker(storage, segments, Durability.FLUSHED))
+        {
+            makeOne(maker, segments);
+        }
+        try (SegmentAllocator maker = maker(storage, segments, Durability.FLUSHED))
+        {
+            for (int i = 0; i < 100; i++)
+            {
+                maker.lazyZeros.load.onAppend(2);
+                maker.lazyZeros.load.onSync(fsyncLength);
+            }
+            maker.work(0, 0);
+            final int step = storage.filledLength(SegmentDescriptor.NEW_NAME);
+            assertTrue(step >= 2 * fsyncLength && step <= 2 * (fsyncLength + SegmentAllocator.PIECE_LENGTH), "" + step);
+        }
+    }
+
     @Test
     void aWriterThatMissesTheNextSegmentGetsItWhereverItIs()
     {
