@@ -77,7 +77,12 @@ public interface Versioned
         return null;
     }
 
-    /** Returns null unless this is a service. */
+    /**
+     * Returns null unless this is a service.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
     @Internal
     default ServiceBuild serviceBuild()
     {

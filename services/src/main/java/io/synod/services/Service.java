@@ -376,6 +376,12 @@ public final class Service<S> implements ReplicatedStateMachine, Versioned
         return code.schema().toBytes();
     }
 
+    /**
+     * Describes the code of this service to members and simulations.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag")
     @Internal
     @Override
     public ServiceBuild serviceBuild()
