@@ -71,7 +71,7 @@
     </modules>
 
     <properties>
-        <!-- The version of everything here. A release is built with -Drevision=1.0.0: see CONTRIBUTING.md. -->
+        <!-- The version of everything here. Change it with .ci/set-version. -->
         <revision>1.0.0-SNAPSHOT</revision>
         <!-- Where the project lives, for the poms that are published. It has no public address yet: this one belongs to
              nobody, by RFC 2606, and the profile "sign" refuses it. -->
@@ -843,7 +843,7 @@
                                 <configuration>
                                     <rules>
                                         <requireReleaseVersion>
-                                            <message>${project.version} is no release: name one, as in -Drevision=1.0.0</message>
+                                            <message>${project.version} is no release: set one with .ci/set-version</message>
                                         </requireReleaseVersion>
                                         <requireProperty>
                                             <property>synod.home</property>

@@ -56,7 +56,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: ./mvnw --batch-mode --no-transfer-progress -Prelease -Drevision=0.0.1 -Dtest=none -Dsynod.gradle=gradle deploy
+      - run: ./mvnw --batch-mode --no-transfer-progress -Prelease -Dtest=none -Dsynod.gradle=gradle deploy
   release-steps:
     # The release gate, on request and for each tag. Each of its steps gets a machine.
     if: github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'

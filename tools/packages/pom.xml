@@ -15,7 +15,9 @@
     <description>An archive for every system, and a package for Debian and Ubuntu</description>
 
     <properties>
-        <maven.deploy.skip>true</maven.deploy.skip>
+        <!-- This pom excludes the libraries, so a release includes the SBOMs of the gateways instead. -->
+        <cyclonedx.skip>true</cyclonedx.skip>
+        <isRelease>false</isRelease>
         <skipTests>false</skipTests>
         <synod.long>false</synod.long>
         <tree>${project.build.directory}/synod-${project.version}</tree>
@@ -71,7 +73,7 @@
                             <goal>run</goal>
                         </goals>
                         <configuration>
-                            <target>
+                            <target xmlns:if="ant:if">
                                 <delete dir="${tree}"/>
                                 <!-- Ant would keep it, because it is newer than the files. -->
                                 <delete file="${tree}.tar.gz"/>
@@ -119,6 +121,10 @@
                                     <property name="launcher.main" value="io.synod.tools.SynodCommand"/>
                                     <property name="launcher.needs" location="../../gateways/kafka/target/lib"/>
                                 </ant>
+                                <copy todir="${tree}/sbom" if:true="${isRelease}">
+                                    <fileset dir="../../gateways" includes="*/target/bom.json" excludes="connections/"/>
+                                    <globmapper from="*/target/bom.json" to="synod-gateway-*.json" handledirsep="true"/>
+                                </copy>
                                 <copy todir="${tree}/monitoring">
                                     <fileset dir="../monitoring"/>
                                 </copy>
@@ -140,6 +146,7 @@
                                     <tarfileset dir="${tree}" prefix="synod-${project.version}" filemode="755" includes="${scripts}"/>
                                     <tarfileset dir="${tree}" prefix="synod-${project.version}" excludes="${scripts}"/>
                                 </tar>
+                                <attachartifact file="${tree}.tar.gz" type="tar.gz" if:true="${isRelease}"/>
                             </target>
                         </configuration>
                     </execution>
@@ -251,4 +258,13 @@
             </plugin>
         </plugins>
     </build>
+
+    <profiles>
+        <profile>
+            <id>release</id>
+            <properties>
+                <isRelease>true</isRelease>
+            </properties>
+        </profile>
+    </profiles>
 </project>
