@@ -135,7 +135,7 @@ public final class MessageLink
         // The first messages may have gone to a log of the same name that was dropped since.
         final boolean mayBeReplacement = received == 0 && target.id() > sender.id();
         final Collection<byte[]> messages =
-            mayBeReplacement ? List.of() : sentMessages.headMap(acknowledged, true).values();
+            mayBeReplacement || target.isShortened() ? List.of() : sentMessages.headMap(acknowledged, true).values();
         long last = received;
         for (final byte[] message : messages)
         {

@@ -68,6 +68,12 @@ public final class MessageLinks
         return List.copyOf(links);
     }
 
+    /** Whether some messages count as unreadable only because the heap is too small for them. */
+    public boolean exceedHeap()
+    {
+        return heapLeft < 0;
+    }
+
     /** Returns the state machine at the end of a copy; empty if the log has no outbox, or cannot be replayed. */
     public Optional<MessagingMachine> machineOf(final LogCopy copy)
     {
@@ -149,7 +155,7 @@ public final class MessageLinks
         final BiConsumer<String, OutboxQueue.Item> keepIfMissed = (target, item) ->
         {
             final MessageLink link = linkOf(sender, target, byTarget);
-            if (link.target != null && item.number > link.received && fits(item.message))
+            if (link.target != null && !link.target.isShortened() && item.number > link.received && fits(item.message))
             {
                 link.sentMessages.put(item.number, item.message);
             }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 import io.synod.MachineKind;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.MessageLink;
 import io.synod.messaging.MessageLinks;
@@ -69,6 +71,11 @@ public final class Resolution
             final MessageLinks links = new MessageLinks(
                 copies.stream().filter(isAppender.or(copy -> !Messaging.hasOutbox(copy.options()))).toList(), kinds,
                 findings::add);
+            if (links.exceedHeap())
+            {
+                throw new SynodException(Reason.LIMIT_REACHED, "the appenders' messages that need a repair exceed a " +
+                    "quarter of the heap: raise -Xmx in JAVA_TOOL_OPTIONS, and repeat the command");
+            }
             links.all().forEach(link -> link.repair(findings::add));
             GroupRepair.repairAll(copies, kinds, links.repairPositions(findings::add), findings::add);
         }

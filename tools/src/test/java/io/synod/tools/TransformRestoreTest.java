@@ -92,7 +92,8 @@ final class TransformRestoreTest
     }
 
     /** Restores two members, which form no log unless both have repaired it alike. */
-    private List<String> outputsAfterRestore(final Set<String> lagging, final String warning) throws Exception
+    private List<String> outputsAfterRestore(final Set<String> lagging, final String warning, final String... options)
+        throws Exception
     {
         final Path backup = directory.resolve("backup");
         MixedBackups.write(backups.resolve("b"), backups.resolve("a"), lagging, backup);
@@ -104,8 +105,8 @@ final class TransformRestoreTest
             for (int id = 0; id < 2; id++)
             {
                 final Path data = directory.resolve("data" + id);
-                warnings.append(synod(
-                    "restore " + backup + " --allow-incomplete --id " + id + " --members " + members + " --dir " + data));
+                warnings.append(synod("restore " + backup + " --allow-incomplete --id " + id + " --members " + members +
+                    " --dir " + data + " " + String.join(" ", options)));
                 assertTrue(Files.notExists(data.resolve("repair")));
                 nodes.add(SynodNode.builder(id, members, data).namedLogs().start());
             }
@@ -129,6 +130,12 @@ final class TransformRestoreTest
     void anOutputThatIsAheadOfItsAppenderDropsNoNewRecord() throws Exception
     {
         assertEquals(List.of("a", "b", "b", "c"), outputsAfterRestore(Set.of("appender"), "may append them again"));
+    }
+
+    @Test
+    void anOutputThatTheOperatorHasShortenedStaysShort() throws Exception
+    {
+        assertEquals(List.of("a", "c"), outputsAfterRestore(Set.of(), "ends at 1", "--through=out/0=1"));
     }
 
     @Test

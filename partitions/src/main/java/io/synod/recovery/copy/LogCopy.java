@@ -20,6 +20,12 @@ public interface LogCopy
     /** The sequence of the last stored command, not counting those added by {@link #append}; 0 if there is none. */
     long lastSequence();
 
+    /** Whether an operator has removed the later commands on purpose, so that no repair may bring them back. */
+    default boolean isShortened()
+    {
+        return false;
+    }
+
     /** Applies a snapshot and the later commands, except those added by {@link #append}, to a new state machine. */
     void replay(ReplicatedStateMachine machine);
 

@@ -80,6 +80,12 @@ final class BackedUpCopy implements LogCopy
     }
 
     @Override
+    public boolean isShortened()
+    {
+        return from.set().logs().stream().anyMatch(whole -> whole.id() == log.id() && whole.through() > log.through());
+    }
+
+    @Override
     public void replay(final ReplicatedStateMachine machine)
     {
         unpack(unpacked ->
