@@ -316,7 +316,8 @@ final class SegmentAllocator implements AutoCloseable
     private int stepLength()
     {
         final long pieces = MAX_SPEED_RATIO * (1 + lazyZeros.load.averageLength() / PIECE_LENGTH);
-        return isLate ? STEP_LENGTH : (int)Math.min(STEP_LENGTH, pieces * PIECE_LENGTH);
+        // A small journal starts to fill later, and its fsyncs may be those of the write-ahead file.
+        return isLate || storage.isSmall() ? STEP_LENGTH : (int)Math.min(STEP_LENGTH, pieces * PIECE_LENGTH);
     }
 
     private boolean backOffUnless(final boolean hasRoom)
