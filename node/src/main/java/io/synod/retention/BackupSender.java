@@ -32,6 +32,7 @@ public final class BackupSender implements AutoCloseable
 
     /** After back pressure, a backup may exceed its rate limit to make up for at most this much lost time. */
     private static final long BURST_NS = SECOND_NS / 100;
+    private static final long MAX_OVERSLEEP_NS = SECOND_NS / 10;
 
     /** What a client has asked for. */
     private record Request(
@@ -217,11 +218,14 @@ public final class BackupSender implements AutoCloseable
             {
                 pieceLength = source.read(piece, 0, piece.capacity());
                 retainFrom(source.neededSlot());
-                if (nowNs - dueNs > BURST_NS)
+                final long pieceNs = pieceLength * SECOND_NS / request.bytesPerSecond;
+                // A resting thread can oversleep by as long as it had to wait.
+                final long burstNs = Math.max(BURST_NS, Math.min(pieceNs, MAX_OVERSLEEP_NS));
+                if (nowNs - dueNs > burstNs)
                 {
-                    dueNs = nowNs - BURST_NS;
+                    dueNs = nowNs - burstNs;
                 }
-                dueNs += pieceLength * SECOND_NS / request.bytesPerSecond;
+                dueNs += pieceNs;
             }
             if (!request.outbox.sendBackupPart(request.backupId, position, Refusals.NONE, piece, 0, pieceLength))
             {
