@@ -29,6 +29,7 @@ final class DeferredCalls
     private final Queue<BiConsumer<AckHandler, AnswerHandler>> calls = new ArrayDeque<>();
     /** The view of an answer that is passed to handlers. It ends where the answer ends, and is emptied afterwards. */
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
+    private Ack spare;
     private int outcomeCount;
     private long lastOutcomeId;
     private int answerCount;
@@ -113,12 +114,37 @@ final class DeferredCalls
         return view;
     }
 
+    /** These are reused, because even an application that polls in a loop is late whenever it loses the CPU. */
+    private final class Ack implements BiConsumer<AckHandler, AnswerHandler>
+    {
+        private long requestId;
+        private long sequence;
+        private Acknowledged durability;
+        private Ack nextSpare;
+
+        @Override
+        public void accept(final AckHandler handler, final AnswerHandler unused)
+        {
+            outcomeCount--;
+            nextSpare = spare;
+            spare = this;
+            handler.onAck(requestId, sequence, durability);
+        }
+    }
+
     private final class Acks implements AckHandler
     {
         @Override
         public void onAck(final long requestId, final long sequence, final Acknowledged durability)
         {
-            addOutcome(requestId, handler -> handler.onAck(requestId, sequence, durability));
+            final Ack ack = spare == null ? new Ack() : spare;
+            spare = ack.nextSpare;
+            ack.requestId = requestId;
+            ack.sequence = sequence;
+            ack.durability = durability;
+            calls.add(ack);
+            outcomeCount++;
+            lastOutcomeId = requestId;
         }
 
         @Override
