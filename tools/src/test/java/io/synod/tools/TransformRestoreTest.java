@@ -81,7 +81,8 @@ final class TransformRestoreTest
         input.producer(Codec.utf8()).send(null, value).get();
         try (TopicListener listener = input.transform(ConsumerOptions.group("g"), Codec.utf8(), appender,
             record -> List.of(copies.encode(ProducerRecord.of("k", record.value()))));
-            TopicConsumer all = output.consumer(ConsumerOptions.noGroup(), Codec.utf8(), each -> read.add(each.value())))
+            TopicConsumer all =
+                output.consumer(ConsumerOptions.noGroup(), Codec.utf8(), each -> read.add(each.value())))
         {
             while (!read.contains(value))
             {
@@ -123,7 +124,8 @@ final class TransformRestoreTest
     @Test
     void aGroupThatIsAheadOfItsOutputsMovesBack() throws Exception
     {
-        assertEquals(List.of("a", "b", "c"), outputsAfterRestore(Set.of("appender", "out/0"), "moved back from 3 to 2"));
+        assertEquals(List.of("a", "b", "c"),
+            outputsAfterRestore(Set.of("appender", "out/0"), "moved back from 3 to 2"));
     }
 
     @Test

@@ -267,7 +267,8 @@ class LargeRecordsTest
         producer.send(new ProducerRecord<>("overtaken", "next")).get();
         // Like retention, this mark takes no account of fragments.
         final LogInfo log = cluster.node(0).logs().find("overtaken/0").get().orElseThrow();
-        cluster.node(0).logs().alter(log.name(), options -> PartitionMarks.of(log).withDeletedThrough(log.id(), 1)).get();
+        cluster.node(0).logs()
+            .alter(log.name(), options -> PartitionMarks.of(log).withDeletedThrough(log.id(), 1)).get();
         awaitFirstSequence(log.id(), 2);
 
         for (long offset = 1; offset <= large; offset++)
