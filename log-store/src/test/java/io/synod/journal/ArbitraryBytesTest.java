@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 
+import io.synod.testkit.LongForm;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class ArbitraryBytesTest
 {
     private static final int CASES =
-        Boolean.getBoolean("synod.short") ? 4_000 : Boolean.getBoolean("synod.long") ? 1_000_000 : 24_000;
+        Boolean.getBoolean("synod.short") ? 4_000 : LongForm.count(24_000, 1_000_000);
     private static final int BASES = 8;
     private static final int SEGMENT_LENGTH = 4096;
 

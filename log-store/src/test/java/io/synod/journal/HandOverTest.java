@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,8 +18,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Runs the tests of {@link HandOvers} with jcstress, in separate processes, with its own defaults for their duration
- * and the options of the JVM. Only in the long form.
+ * Runs the tests of {@link HandOvers} with jcstress, in separate processes. Only in the long form. A shortened one
+ * uses the mode {@code quick}, and the same compiler for all actors.
  */
 final class HandOverTest
 {
@@ -44,7 +45,9 @@ final class HandOverTest
             "-r",
             directory.toString(),
             "-m",
-            "default",
+            LongForm.isShortened() ? "quick" : "default",
+            "-sc",
+            Boolean.toString(!LongForm.isShortened()),
             "-jvmArgsPrepend",
             OPENED);
         final Process process = new ProcessBuilder(command)

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class SigkillTest
 {
-    private static final int KILLS = Integer.getInteger("synod.kills", Boolean.getBoolean("synod.long") ? 100 : 3);
+    private static final int KILLS = Integer.getInteger("synod.kills", LongForm.count(3, 100));
 
     /** Number of starts with the same directory. */
     private static final int LIVES = 5;

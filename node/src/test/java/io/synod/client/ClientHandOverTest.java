@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,7 @@ final class ClientHandOverTest
         final String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
         final Process process = new ProcessBuilder(JavaProcess.java(), OPENED, "-cp", classPath,
             "org.openjdk.jcstress.Main", "-t", "HandOvers", "-r", directory.toString(), "-m", "quick",
-            "-jvmArgsPrepend", OPENED)
+            "-sc", Boolean.toString(!LongForm.isShortened()), "-jvmArgsPrepend", OPENED)
             .directory(directory.toFile())
             .redirectErrorStream(true)
             .start();

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -28,9 +29,9 @@ final class FaultsTest
 
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
     private static final int ALL_KINDS = Fault.values().length - 1;
-    private static final int EVENTS = Integer.getInteger("synod.events", IS_LONG ? 100 : ALL_KINDS);
+    private static final int EVENTS = Integer.getInteger("synod.events", LongForm.count(ALL_KINDS, 100));
     private static final double MINUTES =
-        Double.parseDouble(System.getProperty("synod.minutes", IS_LONG ? "5" : "0"));
+        Double.parseDouble(System.getProperty("synod.minutes", Integer.toString(LongForm.count(0, 5))));
     private static final long PAUSE_NS = 3 * 300_000_000L;
     private static final long RECOVERY_DEADLINE_NS = 60_000_000_000L;
 
@@ -68,6 +69,7 @@ final class FaultsTest
 
     private void run(final int count)
     {
+        final int kinds = count > 3 ? ALL_KINDS + 1 : ALL_KINDS;
         final long startNs = System.nanoTime();
         try (ProcessCluster cluster = ProcessCluster.start(directory, count);
             Load load = newLoad(cluster.members()))
@@ -76,7 +78,7 @@ final class FaultsTest
             {
                 final long dueNs = startNs + (long)(MINUTES * 60e9 * i / EVENTS);
                 awaitSteady(cluster, load, dueNs);
-                happen(i < ALL_KINDS ? Fault.values()[i] : draw(count), cluster, load);
+                happen(Fault.values()[i < kinds ? i : random.nextInt(kinds)], cluster, load);
             }
             awaitSteady(cluster, load, startNs);
             load.settle();
@@ -94,11 +96,6 @@ final class FaultsTest
             .with(16, 500, 8)
             .with(1, 500, 100)
             .start();
-    }
-
-    private Fault draw(final int count)
-    {
-        return Fault.values()[random.nextInt(count > 3 ? ALL_KINDS + 1 : ALL_KINDS)];
     }
 
     /** All members run and know what is decided, and no session is stuck. */

@@ -4,6 +4,7 @@ package io.synod.node;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 final class IdleTest
 {
     private static final double MINUTES = Double.parseDouble(
-        System.getProperty("synod.idleMinutes", Boolean.getBoolean("synod.long") ? "10" : "0.1"));
+        System.getProperty("synod.idleMinutes", Double.toString(LongForm.count(6, 600) / 60.0)));
 
     private static final long GAP_LIMIT_NS = ProcessCluster.HEARTBEAT_MS * 1_000_000L;
 

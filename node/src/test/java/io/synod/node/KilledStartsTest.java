@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,13 +43,13 @@ final class KilledStartsTest
     @Test
     void oneMemberStartsAtOnceWhereverTheStartBeforeWasKilled()
     {
-        run(1, 200);
+        run(1, LongForm.count(0, 200));
     }
 
     @Test
     void threeMembersStartAtOnceWhereverTheStartBeforeWasKilled()
     {
-        run(3, 100);
+        run(3, LongForm.count(0, 100));
     }
 
     private void run(final int count, final int rounds)

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ final class NetworkFaultsTest
 {
     private static final int MEMBERS = 5;
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-    private static final int ROUNDS = Integer.getInteger("synod.events", IS_LONG ? 20 : 1);
+    private static final int ROUNDS = Integer.getInteger("synod.events", LongForm.count(1, 20));
     private static final long HOLD_NS = IS_LONG ? 4_000_000_000L : 1_000_000_000L;
     private static final int LOSS_PERCENT = 20;
     private static final long RECOVERY_DEADLINE_NS = 60_000_000_000L;

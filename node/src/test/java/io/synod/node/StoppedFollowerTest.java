@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class StoppedFollowerTest
 {
     private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-    private static final int MIN_TURNS = Integer.getInteger("synod.turns", IS_LONG ? 10 : 1);
+    private static final int MIN_TURNS = Integer.getInteger("synod.turns", LongForm.count(1, 10));
     private static final int MAX_TURNS = Math.max(MIN_TURNS, 7);
     private static final long TURN_NS = IS_LONG ? 5_000_000_000L : 1_000_000_000L;
     /** What a shared machine with two cores keeps in its worst hour. */

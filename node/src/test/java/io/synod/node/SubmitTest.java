@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +28,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 @Tag("slow")
 final class SubmitTest
 {
-    private static final int KILLS = Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 50 : 2);
+    private static final int KILLS = Integer.getInteger("synod.events", LongForm.count(2, 50));
     private static final int IN_FLIGHT = 200;
     private static final int BETWEEN = 2_000;
     private static final int BETWEEN_LONG = 100;

@@ -8,6 +8,7 @@ import java.util.Random;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,7 +26,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class LinearizabilityTest
 {
     private static final int SMALL_HISTORIES =
-        Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 100_000 : 1_000);
+        Integer.getInteger("synod.seeds", LongForm.count(1_000, 100_000));
 
     private final List<Operation<Request, Integer>> history = new ArrayList<>();
 

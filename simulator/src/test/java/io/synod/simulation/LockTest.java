@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +17,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** Two programs that both believe to hold a lock at the same moment are found. */
 class LockTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 12;
+    private static final int SEEDS = LongForm.count(12, 5000);
     private static final long LENT_NS = TimeUnit.MILLISECONDS.toNanos(300);
     private static final int TURNS = 5;
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class ProgramTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 15;
+    private static final int SEEDS = LongForm.count(15, 5000);
     private static final byte[] ONE_MORE = "and one".getBytes(StandardCharsets.US_ASCII);
 
     /** What the programs of a run have seen together. */

@@ -4,6 +4,7 @@ package io.synod.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
@@ -14,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 /** What machines do when they are asked: right, wrong, or nothing. */
 class QueriesTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 20;
+    private static final int SEEDS = LongForm.count(20, 5000);
 
     /** Answers with the time that its own clock shows. */
     private static final class Clock extends Bank

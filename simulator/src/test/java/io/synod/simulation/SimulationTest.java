@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class SimulationTest
 {
     private static final Seeds FEW = Seeds.first(5);
-    private static final int RIGHT_SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 30;
+    private static final int RIGHT_SEEDS = LongForm.count(30, 5000);
 
     private static <B extends Bank> Simulation<B> simulationOf(final Supplier<B> banks)
     {

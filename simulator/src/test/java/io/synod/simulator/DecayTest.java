@@ -3,6 +3,7 @@ package io.synod.simulator;
 
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class DecayTest
 {
-    private static final long SEEDS = Long.getLong("synod.seeds", Boolean.getBoolean("synod.long") ? 2_000 : 60);
+    private static final long SEEDS = Long.getLong("synod.seeds", LongForm.count(60, 2_000));
 
     @Test
     void nothingReadsDamagedRecordsAndPeersRepairThem()

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class FullDisksTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 1_000 : 50;
+    private static final int SEEDS = LongForm.count(50, 1_000);
 
     @Test
     void clustersComeBackByThemselves()

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,8 +29,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class PartialPartitionTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 60 : 6;
-    private static final int DUELS = Boolean.getBoolean("synod.long") ? 10_000 : 100;
+    private static final int SEEDS = LongForm.count(6, 60);
+    private static final int DUELS = LongForm.count(100, 10_000);
     private static final double MAX_TIMEOUTS = 4;
     private static final long MAX_CHANGES = 2;
     /** The leader campaigns above what it meets, and may meet a further campaign of that member: 1 in 100 runs. */

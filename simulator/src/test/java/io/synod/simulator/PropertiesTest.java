@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 final class PropertiesTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 24 : 6;
+    private static final int SEEDS = LongForm.count(6, 24);
     private static final List<RandomHistory> HISTORIES = new ArrayList<>();
 
     private static List<RandomHistory> histories()

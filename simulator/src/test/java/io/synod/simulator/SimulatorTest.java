@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,7 +107,8 @@ final class SimulatorTest
         final boolean isLong = Boolean.getBoolean("synod.long");
         // Sealing takes far longer than all else, and large clusters send most.
         final long[] seeds = LongStream.iterate(fromSeed, seed -> seed + 1)
-            .filter(seed -> isLong || SimOptions.draw(seed).memberCount() == 3).limit(isLong ? 500 : 2).toArray();
+            .filter(seed -> isLong || SimOptions.draw(seed).memberCount() == 3)
+            .limit(LongForm.count(2, 500)).toArray();
         for (final long seed : seeds)
         {
             assertNull(SimRun.runWithKeys(seed).failure(), "-Dsynod.seed=" + seed);

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
@@ -24,7 +25,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 class MapMachineTest
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 200 : 3;
+    private static final int SEEDS = LongForm.count(3, 200);
     private static final int KEYS = 20;
     /** Full with some of the keys. */
     private static final long SMALL = 600;

@@ -17,6 +17,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -34,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @ExtendWith(TestCluster.class)
 class CandidateTest
 {
-    private static final int ROUNDS = Boolean.getBoolean("synod.long") ? 2_000 : 30;
+    private static final int ROUNDS = LongForm.count(30, 2_000);
     /** Less than a lease lives if nobody ends it. */
     private static final long SOON_S = 8;
 

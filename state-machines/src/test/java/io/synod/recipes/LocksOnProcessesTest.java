@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.synod.testkit.LongForm;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
@@ -34,7 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 class LocksOnProcessesTest
 {
     private static final int MISFORTUNES =
-        Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 50 : 2);
+        Integer.getInteger("synod.events", LongForm.count(2, 50));
     private static final int CLIENTS = 4;
     /** Leases end after 2 s. The rest is for busy machines. */
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(120);

@@ -15,6 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -35,7 +36,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class RecipeFaultsTest
 {
     private static final int PROGRAMS = 3;
-    private static final int FACTOR = Boolean.getBoolean("synod.long") ? 50 : 1;
+    private static final int FACTOR = LongForm.count(1, 50);
 
     /** What each program does, with a store of its own. */
     @FunctionalInterface

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +35,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class RecipesSimulationTest
 {
-    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2_000 : 4);
+    private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(4, 2_000));
 
     private static void run(final int count, final Supplier<Program> programs)
     {

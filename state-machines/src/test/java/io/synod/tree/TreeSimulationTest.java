@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 class TreeSimulationTest
 {
     private static final int STEPS = 40;
-    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2_000 : 5);
+    private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(5, 2_000));
 
     private static CompletableFuture<Void> work(final ProgramHost host)
     {

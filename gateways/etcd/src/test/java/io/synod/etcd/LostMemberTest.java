@@ -26,6 +26,7 @@ import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
+import io.synod.testkit.LongForm;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +60,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("slow")
 class LostMemberTest
 {
-    private static final int FAULTS = Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 60 : 1);
+    private static final int FAULTS = Integer.getInteger("synod.events", LongForm.count(1, 60));
     private static final int MEMBERS = 3;
     private static final int LEASES = 6;
     private static final long LIMIT_NS = TimeUnit.SECONDS.toNanos(90);

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -102,7 +103,7 @@ class UsersTest
             assertEquals(200, statusOfRange(synod.port(), root));
             assertEquals(403, statusOfRange(synod.port(), token));
             assertEquals(401, statusOfRange(synod.port(), "wrong"));
-            for (int i = 0; i < (Boolean.getBoolean("synod.long") ? 50 : 3); i++)
+            for (int i = 0; i < LongForm.count(3, 50); i++)
             {
                 here.callAll(root + " Auth/RoleGrantPermission name: \"a\" perm { permType: READWRITE key: \"a\" }");
                 there.callAll(token + " KV/Put key: \"a\" value: \"4\"");

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
+import io.synod.testkit.LongForm;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -46,7 +47,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class TransactionBackupTest
 {
     private static final int PARTITIONS = 3;
-    private static final int BACKUPS = Boolean.getBoolean("synod.long") ? 12 : 1;
+    private static final int BACKUPS = LongForm.count(1, 12);
     private static final String LONG_MS = "600000";
 
     @TempDir

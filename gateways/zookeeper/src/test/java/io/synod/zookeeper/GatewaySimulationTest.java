@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class GatewaySimulationTest
 {
-    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 5_000 : 5);
+    private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(5, 5_000));
     private static final long FIRST = Long.getLong("synod.seed", 1);
 
     @Test

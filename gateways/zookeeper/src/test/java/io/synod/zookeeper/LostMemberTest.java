@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.synod.testkit.LongForm;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +41,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 @Tag("slow")
 class LostMemberTest
 {
-    private static final int FAULTS = Integer.getInteger("synod.events", Boolean.getBoolean("synod.long") ? 40 : 1);
+    private static final int FAULTS = Integer.getInteger("synod.events", LongForm.count(1, 40));
     private static final int MEMBERS = 3;
     private static final int CLIENTS = 4;
     private static final int EPHEMERAL = 1;

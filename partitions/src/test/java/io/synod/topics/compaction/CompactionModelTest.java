@@ -3,6 +3,7 @@ package io.synod.topics.compaction;
 
 import java.util.Optional;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +18,7 @@ class CompactionModelTest
     @Test
     void readersOfAnyReplicaGetTheLatestValuesOrAnError() throws Exception
     {
-        final int seeds = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 500 : 8);
+        final int seeds = Integer.getInteger("synod.seeds", LongForm.count(8, 500));
         for (final long seed : TestSeeds.numbers(seeds))
         {
             CompactionModel.run(seed);
@@ -27,7 +28,7 @@ class CompactionModelTest
     @Test
     void theyDoSoOnSimulatedNodes()
     {
-        final int seeds = Integer.getInteger("synod.nodeSeeds", Boolean.getBoolean("synod.long") ? 50 : 1);
+        final int seeds = Integer.getInteger("synod.nodeSeeds", LongForm.count(1, 50));
         for (final long seed : TestSeeds.numbers(seeds))
         {
             assertEquals(Optional.empty(), CompactionSeeds.failureOnNodes(seed), "seed " + seed);

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.synod.testkit.LongForm;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("once")
 class IsolationTest implements RecordSink
 {
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 5000 : 150;
+    private static final int SEEDS = LongForm.count(150, 5000);
     /** Commands do not begin at the start of their buffer. */
     private static final int PADDING = 3;
 

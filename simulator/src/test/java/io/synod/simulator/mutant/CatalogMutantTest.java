@@ -4,6 +4,7 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,12 +22,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 @Tag("slow")
 final class CatalogMutantTest
 {
-    private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-
     @Test
     void seedsFindNothingAndRepeatExactly()
     {
-        final List<SimReport> reports = LongStream.rangeClosed(1, IS_LONG ? 20 : 2).mapToObj(CatalogRun::run).toList();
+        final List<SimReport> reports =
+            LongStream.rangeClosed(1, LongForm.count(2, 20)).mapToObj(CatalogRun::run).toList();
 
         reports.forEach(report -> assertNull(report.failure(), "seed " + report.seed()));
         assertEquals(reports.get(0), CatalogRun.run(1));

@@ -3,6 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 @Tag("slow")
 final class HealthMutantTest
 {
-    private static final int SEEDS = Integer.getInteger("synod.seeds", Boolean.getBoolean("synod.long") ? 2000 : 20);
+    private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(20, 2000));
     private static final int WORST_LIMIT = 150;
 
     @Test

@@ -4,6 +4,7 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,7 @@ final class ZonesMutantTest
     @Test
     void seedsFindNothing()
     {
-        LongStream.rangeClosed(1, Boolean.getBoolean("synod.long") ? 20 : 2)
+        LongStream.rangeClosed(1, LongForm.count(2, 20))
             .forEach(seed -> assertNull(ZonesRun.run(seed).failure(), "seed " + seed));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class TraceCheckerTest
 {
     private static final int SEEDS =
-        Boolean.getBoolean("synod.long") ? 1000 : Boolean.getBoolean("synod.short") ? 10 : 25;
+        LongForm.count(Boolean.getBoolean("synod.short") ? 10 : 25, 1000);
     private static final long FROM_SEED = Long.getLong("synod.seed", 1);
 
     /**

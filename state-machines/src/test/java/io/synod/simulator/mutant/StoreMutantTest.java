@@ -3,6 +3,7 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -22,10 +23,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 @Tag("slow")
 class StoreMutantTest
 {
-    private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
     private static final int SEEDS = 12;
     private static final int MAX_SEEDS = 100;
-    private static final int MISFORTUNES = Integer.getInteger("synod.misfortunes", IS_LONG ? 10_000 : 0);
+    private static final int MISFORTUNES = Integer.getInteger("synod.misfortunes", LongForm.count(0, 10_000));
     /** Between two lines that say how far it is. */
     private static final int STEP = 1_000;
     private static final int MANY_FAULTS = 30;

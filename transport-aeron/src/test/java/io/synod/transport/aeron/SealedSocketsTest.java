@@ -14,6 +14,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import io.aeron.driver.DefaultSendChannelEndpointSupplier;
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 final class SealedSocketsTest
 {
     private static final Party BILLING = Party.client("billing", EnumSet.of(Right.APPEND));
-    private static final int SECONDS = Boolean.getBoolean("synod.long") ? 60 : 3;
+    private static final int SECONDS = LongForm.count(3, 60);
 
     @TempDir
     private Path directory;

@@ -14,6 +14,7 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +32,7 @@ final class SessionsUnderFaultsTest
     private static final int PROCESSES = 4;
     private static final int STEPS = 6_000;
     private static final long MS = 1_000_000;
-    private static final int SEEDS = Boolean.getBoolean("synod.long") ? 2_000 : 20;
+    private static final int SEEDS = LongForm.count(20, 2_000);
 
     @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
     private record Flight(long atNs, int to, InetSocketAddress from, byte[] datagram)

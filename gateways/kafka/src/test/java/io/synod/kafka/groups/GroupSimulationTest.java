@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -10,18 +11,16 @@ import io.synod.simulation.TestSeeds;
 @Tag("slow")
 class GroupSimulationTest
 {
-    private static final boolean IS_LONG = Boolean.getBoolean("synod.long");
-
     @Test
     void groupsKeepTheirInvariantsUnderFaults()
     {
         GroupSeeds.simulation().withoutConsensus()
-            .run(TestSeeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 10)));
+            .run(TestSeeds.first(Integer.getInteger("synod.seeds", LongForm.count(10, 500))));
     }
 
     @Test
     void groupsKeepTheirInvariantsOverConsensus()
     {
-        GroupSeeds.simulation().run(TestSeeds.first(IS_LONG ? 30 : 1));
+        GroupSeeds.simulation().run(TestSeeds.first(LongForm.count(1, 30)));
     }
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
+import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -16,13 +17,14 @@ class TransactionSimulationTest
     @Test
     void transactionsKeepTheirInvariantsUnderFaults()
     {
-        TransactionSeeds.withoutConsensus().run(TestSeeds.first(Integer.getInteger("synod.seeds", IS_LONG ? 500 : 6)));
+        TransactionSeeds.withoutConsensus()
+            .run(TestSeeds.first(Integer.getInteger("synod.seeds", LongForm.count(6, 500))));
     }
 
     @Test
     void transactionsKeepTheirInvariantsOverConsensus()
     {
         Assumptions.assumeTrue(IS_LONG, "a seed takes several seconds");
-        TransactionSeeds.withConsensus().run(TestSeeds.first(20));
+        TransactionSeeds.withConsensus().run(TestSeeds.first(LongForm.count(3, 20)));
     }
 }
