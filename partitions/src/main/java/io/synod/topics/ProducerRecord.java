@@ -95,8 +95,7 @@ public final class ProducerRecord<T>
 
     /**
      * Sets the time of the event, which consumers get from {@link TopicRecord#timestamp}. The cluster does not
-     * interpret it: retention and seeking by time use {@link TopicRecord#time}. Kafka clients do search by it. For
-     * them, raise the topic's {@code message.timestamp.after.max.ms} if it can be more than an hour ahead.
+     * interpret it: retention and seeking by time use {@link TopicRecord#time}. Kafka clients do search by it.
      *
      * @param timestamp rounded down to milliseconds.
      * @throws ArithmeticException if its milliseconds do not fit in a {@code long}.

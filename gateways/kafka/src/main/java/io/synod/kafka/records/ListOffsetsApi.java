@@ -92,8 +92,7 @@ public final class ListOffsetsApi implements AutoCloseable
         {
             final History history = topics.histories().of(partition.info()).check(asked.currentLeaderEpoch());
             final TimeSearch.Query query = new TimeSearch.Query(partition, history.epochs().current(),
-                asked.timestamp(), TimestampLead.of(topics.optionsOf(partition.info())),
-                request.session().closed()::isDone);
+                asked.timestamp(), request.session().closed()::isDone);
             return find(query, history.startOffset() + 1, request.data().isolationLevel() != 0)
                 .whenComplete((found, ex) -> onResult(request, query, found, ex)).thenApply(found ->
                 response.setOffset(found.offset()).setTimestamp(found.timestampMs()).setLeaderEpoch(

@@ -4,19 +4,18 @@ package io.synod.kafka.records;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
-import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.CorruptRecordException;
 import org.apache.kafka.common.protocol.Errors;
 
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
-import io.synod.SynodException;
 import io.synod.kafka.records.TimeIndex.Range;
 import io.synod.topics.format.BatchRecords;
 import io.synod.topics.format.LargeRecord;
@@ -55,7 +54,6 @@ final class TimeLookup implements RecordSink
     private final BooleanSupplier isOver;
     private long startSequence;
     private PartitionCursor cursor;
-    private boolean hasSkipped;
 
     // The range that is being read. A record matches if its timestamp exceeds floorMs.
     private Range range;
@@ -86,63 +84,22 @@ final class TimeLookup implements RecordSink
     }
 
     /**
-     * Finds the first record whose timestamp is at least the given one, which must not be negative.
-     *
-     * @param earliest returns the sequence before which only a record that exceeds the {@link TimestampLead} can match.
-     *                 It is called only if there is a gap.
-     * @param isLate   whether the search must stop reading the gaps before that sequence.
+     * Finds the first record whose timestamp is at least the given one, which must not be negative. It reads every gap
+     * before that record, however old, because native producers can set any timestamp.
      */
-    Found findFirst(final long timestampMs, final LongSupplier earliest, final BooleanSupplier isLate)
+    Found findFirst(final long timestampMs)
     {
         return run(() ->
         {
-            final List<Range> ranges = index.cover(startSequence, endSequence);
-            final long gapsFrom = ranges.stream().anyMatch(Range::isGap) ? earliest.getAsLong() : startSequence;
-            for (final Range whole : ranges)
+            for (final Range each : index.cover(startSequence, endSequence))
             {
-                final Range old = new Range(whole.from(), Math.min(whole.limit(), gapsFrom), TimeIndex.UNKNOWN, 0);
-                if (whole.isGap() && old.from() < old.limit() && matchesEarly(old, timestampMs, isLate))
-                {
-                    return found;
-                }
-                final Range each = whole.isGap() ?
-                    new Range(Math.max(whole.from(), gapsFrom), whole.limit(), TimeIndex.UNKNOWN, 0) : whole;
-                if (each.from() < each.limit() && each.highestMs() >= timestampMs &&
-                    !read(each, timestampMs - 1, isOver).equals(NOTHING))
+                if (each.highestMs() >= timestampMs && !read(each, timestampMs - 1).equals(NOTHING))
                 {
                     return found;
                 }
             }
             return NOTHING;
         });
-    }
-
-    /** Searches an old gap. A match is unlikely there, so neither its size nor an unreadable command fails a search. */
-    private boolean matchesEarly(final Range gap, final long timestampMs, final BooleanSupplier isLate)
-    {
-        try
-        {
-            if (!isLate.getAsBoolean())
-            {
-                return !read(gap, timestampMs - 1, isLate).equals(NOTHING);
-            }
-        }
-        catch (final LogTruncatedException ex)
-        {
-            throw ex;
-        }
-        catch (final ApiException | SynodException ex)
-        {
-            closeCursor();
-        }
-        hasSkipped = true;
-        return false;
-    }
-
-    /** Whether {@link #findFirst} has left part of an old gap unread, and so relies on the {@link TimestampLead}. */
-    boolean hasSkipped()
-    {
-        return hasSkipped;
     }
 
     /** Finds the first record with the highest timestamp. */
@@ -153,7 +110,7 @@ final class TimeLookup implements RecordSink
         {
             // Index the gaps first, which needs no decompression.
             index.cover(startSequence, endSequence).stream().filter(Range::isGap)
-                .forEach(gap -> read(gap, Long.MAX_VALUE, isOver));
+                .forEach(gap -> read(gap, Long.MAX_VALUE));
             final List<Range> ranges = index.cover(startSequence, endSequence);
             ranges.sort(Comparator.comparingLong(Range::highestMs).reversed());
             Found best = NOTHING;
@@ -161,7 +118,7 @@ final class TimeLookup implements RecordSink
             {
                 if (new Found(each.from() - 1, each.highestMs()).isBetterThan(best))
                 {
-                    final Found inRange = read(each, Math.max(0, best.timestampMs) - 1, isOver);
+                    final Found inRange = read(each, Math.max(0, best.timestampMs) - 1);
                     best = inRange.isBetterThan(best) ? inRange : best;
                 }
             }
@@ -189,7 +146,7 @@ final class TimeLookup implements RecordSink
         }
     }
 
-    private Found read(final Range next, final long nextFloorMs, final BooleanSupplier mustStop)
+    private Found read(final Range next, final long nextFloorMs)
     {
         range = next;
         floorMs = nextFloorMs;
@@ -204,7 +161,7 @@ final class TimeLookup implements RecordSink
         }
         while (cursor.nextSequence() < range.limit() && !isFinished())
         {
-            if (mustStop.getAsBoolean())
+            if (isOver.getAsBoolean())
             {
                 throw Errors.REQUEST_TIMED_OUT.exception();
             }
@@ -250,11 +207,30 @@ final class TimeLookup implements RecordSink
         }
         if (length > 0 && overlapsRange(sequence, 1))
         {
-            final long timestampMs = record.wrap(sequence, timeNs, buffer, offset, length).timestampMs();
+            final long timestampMs = timestampOf(sequence, timeNs, buffer, offset, length);
             match(sequence, timestampMs);
             addToPart(sequence, 1, timestampMs, length);
         }
         return true;
+    }
+
+    /** A command that is not a record counts with its time of storage, and fails only a search that it matches. */
+    private long timestampOf(
+        final long sequence, final long timeNs, final DirectBuffer buffer, final int offset, final int length)
+    {
+        try
+        {
+            return record.wrap(sequence, timeNs, buffer, offset, length).timestampMs();
+        }
+        catch (final CorruptRecordException ex)
+        {
+            final long storedMs = TimeUnit.NANOSECONDS.toMillis(timeNs);
+            if (storedMs > floorMs)
+            {
+                throw ex;
+            }
+            return storedMs;
+        }
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import io.synod.LogOptions;
 import io.synod.topics.format.TopicLogs;
 
-/** How far a topic's timestamps may be ahead of their time of storage. Produce enforces it, and searches rely on it. */
+/** How far a topic's timestamps may be ahead of their time of storage. Only Produce enforces it. */
 record TimestampLead(long ms)
 {
     static final String CONFIG = "message.timestamp.after.max.ms";
@@ -21,11 +21,5 @@ record TimestampLead(long ms)
     long maxTimestampMs(final long nowMs)
     {
         return nowMs + Math.min(ms, Long.MAX_VALUE - nowMs);
-    }
-
-    /** The earliest time at which a record with this timestamp can have been stored. It may be negative. */
-    long earliestStorageMs(final long timestampMs)
-    {
-        return timestampMs - ms;
     }
 }

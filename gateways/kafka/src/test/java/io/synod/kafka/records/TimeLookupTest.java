@@ -17,7 +17,6 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 import io.synod.CommandHandler;
-import io.synod.LogOptions;
 import io.synod.LogTruncatedException;
 import io.synod.OrderedLog;
 import io.synod.Subscription;
@@ -29,10 +28,8 @@ import io.synod.topics.format.BatchCodec;
 import io.synod.topics.format.LargeRecord;
 import io.synod.topics.format.RecordFormat;
 import io.synod.topics.format.StoredBatch;
-import io.synod.topics.format.TopicLogs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +37,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 public final class TimeLookupTest
 {
     private static final long STORED_MS = 50;
+    private static final long NEXT_DAY_MS = STORED_MS + TimeUnit.DAYS.toMillis(1);
     private static final int MAX_RANGES = 16;
     private static final int RECORD_BYTES = 50;
 
@@ -218,8 +216,7 @@ public final class TimeLookupTest
             else
             {
                 final long wantedMs = random.nextInt((int)log.end() / 3 + disorder + 1);
-                assertEquals(log.expected(wantedMs),
-                    log.lookup().findFirst(wantedMs, () -> 1 + random.nextLong(log.end()), () -> false), seed);
+                assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs), seed);
             }
             assertEquals(0, log.openCount, seed);
             assertTrue(log.index.cover(1, log.end()).stream().filter(range -> !range.isGap()).count() <= MAX_RANGES);
@@ -244,7 +241,7 @@ public final class TimeLookupTest
     {
         for (long wantedMs = log.end() - retained; wantedMs <= log.end(); wantedMs += 50)
         {
-            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs, () -> 1, () -> true));
+            assertEquals(log.expected(wantedMs), log.lookup().findFirst(wantedMs));
             assertTrue(log.readCount <= 3 * retained / MAX_RANGES, log.readCount + " commands");
         }
         assertEquals(log.expectedHighest(), log.lookup().findHighest());
@@ -265,23 +262,9 @@ public final class TimeLookupTest
         {
             log.index.add(log.append(1, false, log::end));
         }
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000, () -> 1, () -> true));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(5000));
         assertEquals(1000, log.readCount);
         assertReadsLittle(log, 2000);
-    }
-
-    @Test
-    void findsARecordThatWasStoredLongBeforeItsTimestampIfTheTopicAllowsThat()
-    {
-        final long nextDayMs = STORED_MS + TimeUnit.DAYS.toMillis(1);
-        final Log log = logInOrder(100, false);
-        log.append(1, false, () -> nextDayMs + 1);
-        log.index.add(log.append(1, false, () -> nextDayMs));
-        final TimestampLead lead =
-            TimestampLead.of(TopicLogs.withConfig(LogOptions.defaults(), TimestampLead.CONFIG, "86400001"));
-        final long earliest = lead.earliestStorageMs(nextDayMs) <= STORED_MS ? 1 : log.end();
-        assertEquals(new Found(100, nextDayMs + 1),
-            log.lookup().findFirst(nextDayMs, () -> earliest, () -> true));
     }
 
     @Test
@@ -292,10 +275,10 @@ public final class TimeLookupTest
         log.commands.addAll(List.of(
             large.startingAt(0).fragment(new byte[20], 0, 26), large.fragment(new byte[20], 10, 26), large.stub()));
         log.append(1, false, () -> 8);
-        assertEquals(new Found(2, 9), log.lookup().findFirst(5, () -> 1, () -> true));
+        assertEquals(new Found(2, 9), log.lookup().findFirst(5));
 
         log.truncate(2);
-        assertEquals(new Found(3, 8), log.lookup().findFirst(5, () -> 1, () -> true));
+        assertEquals(new Found(3, 8), log.lookup().findFirst(5));
         assertEquals(new Found(3, 8), log.lookup().findHighest());
     }
 
@@ -304,7 +287,7 @@ public final class TimeLookupTest
     {
         final Log log = logInOrder(3, false);
         log.commands.add(new byte[0]);
-        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(9, () -> 1, () -> true));
+        assertEquals(TimeLookup.NOTHING, log.lookup().findFirst(9));
     }
 
     public static TestScript.Result run(final long seed) throws Exception
@@ -313,34 +296,27 @@ public final class TimeLookupTest
     }
 
     @Test
-    void findsARecordThatExceedsTheTopicsLimitOrReportsThatItRanOutOfTime()
+    void aSearchThatRunsOutOfTimeInOldRecordsFailsUntilARetryHasReadThem()
     {
         final Log log = logInOrder(2000, false);
-        final TimeLookup hurried = log.lookup();
-        assertEquals(TimeLookup.NOTHING, hurried.findFirst(1950, log::end, () -> log.readCount >= 1500));
-        assertTrue(hurried.hasSkipped());
+        log.append(1, false, () -> NEXT_DAY_MS + 1);
+        log.index.add(log.append(1, false, () -> NEXT_DAY_MS));
+        final BooleanSupplier isOver = () -> log.readCount >= 1500;
 
-        final TimeLookup next = log.lookup();
-        assertEquals(new Found(1949, 1950), next.findFirst(1950, log::end, () -> log.readCount >= 1500));
-        assertFalse(next.hasSkipped());
+        assertThrows(TimeoutException.class, () -> log.lookup(isOver).findFirst(NEXT_DAY_MS));
+        log.readCount = 0;
+        assertEquals(new Found(2000, NEXT_DAY_MS + 1), log.lookup(isOver).findFirst(NEXT_DAY_MS));
     }
 
     @Test
-    void anOldCommandThatIsNotARecordDoesNotFailASearch()
+    void anOldCommandThatIsNotARecordNeitherFailsASearchNorHidesARecord()
     {
         final Log log = logInOrder(10, false);
         log.commands.set(5, new byte[] {9});
-        assertEquals(new Found(8, 9), log.lookup().findFirst(9, () -> 7, () -> false));
-    }
+        log.append(1, false, () -> NEXT_DAY_MS);
 
-    @Test
-    void skipsGapsBeforeTheEarliestSequenceAndLeavesThemToLaterSearches()
-    {
-        final Log log = logInOrder(2000, false);
-        assertEquals(new Found(1949, 1950), log.lookup().findFirst(1950, () -> 1901, () -> true));
-        assertEquals(50, log.readCount);
-        assertEquals(new Found(9, 10), log.lookup().findFirst(10, () -> 1, () -> true));
-        assertEquals(new Found(1909, 1910), log.lookup().findFirst(1910, log::end, () -> true));
+        assertEquals(new Found(10, NEXT_DAY_MS), log.lookup().findFirst(NEXT_DAY_MS));
+        assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(STORED_MS));
     }
 
     @Test
@@ -379,9 +355,8 @@ public final class TimeLookupTest
     void aRetryContinuesWhereTheSearchHasTimedOut()
     {
         final Log log = logInOrder(2000, false);
-        assertThrows(TimeoutException.class,
-            () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999, () -> 1, () -> true));
-        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999, () -> 1, () -> true));
+        assertThrows(TimeoutException.class, () -> log.lookup(() -> log.readCount >= 1500).findFirst(1999));
+        assertEquals(new Found(1998, 1999), log.lookup().findFirst(1999));
         assertTrue(log.readCount < 700, log.readCount + " commands");
     }
 
@@ -392,8 +367,8 @@ public final class TimeLookupTest
         log.commands.set(5, new byte[] {9});
         for (int attempt = 0; attempt < 2; attempt++)
         {
-            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9, () -> 1, () -> true));
+            assertThrows(CorruptRecordException.class, () -> log.lookup().findFirst(9));
         }
-        assertEquals(new Found(4, 5), log.lookup().findFirst(5, () -> 1, () -> true));
+        assertEquals(new Found(4, 5), log.lookup().findFirst(5));
     }
 }

@@ -34,8 +34,9 @@ class KafkaRecordMutantTest
         Mutant.of("The start passes an intact record", LARGE, PARTS, ">= firstKept", "> firstKept"));
 
     private static final List<Mutant> OF_SEARCHES = List.of(
-        Mutant.of("Old gaps are never read", TIME, LOOKUP, "!isLate.getAsBoolean()", "isLate == null"),
-        Mutant.of("An unread gap is not reported", TIME, LOOKUP, "hasSkipped = true;", ""));
+        Mutant.of("Gaps are never read", TIME, LOOKUP, "each.highestMs() >= ", "!each.isGap() && each.highestMs() >= "),
+        Mutant.of("A late search skips the rest", TIME, LOOKUP, "throw Errors.REQUEST_TIMED_OUT.exception()", "break"),
+        Mutant.of("Any unreadable command fails a search", TIME, LOOKUP, "storedMs > floorMs", "storedMs > 0"));
 
     @TestFactory
     List<DynamicTest> killsEveryMutant()
