@@ -8,10 +8,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.logging.Logger;
 import java.util.stream.IntStream;
 
 import org.apache.kafka.clients.admin.NewTopic;
@@ -224,37 +222,76 @@ class LargeRecordsTest
         assertEquals(8, stop.sequence());
     }
 
-    @Test
-    void aRecordIsGoneOnceItsFirstFragmentIs() throws Exception
+    /** Returns a topic whose log starts at the offset 4, with intact records, a cut record's stub, and "next". */
+    private static Topic withCutRecord(final String name, final boolean isMarked, final String... intact)
+        throws Exception
     {
-        final Topic topic = create("expired", Map.of());
+        final Topic topic = create(name, Map.of());
         final Topics topics = Topics.on(cluster.node(0).logs());
         final OrderedLog log = topic.partitionLog(0);
         final byte[] stub = appendFragments(log, "v".repeat(150), commandOf("native"));
-        assertEquals(1, topics.deleteBefore("expired", 0, Long.MAX_VALUE).get(), "its stub may still come");
-
+        assertEquals(1, topics.deleteBefore(name, 0, Long.MAX_VALUE).get(), "its stub may still come");
         log.append(commandOf("native")).get();
-        assertEquals(5, topics.deleteBefore("expired", 0, Long.MAX_VALUE).get());
+        assertEquals(5, topics.deleteBefore(name, 0, Long.MAX_VALUE).get());
         awaitFirstSequence(log.logId(), 5);
-        cluster.node(0).logs()
-            .alter("expired/0", options -> new PartitionMarks("expired/0", options).withLargeRecords()).get();
-        log.appendAll(List.of(commandOf("first"), stub, commandOf("next"))).get();
+        if (isMarked)
+        {
+            cluster.node(0).logs()
+                .alter(name + "/0", options -> new PartitionMarks(name + "/0", options).withLargeRecords()).get();
+        }
+        for (final String value : intact)
+        {
+            log.append(commandOf(value)).get();
+        }
+        log.appendAll(List.of(stub, commandOf("next"))).get();
+        cluster.awaitCatalog();
+        return topic;
+    }
 
-        final List<String> expected = List.of(summary(4, "first"), summary(6, "next"));
-        final Logger logger = Logger.getLogger("io.synod");
-        final List<String> lines = new CopyOnWriteArrayList<>();
-        logger.setFilter(line -> lines.add(String.valueOf(line.getMessage())));
-        try
-        {
-            assertEquals(expected, fetch("expired", 4, 2));
-            KafkaCluster.await("the warning", () ->
-                lines.stream().anyMatch(line -> line.contains("skips the large record at offset 5 of expired/0")));
-        }
-        finally
-        {
-            logger.setFilter(null);
-        }
-        assertEquals(expected, consumeNatively(topic, 2));
+    private static void assertStartsAt(final String topic, final long offset)
+    {
+        final TopicPartition partition = new TopicPartition(topic, 0);
+        final KafkaConsumer<String, String> consumer = cluster.consumer();
+        assertEquals(offset, consumer.beginningOffsets(List.of(partition)).get(partition));
+        assertEquals(offset, consumer.offsetsForTimes(Map.of(partition, 0L)).get(partition).offset());
+    }
+
+    private static void assertOutOfRange(final String topic, final long offset, final int count)
+    {
+        final KafkaConsumer<String, String> strict = cluster.consumer("auto.offset.reset", "none");
+        strict.assign(List.of(new TopicPartition(topic, 0)));
+        strict.seek(new TopicPartition(topic, 0), offset);
+        assertThrows(OffsetOutOfRangeException.class, () -> KafkaCluster.poll(strict, count));
+    }
+
+    @Test
+    void aPartitionStartsAfterACutRecordThatFollowsAnIntactOne() throws Exception
+    {
+        final Topic topic = withCutRecord("expired", true, "first");
+
+        assertStartsAt("expired", 6);
+        assertOutOfRange("expired", 4, 2);
+        assertEquals(List.of(summary(4, "first"), summary(6, "next")), consumeNatively(topic, 2));
+    }
+
+    @Test
+    void aPartitionWithoutTheMarkStartsAfterACutRecordToo() throws Exception
+    {
+        withCutRecord("unmarked", false);
+
+        assertStartsAt("unmarked", 5);
+        assertOutOfRange("unmarked", 4, 1);
+    }
+
+    @Test
+    void aFetchThatFindsACutRecordFailsAndMovesTheStart() throws Exception
+    {
+        withCutRecord("found", false, "first");
+
+        assertStartsAt("found", 4);
+        assertEquals(List.of(summary(4, "first"), summary(6, "next")), fetch("found", 4, 2));
+        assertOutOfRange("found", 4, 2);
+        assertStartsAt("found", 6);
     }
 
     @Test
@@ -273,10 +310,7 @@ class LargeRecordsTest
 
         for (long offset = 1; offset <= large; offset++)
         {
-            final KafkaConsumer<String, String> strict = cluster.consumer("auto.offset.reset", "none");
-            strict.assign(List.of(partition));
-            strict.seek(partition, offset);
-            assertThrows(OffsetOutOfRangeException.class, () -> KafkaCluster.poll(strict, 1));
+            assertOutOfRange("overtaken", offset, 1);
         }
         assertEquals(List.of(summary(large + 1, "next")), fetch("overtaken", 1, 1));
         assertEquals(large + 1, cluster.consumer().beginningOffsets(List.of(partition)).get(partition));

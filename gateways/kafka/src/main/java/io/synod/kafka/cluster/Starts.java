@@ -15,6 +15,7 @@ import io.synod.NamedLogs;
 import io.synod.kafka.protocol.Futures;
 import io.synod.spi.PartitionMarks;
 import io.synod.support.Daemon;
+import io.synod.topics.format.LargeRecord;
 
 /**
  * Where partitions with large records start for Kafka clients. Retention can delete a record's first fragments and keep
@@ -25,15 +26,25 @@ public final class Starts
     private static final int MAX_KNOWN = 8192;
     private static final int THREADS = 2;
     private static final long LEADER_SECONDS = 5;
+    private static final long UNMARKED_SECONDS = 2;
+    /** How many bytes of intact records a search passes in a marked partition. A fetch finds any later stub. */
+    private static final long LOOKAHEAD_BYTES = 4L * LargeRecord.MAX_DISTANCE;
 
-    /** A cut changes the options. {@code stub} is 0 unless a fetch asks. */
-    private record Question(int logId, LogOptions options, long from, long stub)
+    /** A log in one leader epoch. Another epoch can have other commands at the same sequences. */
+    private record Key(int logId, int epoch)
+    {
+    }
+
+    /** A restore or a recovery changes the options before it has an epoch. */
+    private record Question(int logId, LogOptions options, long from)
     {
     }
 
     private final NamedLogs logs;
     private final Function<LogInfo, LogOptions> options;
     private final Map<Question, CompletableFuture<LeadingParts>> known = new LinkedHashMap<>();
+    /** The sequence after the last stub whose fragments a fetch has missed. If that is forgotten, one fails again. */
+    private final Map<Key, Long> fetched = new LinkedHashMap<>();
     /** Needs no closing, because its threads end when they are idle. */
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
         THREADS, THREADS, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), new Daemon("synod-kafka-start"));
@@ -46,30 +57,38 @@ public final class Starts
     }
 
     /** Returns the start sequence of a partition that is not compacted, given its first retained one. */
-    public CompletableFuture<Long> of(final LogInfo log, final long firstKept)
+    public synchronized CompletableFuture<Long> of(final LogInfo log, final int epoch, final long firstKept)
     {
-        return firstKept == 1 ? CompletableFuture.completedFuture(firstKept) : find(log, firstKept, 0);
+        final long least = fetched.getOrDefault(new Key(log.id(), epoch), 1L);
+        return firstKept == 1 ? CompletableFuture.completedFuture(least) :
+            find(log, firstKept).thenApply(start -> Math.max(start, least));
     }
 
-    /** Whether the partition starts after a stub that has lost a fragment. If not, an intact record precedes it. */
-    public CompletableFuture<Boolean> isAfter(final LogInfo log, final long stubSequence)
+    /** Moves the start past a stub that has lost a fragment, so that a consumer's reset does not lead there again. */
+    public synchronized void onLargeDeleted(final LogInfo log, final int epoch, final long stubSequence)
     {
-        return find(log, 1, stubSequence).thenApply(start -> start > stubSequence);
+        limit(fetched);
+        fetched.merge(new Key(log.id(), epoch), stubSequence + 1, Math::max);
     }
 
-    private synchronized CompletableFuture<Long> find(final LogInfo log, final long from, final long stub)
+    private CompletableFuture<Long> find(final LogInfo log, final long from)
     {
-        final Question question = new Question(log.id(), options.apply(log), from, stub);
-        if (!new PartitionMarks(log.name(), question.options).hasLargeRecords())
-        {
-            return CompletableFuture.completedFuture(from);
-        }
-        if (known.size() > MAX_KNOWN)
-        {
-            known.remove(known.keySet().iterator().next());
-        }
-        return known.compute(question, (unused, old) -> old == null || isOutdated(old) ? read(log, from) : old)
+        final Question question = new Question(log.id(), options.apply(log), from);
+        final boolean isMarked = new PartitionMarks(log.name(), question.options).hasLargeRecords();
+        limit(known);
+        final CompletableFuture<Long> start = known.compute(question,
+            (unused, old) -> old == null || isOutdated(old) ? read(log, from, isMarked ? LOOKAHEAD_BYTES : 0) : old)
             .thenApply(LeadingParts::start);
+        // Only release 0.3.0 has stored large records without the mark. All other partitions need no answer.
+        return isMarked ? start : start.orTimeout(UNMARKED_SECONDS, TimeUnit.SECONDS).exceptionally(ex -> from);
+    }
+
+    private static void limit(final Map<?, ?> map)
+    {
+        if (map.size() > MAX_KNOWN)
+        {
+            map.remove(map.keySet().iterator().next());
+        }
     }
 
     private static boolean isOutdated(final CompletableFuture<LeadingParts> parts)
@@ -77,10 +96,10 @@ public final class Starts
         return parts.isDone() && (parts.isCompletedExceptionally() || !parts.join().isFinal());
     }
 
-    private CompletableFuture<LeadingParts> read(final LogInfo log, final long from)
+    private CompletableFuture<LeadingParts> read(final LogInfo log, final long from, final long lookaheadBytes)
     {
         return Futures.attempt(() -> logs.logAsync(log.name())).thenCompose(open -> open.endSequence()
             .orTimeout(LEADER_SECONDS, TimeUnit.SECONDS)
-            .thenApplyAsync(end -> LeadingParts.read(open::subscribe, from, end), threads));
+            .thenApplyAsync(end -> LeadingParts.read(open::subscribe, from, end, lookaheadBytes), threads));
     }
 }

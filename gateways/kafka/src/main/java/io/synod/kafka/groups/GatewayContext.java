@@ -159,8 +159,9 @@ final class GatewayContext implements CoordinatorContext
                 .thenCompose(open -> CompactedSearch.status(open, Consistency.LINEARIZABLE))
                 .orTimeout(STATUS_SECONDS, TimeUnit.SECONDS).thenApply(CompactedStatus::firstSequence);
         }
-        return topics.starts().of(log.info(),
-            Math.max(topics.histories().of(log.info()).startOffset() + 1, log.leader().orElseThrow().firstSequence()));
+        final History history = topics.histories().of(log.info());
+        return topics.starts().of(log.info(), history.epochs().current(),
+            Math.max(history.startOffset() + 1, log.leader().orElseThrow().firstSequence()));
     }
 
     /** Logs each distinct message at most once a minute, because clients retry quickly. */

@@ -152,14 +152,18 @@ public final class ListOffsetsApi implements AutoCloseable
             return CompletableFuture.completedFuture(TimeLookup.NOTHING);
         }
         return firstSequenceOf(query.partition()).thenApply(first -> Math.max(first, startSequence))
-            .thenCompose(first -> timestampMs >= 0 || timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
-            search.find(query, first, endSequence) : startOf(query.partition().info(), first));
+            .thenCompose(first -> findRetained(query, first, endSequence));
     }
 
-    private CompletableFuture<Found> startOf(final LogInfo log, final long firstKept)
+    private CompletableFuture<Found> findRetained(
+        final TimeSearch.Query query, final long firstKept, final long endSequence)
     {
-        return Compaction.isOn(log.options()) ? CompletableFuture.completedFuture(new Found(firstKept - 1, -1)) :
-            topics.starts().of(log, firstKept).thenApply(start -> new Found(start - 1, -1));
+        final LogInfo log = query.partition().info();
+        final CompletableFuture<Long> start = Compaction.isOn(log.options()) ?
+            CompletableFuture.completedFuture(firstKept) : topics.starts().of(log, query.epoch(), firstKept);
+        return query.timestampMs() >= 0 || query.timestampMs() == ListOffsetsRequest.MAX_TIMESTAMP ?
+            start.thenCompose(sequence -> search.find(query, firstKept, sequence, endSequence)) :
+            start.thenApply(sequence -> new Found(sequence - 1, -1));
     }
 
     private CompletableFuture<Long> firstSequenceOf(final Partition partition)

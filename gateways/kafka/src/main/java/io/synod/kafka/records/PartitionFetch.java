@@ -18,7 +18,6 @@ import io.synod.Subscription;
 import io.synod.kafka.cluster.History;
 import io.synod.kafka.cluster.Partition;
 import io.synod.spi.LocalReplica;
-import io.synod.support.BackgroundLog;
 import io.synod.topics.compaction.Compaction;
 import io.synod.topics.compaction.Scan;
 import io.synod.topics.compaction.TombstonesRemovedException;
@@ -200,20 +199,9 @@ final class PartitionFetch
         @Override
         public void onLargeDeleted(final LogTruncatedException truncation)
         {
-            final Boolean isOutOfRange =
-                context.topics().starts().isAfter(partition.info(), truncation.wantedSequence()).getNow(null);
-            if (isOutOfRange == null)
-            {
-                throw Errors.NOT_LEADER_OR_FOLLOWER.exception("the partition's start is being read");
-            }
-            if (isOutOfRange)
-            {
-                throw truncation;
-            }
-            // An error would reset the consumer: to the start, which leads here again, or past all intact records.
-            BackgroundLog.warn("a Kafka consumer skips the large record at offset " +
-                (truncation.wantedSequence() - 1) + " of " + partition.info().name() + ", whose first part has been " +
-                "deleted. If it needs records of that age, raise the topic's retention");
+            context.topics().starts()
+                .onLargeDeleted(partition.info(), history.epochs().current(), truncation.wantedSequence());
+            throw truncation;
         }
 
         /** Estimates how long the records will become, so that their buffer seldom grows. */

@@ -52,6 +52,7 @@ final class TimeLookup implements RecordSink
     private final PartitionSource source;
     private final long endSequence;
     private final BooleanSupplier isOver;
+    private long firstKept;
     private long startSequence;
     private PartitionCursor cursor;
 
@@ -70,14 +71,16 @@ final class TimeLookup implements RecordSink
     /**
      * Prepares a search of the records from {@code startSequence} to before {@code endSequence}.
      *
-     * @param isOver whether the search must give up, with {@code REQUEST_TIMED_OUT}.
+     * @param firstKept the first retained command. A large record may have fragments between it and the start.
+     * @param isOver    whether the search must give up, with {@code REQUEST_TIMED_OUT}.
      */
     TimeLookup(
-        final TimeIndex index, final PartitionSource source,
+        final TimeIndex index, final PartitionSource source, final long firstKept,
         final long startSequence, final long endSequence, final BooleanSupplier isOver)
     {
         this.index = index;
         this.source = source;
+        this.firstKept = firstKept;
         this.startSequence = startSequence;
         this.endSequence = endSequence;
         this.isOver = isOver;
@@ -138,6 +141,7 @@ final class TimeLookup implements RecordSink
             catch (final LogTruncatedException ex)
             {
                 startSequence = Math.max(startSequence + 1, ex.firstSequence());
+                firstKept = startSequence;
             }
             finally
             {
@@ -258,7 +262,7 @@ final class TimeLookup implements RecordSink
     @Override
     public boolean wantsLarge(final long sequence, final long timeNs, final LargeRecord stub)
     {
-        if (overlapsRange(sequence, 1) && stub.firstSequence() >= startSequence)
+        if (overlapsRange(sequence, 1) && stub.firstSequence() >= firstKept)
         {
             final long timestampMs = SingleRecord.timestampOf(stub, timeNs);
             match(sequence, timestampMs);

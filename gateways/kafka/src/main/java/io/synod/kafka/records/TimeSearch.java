@@ -78,12 +78,13 @@ final class TimeSearch implements AutoCloseable
     }
 
     /** Searches the records from {@code startSequence} to before {@code endSequence}. */
-    CompletableFuture<TimeLookup.Found> find(final Query query, final long startSequence, final long endSequence)
+    CompletableFuture<TimeLookup.Found> find(
+        final Query query, final long firstKept, final long startSequence, final long endSequence)
     {
         final long startNs = System.nanoTime();
         final Partition partition = query.partition;
         final TimeLookup lookup = new TimeLookup(indexes.of(partition.log(), query.epoch),
-            new Source(partition, leaders, endSequence), startSequence, endSequence,
+            new Source(partition, leaders, endSequence), firstKept, startSequence, endSequence,
             () -> System.nanoTime() - startNs > TIMEOUT_NS || query.isAbandoned.getAsBoolean());
         return CompletableFuture.supplyAsync(() -> query.timestampMs == ListOffsetsRequest.MAX_TIMESTAMP ?
             lookup.findHighest() : lookup.findFirst(query.timestampMs), threads);

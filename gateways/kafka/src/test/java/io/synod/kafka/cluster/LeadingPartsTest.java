@@ -21,7 +21,8 @@ public final class LeadingPartsTest
     private static final int FIRST_KEPT = 10;
     private static final LargeRecord CUT = new LargeRecord(FIRST_KEPT - 1, 0, 100, OptionalLong.empty());
     private static final byte[] FRAGMENT = CUT.fragment(new byte[100], 50, 100);
-    private static final byte[] RECORD = new byte[1];
+    private static final byte[] RECORD = new byte[600];
+    private static final int LOOKAHEAD_BYTES = 1000;
 
     private static final class Reader implements Subscription
     {
@@ -68,8 +69,8 @@ public final class LeadingPartsTest
 
     private static void assertStart(final long start, final boolean isFinal, final List<byte[]> commands)
     {
-        final LeadingParts parts =
-            LeadingParts.read((from, handler) -> new Reader(commands, from, handler), 1, FIRST_KEPT + commands.size());
+        final LeadingParts parts = LeadingParts.read(
+            (from, handler) -> new Reader(commands, from, handler), 1, FIRST_KEPT + commands.size(), LOOKAHEAD_BYTES);
         assertEquals(start, parts.start());
         assertEquals(isFinal, parts.isFinal());
     }
@@ -82,10 +83,17 @@ public final class LeadingPartsTest
     }
 
     @Test
-    void theStartPassesNoIntactRecord()
+    void theStartPassesIntactRecordsBetweenThePartsOfACutOne()
     {
-        assertStart(10, true, List.of(RECORD, CUT.stub()));
-        assertStart(10, true, List.of(FRAGMENT, RECORD, CUT.stub()));
+        assertStart(12, true, List.of(RECORD, CUT.stub(), RECORD));
+        assertStart(14, true, List.of(RECORD, FRAGMENT, RECORD, CUT.stub()));
+    }
+
+    @Test
+    void theStartStaysUnlessTheStubOfACutRecordIsNear()
+    {
+        assertStart(10, true, List.of(RECORD, RECORD, CUT.stub()));
+        assertStart(10, true, List.of(FRAGMENT, RECORD));
         assertStart(10, true,
             List.of(CUT.startingAt(0).fragment(new byte[100], 0, 200), CUT.startingAt(FIRST_KEPT).stub()));
     }

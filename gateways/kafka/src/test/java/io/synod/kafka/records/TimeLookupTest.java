@@ -89,8 +89,8 @@ public final class TimeLookupTest
 
         TimeLookup lookup(final BooleanSupplier isOver)
         {
-            return new TimeLookup(index, (from, handler) -> new Reader(this, from, handler), deletedThrough + 1, end(),
-                isOver);
+            return new TimeLookup(index, (from, handler) -> new Reader(this, from, handler), deletedThrough + 1,
+                deletedThrough + 1, end(), isOver);
         }
 
         TimeLookup lookup()
@@ -277,6 +277,9 @@ public final class TimeLookupTest
         log.append(1, false, () -> 8);
         assertEquals(new Found(2, 9), log.lookup().findFirst(5));
 
+        final TimeLookup afterFragments =
+            new TimeLookup(log.index, (from, handler) -> new Reader(log, from, handler), 1, 3, log.end(), () -> false);
+        assertEquals(new Found(2, 9), afterFragments.findFirst(5));
         log.truncate(2);
         assertEquals(new Found(3, 8), log.lookup().findFirst(5));
         assertEquals(new Found(3, 8), log.lookup().findHighest());

@@ -31,6 +31,8 @@ class KafkaRecordMutantTest
 
     private static final List<Mutant> OF_STARTS = List.of(
         Mutant.of("A partition starts at a cut record", LARGE, PARTS, "start = sequence + 1;", "start = sequence;"),
+        Mutant.of("An intact record hides a cut one", LARGE, PARTS, "> lookaheadBytes", "> 0"),
+        Mutant.of("A cut record's fragments are not followed", LARGE, PARTS, "intactBytes = 0;", ""),
         Mutant.of("The start passes an intact record", LARGE, PARTS, ">= firstKept", "> firstKept"));
 
     private static final List<Mutant> OF_SEARCHES = List.of(
