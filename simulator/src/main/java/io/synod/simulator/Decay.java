@@ -154,7 +154,7 @@ final class Decay
         }
         final JournalRepairs repairs = member.disk.journal().repairs();
         long slot = repairs.nextDamaged(Slot.FIRST);
-        while (slot != Slot.NONE && !hasCopy(slot))
+        while (slot != Slot.NONE && !hasCopy(member, slot))
         {
             slot = repairs.nextDamaged(slot + 1);
         }
@@ -171,15 +171,21 @@ final class Decay
         {
             // The scan cannot always tell which slot a lost header belongs to.
             final boolean isMissed = isWiped && !journal.isFaulty(slot);
-            Violation.check(isMissed || isIntact(member, slot) || !hasCopy(slot), "D2",
+            Violation.check(isMissed || isIntact(member, slot) || !hasCopy(member, slot), "D2",
                 "member {} did not repair slot {}, although a peer has an intact copy", member.memberId, slot);
         }
     }
 
-    private boolean hasCopy(final long slot)
+    /** A removed member is nobody's peer: it neither gets copies nor is asked for them. */
+    private boolean hasCopy(final SimMember member, final long slot)
     {
-        return cluster.members.stream()
-            .anyMatch(peer -> peer.isAlive() && slot <= peer.replica().decidedThrough() && isIntact(peer, slot));
+        return cluster.members.stream().filter(peer -> peer.isAlive() && knows(peer, member) && knows(member, peer))
+            .anyMatch(peer -> slot <= peer.replica().decidedThrough() && isIntact(peer, slot));
+    }
+
+    private static boolean knows(final SimMember member, final SimMember other)
+    {
+        return member.replica().view().membership().isMember(other.memberId);
     }
 
     private static boolean isIntact(final SimMember member, final long slot)
