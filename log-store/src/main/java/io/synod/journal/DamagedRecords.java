@@ -3,6 +3,7 @@ package io.synod.journal;
 
 import java.util.NavigableSet;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 
 import org.agrona.collections.LongHashSet;
 
@@ -33,6 +34,7 @@ public final class DamagedRecords implements JournalRepairs
 
     /** The positions of headers that could not be corrected. Each of them may make the next startup fail. */
     private final NavigableSet<Long> lostHeaders = new TreeSet<>();
+    final LongUnaryOperator nextLostHeader = this::lostHeaderAfter;
 
     /** The positions of damaged bodies that are known, and that no slot may need any more. */
     private final LongHashSet damagedBodies;
@@ -107,6 +109,14 @@ public final class DamagedRecords implements JournalRepairs
         {
             lostHeaders.pollFirst();
         }
+    }
+
+    /** The position of the next header that is known to be lost, harmless or not; else {@link Long#MAX_VALUE}. */
+    private long lostHeaderAfter(final long position)
+    {
+        final Long lost = lostHeaders.isEmpty() ? null : lostHeaders.higher(position);
+        final Long harmless = reports.harmlessGaps.isEmpty() ? null : reports.harmlessGaps.higherKey(position);
+        return Math.min(lost == null ? Long.MAX_VALUE : lost, harmless == null ? Long.MAX_VALUE : harmless);
     }
 
     private boolean isHarmless(final long lostHeader)

@@ -355,12 +355,13 @@ public final class MappedJournal extends IndexedRecords implements Journal
         return point >= 0 && truncationPoints.basePosition(point) > files.neededFrom();
     }
 
-    /** On a full disk, a file is removed even if that drops slots whose records are still needed. */
+    /** On a full disk, a file is removed even if that drops slots whose records are still needed, or a gap's proof. */
     private int findPoint(final long throughSlot, final long neededPosition)
     {
         final boolean isFree = neededPosition >= tail.position() || syncer.isOutOfSpace();
         return truncationPoints.find(throughSlot,
-            isFree ? neededPosition : truncationPoints.positionWithoutHole(neededPosition), durablePosition());
+            isFree ? neededPosition : truncationPoints.positionWithoutHole(neededPosition), durablePosition(),
+            syncer.isOutOfSpace() ? position -> Long.MAX_VALUE : damage.nextLostHeader);
     }
 
     /** Like {@link #firstPosition}, but skips truncated files that have not been removed yet. */

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.journal;
 
+import java.util.function.LongUnaryOperator;
+
 import org.agrona.collections.LongArrayList;
 
 import io.synod.port.AcceptorState;
@@ -58,15 +60,18 @@ final class TruncationPoints
     /**
      * Returns the index of the last point at which the journal can be truncated, or -1. The point must be durable, and
      * truncating there must keep all slots after {@code throughSlot} and all records from {@code neededPosition} on.
+     * Its segment must have no lost header up to the point, because a {@link GapProof} needs the mark before that.
+     * {@code nextLost} returns the position of the first lost header after a given one.
      */
-    int find(final long throughSlot, final long neededPosition, final long durablePosition)
+    int find(
+        final long throughSlot, final long neededPosition, final long durablePosition, final LongUnaryOperator nextLost)
     {
         int found = -1;
         for (int i = 0; i < fields.size() / FIELDS; i++)
         {
             final boolean isOldEnough = lastSlot(i) <= throughSlot && basePosition(i) <= neededPosition &&
                 fields.getLong(i * FIELDS + END) <= durablePosition;
-            if (isOldEnough)
+            if (isOldEnough && nextLost.applyAsLong(basePosition(i)) >= fields.getLong(i * FIELDS + END))
             {
                 found = i;
             }

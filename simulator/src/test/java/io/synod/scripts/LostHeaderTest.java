@@ -138,6 +138,50 @@ public final class LostHeaderTest
     }
 
     @Test
+    void aTruncationKeepsTheProofUntilItRemovesTheGap()
+    {
+        final long position = acceptInto(1);
+        storeAgain(ROUND, decided);
+        journal.close();
+        final String second =
+            storage.list().stream().filter(name -> name.endsWith(".segment")).sorted().toList().get(1);
+        storage.bytes(second).setMemory((int)position - SEGMENT_LENGTH, HEADER_LENGTH, (byte)0x55);
+        storage.makeDurable(second);
+        open();
+        truncateAndRestart();
+
+        acceptInto(2);
+        truncateAndRestart();
+        assertEquals(2 * SEGMENT_LENGTH, journal.firstPosition());
+    }
+
+    /** Returns the position of the entry before the segment's first mark. */
+    private long acceptInto(final long segment)
+    {
+        long position = 0;
+        while (position <= segment * SEGMENT_LENGTH)
+        {
+            decided = acceptor.acceptedThrough() + 1;
+            position = accept(ROUND, decided);
+            sync();
+        }
+        mark();
+        sync();
+        return position;
+    }
+
+    private void truncateAndRestart()
+    {
+        journal.truncate(decided, Long.MAX_VALUE);
+        sync();
+        final long firstSlot = journal.firstSlotKept();
+        final String before = state(firstSlot);
+        journal.close();
+        open();
+        assertEquals(before, state(firstSlot));
+    }
+
+    @Test
     void aCopyInATornTailProvesNothing()
     {
         final long position = accept(ROUND, 2);

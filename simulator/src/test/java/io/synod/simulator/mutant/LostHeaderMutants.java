@@ -19,6 +19,8 @@ final class LostHeaderMutants
         Mutant.of("A copy in a torn tail counts", RULE, PROOF, "span.provenAt = position;", ""),
         Mutant.of("The mark after a gap is not applied", RULE, "journal/Replayer.java",
             "isAfterGap = false;\n            handler.onStateRecord(stateAt(buffer, offset));", "isAfterGap = false;"),
+        Mutant.of("A truncation removes the mark before a gap", RULE, "journal/TruncationPoints.java",
+            "nextLost.applyAsLong(basePosition(i))", "Long.MAX_VALUE"),
         Mutant.of("Any header without a checksum is torn", RULE, "journal/Recovery.java",
             "(from / SECTOR_LENGTH + 1) * SECTOR_LENGTH", "from + Integer.BYTES"),
         Mutant.of("An unreadable block with records is overwritten", RULE, "journal/UnusedBlocks.java",
