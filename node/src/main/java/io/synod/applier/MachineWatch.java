@@ -99,7 +99,9 @@ final class MachineWatch
             wasHashing = isHashing;
 
             final boolean isFollowing = replica.role() == Role.FOLLOWER && view.isLeaderAlive();
-            hashes.mayPause(hasCaughtUp && (isFollowing || MemberSet.size(health.members) == 1));
+            // A single follower has only its leader to compare with.
+            final int members = MemberSet.size(health.members);
+            hashes.mayPause(hasCaughtUp && (isFollowing || members == 1 || members == 2));
             isPaused = isHashing || isPaused && Math.max(goalNs, lastGoalNs) > 0 ||
                 mailbox.snapshots().isBlocked() && mailbox.snapshots().services().isAnyLarge();
         }

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
@@ -197,6 +198,22 @@ class LargeStateTest
             IntStream.range(0, services.size()).forEach(i -> services.get(i).state().filler = (byte)i);
             await("the difference", () -> tryResize(blob, MIB) && IntStream.range(0, 3)
                 .filter(id -> cluster.node(id).metrics().contains("{kind=\"states_differ\"} 1")).count() >= 2);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void twoMembersCompareTheirLargeStates() throws Exception
+    {
+        final AtomicInteger fillers = new AtomicInteger();
+        try (LocalCluster cluster = Steady.of(LocalCluster.builder(2)::option)
+            .stateMachine(() -> service(fillers.incrementAndGet())).start())
+        {
+            final Blob blob = ServiceClient.of(Blob.class, cluster.newClient()).withTimeout(PATIENCE).blocking();
+            blob.resize(MIB, PADDING);
+
+            await("the difference", () -> tryResize(blob, MIB) && IntStream.range(0, 2)
+                .allMatch(id -> cluster.node(id).metrics().contains("{kind=\"states_differ\"} 1")));
         }
     }
 
