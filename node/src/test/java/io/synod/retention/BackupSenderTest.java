@@ -165,6 +165,22 @@ final class BackupSenderTest
     }
 
     @Test
+    void aSlowBackupKeepsItsRateAlthoughItsThreadOversleeps() throws IOException
+    {
+        try (Client client = client("backup"))
+        {
+            sender.start(FIRST, client, 1, SLOTS, RATE);
+            // A part is due every 62.5 ms, and the thread wakes every 50 ms, for five seconds.
+            for (int i = 0; i < 100; i++)
+            {
+                sender.work(SLOTS, nowNs);
+                nowNs += 50 * STEP_NS;
+            }
+            assertEquals(5.0 * RATE, (double)client.writer.length(), 2.0 * PART_LENGTH);
+        }
+    }
+
+    @Test
     void sendsNoFasterThanAskedForAndKeepsTheLogMeanwhile() throws IOException
     {
         try (Client client = client("backup"))

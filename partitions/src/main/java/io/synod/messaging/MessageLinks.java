@@ -42,7 +42,7 @@ public final class MessageLinks
     private final List<MessageLink> links = new ArrayList<>();
 
     /** The heap left for retained messages. Messages that do not fit are reported as unreadable. */
-    private long heapLeft = Runtime.getRuntime().maxMemory() / 4;
+    private long heapLeft;
 
     /** Replays the copies, and reports the senders whose state machine cannot be replayed. It appends nothing. */
     public MessageLinks(
@@ -50,6 +50,17 @@ public final class MessageLinks
         final Map<String, MachineKind> kinds,
         final Consumer<Finding> report)
     {
+        this(copies, kinds, report, Runtime.getRuntime().maxMemory());
+    }
+
+    /** Retains messages in a quarter of {@code heapBytes}. */
+    public MessageLinks(
+        final Collection<? extends LogCopy> copies,
+        final Map<String, MachineKind> kinds,
+        final Consumer<Finding> report,
+        final long heapBytes)
+    {
+        heapLeft = heapBytes / 4;
         copies.forEach(copy -> byId.put(copy.id(), copy));
         copies.stream().filter(copy -> Messaging.hasOutbox(copy.options()) || AtomicAppender.isTarget(copy.options()))
             .forEach(copy -> receivers.put(copy.name(), copy));

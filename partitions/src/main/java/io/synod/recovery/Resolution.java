@@ -61,6 +61,11 @@ public final class Resolution
      */
     public static List<Finding> resolveAppenders(final Collection<? extends LogCopy> copies)
     {
+        return resolveAppenders(copies, Runtime.getRuntime().maxMemory());
+    }
+
+    static List<Finding> resolveAppenders(final Collection<? extends LogCopy> copies, final long heapBytes)
+    {
         final MachineKind appender = new AtomicAppender.AppenderKind();
         final Predicate<LogCopy> isAppender = copy -> copy.options().machine().orElse("").equals(appender.name());
         final List<Finding> findings = new ArrayList<>();
@@ -70,7 +75,7 @@ public final class Resolution
                 Map.of(appender.name(), appender, TopicLogs.GROUPS_KIND, new StoreKind());
             final MessageLinks links = new MessageLinks(
                 copies.stream().filter(isAppender.or(copy -> !Messaging.hasOutbox(copy.options()))).toList(), kinds,
-                findings::add);
+                findings::add, heapBytes);
             if (links.exceedHeap())
             {
                 throw new SynodException(Reason.LIMIT_REACHED, "the appenders' messages that need a repair exceed a " +

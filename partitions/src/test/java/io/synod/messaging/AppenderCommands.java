@@ -4,6 +4,7 @@ package io.synod.messaging;
 import java.util.List;
 import java.util.Map;
 
+import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
@@ -42,6 +43,22 @@ public final class AppenderCommands
             batch.moves.put(names.get(index), new AtomicBatch.Move(0, values.get(index)));
         }
         return batch.toBytes();
+    }
+
+    public static byte[] append(final String target, final byte[] command)
+    {
+        return new AtomicBatch().add(target, command).toBytes();
+    }
+
+    public static byte[] acknowledgeFirst(final int appenderId, final String target)
+    {
+        return Envelope.begin(Envelope.ACKNOWLEDGE).writeInt(appenderId)
+            .writeAll(List.of(target), (name, out) -> out.writeText(name).writeLong(1)).toBytes();
+    }
+
+    public static LogOptions targetOptions(final String appender)
+    {
+        return LogOptions.defaults().withMachine(TargetMachine.KIND).withProperty(TargetMachine.APPENDER, appender);
     }
 
     public static List<LogPosition> positionsIn(final LogCopy appender)

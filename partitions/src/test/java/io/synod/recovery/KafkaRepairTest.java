@@ -25,6 +25,8 @@ import io.synod.LogOptions;
 import io.synod.LogPosition;
 import io.synod.MachineKind;
 import io.synod.ReplicatedStateMachine;
+import io.synod.SynodException;
+import io.synod.failure.Reason;
 import io.synod.messaging.AppenderCommands;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.Messaging;
@@ -53,6 +55,7 @@ import io.synod.topics.transactional.TransactionKeys;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Recovers a store, two output partitions, and an input topic with its groups, each of which may have lost its end. */
@@ -312,6 +315,21 @@ public final class KafkaRepairTest
         assertEquals(List.of(Kind.OFFSET), Resolution.resolveAppenders(copies).stream().map(Finding::kind).toList());
         groups.repairs.forEach(groups::add);
         assertEquals(100, groupOffset());
+    }
+
+    @Test
+    void aRestoreWhoseMessagesExceedTheHeapStopsBeforeAnyRepair()
+    {
+        final Copy target = new Copy("target", AppenderCommands.targetOptions("appender"));
+        final Copy appender = transform(100, 110);
+        appender.add(AppenderCommands.append(target.name, new byte[10_000]));
+        appender.add(AppenderCommands.acknowledgeFirst(appender.id, target.name));
+
+        assertEquals(Reason.LIMIT_REACHED,
+            assertThrows(SynodException.class, () -> Resolution.resolveAppenders(copies, 30_000)).reason());
+        assertTrue(copies.stream().allMatch(copy -> copy.repairs.isEmpty()));
+        Resolution.resolveAppenders(copies, 50_000);
+        assertEquals(1, target.repairs.size());
     }
 
     @Test

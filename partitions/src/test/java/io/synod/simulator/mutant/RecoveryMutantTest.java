@@ -65,6 +65,8 @@ final class RecoveryMutantTest
     private static final List<Mutant> OF_TRANSFORMS = List.of(
         Mutant.of("A group stays ahead of its appender", RULE, "recovery/GroupRepair.java",
             "transformed < Math.min(end, offset.sequence())", "transformed < 0"),
+        Mutant.of("A restore's repair depends on the heap", "backup.md", "recovery/Resolution.java",
+            "if (links.exceedHeap())", "if (links == null)"),
         Mutant.of("A restore without a cut repairs nothing", "backup.md", "recovery/Resolution.java",
             "anyMatch(isAppender)", "allMatch(isAppender)"));
 
