@@ -92,6 +92,16 @@ public final class AtomicAppender
     }
 
     /**
+     * Returns the name of the appender's log.
+     *
+     * @return the name that was passed to {@link #open}.
+     */
+    public String name()
+    {
+        return name;
+    }
+
+    /**
      * Returns the options for a log or topic that this appender, and no other, may append to.
      *
      * @param base the other options, without a state machine. Unless they set a retention, all commands are kept.

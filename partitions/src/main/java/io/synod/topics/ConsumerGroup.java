@@ -132,7 +132,7 @@ public final class ConsumerGroup
             final long token = needsToken ? tokenAfter(stored.get(partitions[index]), end.logId()) : 0;
             final Op put = Txn.of(
                 keys.putOffset(partitions[index], GroupOffset.of(end.logId(), sequence).withCleanThrough(token)),
-                Op.delete(keys.errors(partitions[index])));
+                Op.delete(keys.errors(partitions[index])), Op.delete(keys.transform(partitions[index])));
             final int epoch = epochs.getOrDefault(end.logId(), 0);
             steps[index] =
                 epoch == 0 ? put : Txn.of(put, keys.putNote(partitions[index], new KafkaNote(epoch, -1, false)));

@@ -16,6 +16,7 @@ import io.synod.Codec;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
+import io.synod.store.Store;
 import io.synod.support.Causes;
 
 /** Runs a {@link Transformer} as a listener's handler. A call returns once its outputs are committed. */
@@ -49,8 +50,8 @@ final class TransformHandler<T> implements Consumer<List<TopicRecord<T>>>
             throw new IllegalArgumentException("transform needs a group that commits automatically: use " +
                 "ConsumerOptions.group(name), without withManualCommit");
         }
-        final TransformHandler<T> handler =
-            new TransformHandler<>(input, new Transformer<>(input, options.group().get(), appender, function));
+        final TransformHandler<T> handler = new TransformHandler<>(input,
+            new Transformer<>(input, () -> Store.on(input.groupsLog()), options.group().get(), appender, function));
         handler.listener = input.listenInBatches(options, codec, handler);
         return handler.listener;
     }

@@ -4,14 +4,19 @@ package io.synod.topics;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.synod.LogPosition;
+import io.synod.SynodException;
 import io.synod.annotation.Internal;
+import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.messaging.AtomicBatch;
+import io.synod.store.Store;
 import io.synod.topics.format.GroupKeys;
 
 /**
@@ -36,21 +41,21 @@ public final class Transformer<T>
     private static final int OUTPUT_OVERHEAD = 32;
 
     private final Topic input;
-    private final String group;
+    private final TransformMarks marks;
     private final AtomicAppender appender;
     private final Function<TopicRecord<T>, List<EncodedRecord>> function;
     /** The last position seen in the appender, by partition. A stale position only costs a rejected batch. */
     private final Map<Integer, LogPosition> positions = new ConcurrentHashMap<>();
 
-    /** Creates the transformer, without a request to the cluster. */
+    /** Creates the transformer, without a request to the cluster. {@code stores} opens the input's groups. */
     public Transformer(
-        final Topic input, final String group, final AtomicAppender appender,
+        final Topic input, final Supplier<Store> stores, final String group, final AtomicAppender appender,
         final Function<TopicRecord<T>, List<EncodedRecord>> function)
     {
         this.input = input;
-        this.group = group;
         this.appender = Objects.requireNonNull(appender, "appender must not be null");
         this.function = Objects.requireNonNull(function, "function must not be null");
+        marks = new TransformMarks(stores, new GroupKeys(group), appender.name());
         if (nameOf(Topics.MAX_PARTITIONS).length() > MAX_NAME_LENGTH)
         {
             throw new IllegalArgumentException("the names of the " + input + " and the group '" + group + "' are " +
@@ -60,7 +65,7 @@ public final class Transformer<T>
 
     private String nameOf(final int partition)
     {
-        return new GroupKeys(group).positionName(input.name() + "/" + partition);
+        return marks.keys().positionName(input.name() + "/" + partition);
     }
 
     /** Returns whether the outputs of these consecutive records of one partition are known to be committed. */
@@ -85,24 +90,29 @@ public final class Transformer<T>
     /**
      * Reads the stored position if it is not known. Otherwise calls the function on this thread, and appends as many
      * outputs as fit in a batch. An exception from the function propagates to the caller. The future fails only if a
-     * request does, and the call can then be repeated.
+     * request does, and the call can then be repeated, or if the appender has lost its position.
      */
     public CompletableFuture<Void> advance(final List<TopicRecord<T>> records)
     {
-        final int partition = records.get(0).partition();
+        final TopicRecord<T> first = records.get(0);
+        final int partition = first.partition();
         final LogPosition stored = positions.remove(partition);
         if (stored == null)
         {
-            return readPosition(partition);
+            // In this order, a mark that another instance has just written comes with its position.
+            return marks.read(first).thenCompose(
+                mark -> readPosition(partition).thenCompose(position -> resume(first, mark, position)));
         }
         final AtomicBatch batch = new AtomicBatch();
         final LogPosition next = fill(batch, stored, records);
-        return appender.append(batch.moveOffset(nameOf(partition), stored, next)).thenAccept(isAppended ->
+        return appender.append(batch.moveOffset(nameOf(partition), stored, next)).thenCompose(isAppended ->
         {
             if (isAppended)
             {
-                positions.put(partition, next);
+                return stored.logId() == next.logId() ? remember(partition, next) :
+                    marks.write(first, first.sequence()).thenCompose(written -> remember(partition, next));
             }
+            return CompletableFuture.completedFuture(null);
         });
     }
 
@@ -111,10 +121,32 @@ public final class Transformer<T>
      * restored or dropped. The appender keeps working in those cases, but the stored position no longer matches the
      * records that the consumer has buffered.
      */
-    private CompletableFuture<Void> readPosition(final int partition)
+    private CompletableFuture<LogPosition> readPosition(final int partition)
     {
         return appender.position(nameOf(partition)).thenCompose(
-            stored -> input.partitionLog(partition).endSequence().thenRun(() -> positions.put(partition, stored)));
+            stored -> input.partitionLog(partition).endSequence().thenApply(end -> stored));
+    }
+
+    /** Fails if the appender has lost the position of records that the group has passed. */
+    private CompletableFuture<Void> resume(final TopicRecord<T> next, final OptionalLong mark, final LogPosition stored)
+    {
+        final boolean hasPosition = stored.logId() == next.logPosition().logId();
+        if (!hasPosition && mark.isPresent() && mark.getAsLong() < next.sequence())
+        {
+            throw new SynodException(Reason.INVALID_POSITION, "the appender '" + marks.appender() + "' has lost the " +
+                "position of group '" + marks.keys().group() + "' in partition " + next.partition() + ", so the " +
+                "outputs of records " + mark.getAsLong() + " to " + (next.sequence() - 1) + " may be missing: move " +
+                "the group to the first record without outputs, with 'synod group reset' of 1.0.0 or later");
+        }
+        return hasPosition && mark.isEmpty() ?
+            marks.write(next, 1).thenCompose(written -> remember(next.partition(), stored)) :
+            remember(next.partition(), stored);
+    }
+
+    private CompletableFuture<Void> remember(final int partition, final LogPosition position)
+    {
+        positions.put(partition, position);
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Adds the records' outputs to the batch while they fit. Returns the position after the last of those records. */

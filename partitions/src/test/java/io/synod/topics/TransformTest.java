@@ -21,11 +21,14 @@ import org.junit.jupiter.api.Timeout;
 import io.synod.Codec;
 import io.synod.ErrorPolicy;
 import io.synod.LogOptions;
+import io.synod.NamedLogs;
+import io.synod.OrderedLog;
 import io.synod.Start;
 import io.synod.SynodException;
 import io.synod.failure.Reason;
 import io.synod.messaging.AtomicAppender;
 import io.synod.node.SynodClient;
+import io.synod.store.Store;
 import io.synod.support.Causes;
 import io.synod.testing.LocalCluster;
 import io.synod.topics.format.TransactionTag;
@@ -172,6 +175,45 @@ class TransformTest
     }
 
     @Test
+    void aGroupWhoseAppenderHasLostItsPositionStopsUntilItIsReset() throws Exception
+    {
+        create("lost", "a");
+        final NamedLogs logs = cluster.newClient().logs();
+        assertEquals("a", firstInput(AtomicAppender.open(logs, "lossy").get()));
+        logs.drop("lossy").get();
+        final AtomicAppender empty = AtomicAppender.open(logs, "lossy").get();
+        send("b");
+
+        final Throwable stop = assertThrows(ExecutionException.class, () -> firstInput(empty));
+        assertTrue(stop.getMessage().contains("synod group reset"), stop::toString);
+        input.group("g").reset(Start.sequence(2));
+        assertEquals("b", firstInput(empty));
+
+        send("c");
+        assertEquals("c", firstInput(appender), "an application may change its appender");
+    }
+
+    /** Transforms until the group has no lag, under a policy that would skip a failed record. */
+    private String firstInput(final AtomicAppender through) throws Exception
+    {
+        final CompletableFuture<String> first = new CompletableFuture<>();
+        try (TopicListener listener = input.transform(GROUP.withErrorPolicy(ErrorPolicy.skip()), Codec.utf8(), through,
+            record ->
+            {
+                first.complete(record.value());
+                return List.of();
+            }))
+        {
+            do
+            {
+                CompletableFuture.anyOf(first, listener.completion()).get();
+            }
+            while (input.groups().get(0).lag() > 0);
+            return first.get();
+        }
+    }
+
+    @Test
     void aStalledInstanceAppendsNothingThatItsSuccessorHasAppended() throws Exception
     {
         create("stalled", "a");
@@ -210,7 +252,9 @@ class TransformTest
             reader.poll(1, Duration.ofMinutes(1));
         }
         final List<TopicRecord<String>> batch = List.of(records.take());
-        final Transformer<String> zombie = new Transformer<>(input, "g", appender, record -> List.of());
+        final OrderedLog groups = input.groupsLog();
+        final Transformer<String> zombie =
+            new Transformer<>(input, () -> Store.on(groups), "g", appender, record -> List.of());
         zombie.advance(batch).get();
         topics.drop("outlived").get();
         create("outlived", "new");

@@ -24,6 +24,7 @@ import io.synod.support.Names;
  * offsets/GROUP/PARTITION/metadata  a sequence, a space, and the text that a Kafka client has committed with it
  * offsets/GROUP/PARTITION/kafka  the {@link KafkaNote}; valid only if it has the same revision as the offset
  * offsets/GROUP/PARTITION/scan  the offset's token in a compacted partition; valid only with the same revision
+ * offsets/GROUP/PARTITION/transform  an appender that has a position here, the partition's log id, and a sequence
  * offsets/GROUP/hold            empty; makes native consumers wait while a Kafka transaction may change the offsets
  * live/GROUP/consumers/LEASE+   a consumer's name; attached to its lease. Release 0.1.0 omits the "+"
  * live/GROUP/owners/PARTITION   the owner's name; attached to its lease. The creation revision is the fencing token
@@ -89,6 +90,11 @@ public record GroupKeys(String group)
     public String scan(final int partition)
     {
         return offset(partition) + "/scan";
+    }
+
+    public String transform(final int partition)
+    {
+        return offset(partition) + "/transform";
     }
 
     /** The name under which the appender of a transform stores this group's position in a partition's log. */
@@ -160,7 +166,8 @@ public record GroupKeys(String group)
     public Op deleteOffset(final int partition)
     {
         return Txn.of(Op.delete(offset(partition)), Op.delete(position(partition)), Op.delete(errors(partition)),
-            Op.delete(metadata(partition)), Op.delete(kafkaNote(partition)), Op.delete(scan(partition)));
+            Op.delete(metadata(partition)), Op.delete(kafkaNote(partition)), Op.delete(scan(partition)),
+            Op.delete(transform(partition)));
     }
 
     public Op putOffsetIfAbsent(final int partition, final GroupOffset offset)

@@ -89,7 +89,8 @@ record TransformWorkload(LogsHost host, AtomicAppender appender, Topic input, To
      */
     private CompletableFuture<?> transform(final BooleanSupplier continues, final long[] doneThrough)
     {
-        final Transformer<String> transformer = new Transformer<>(input, GROUP, appender, record ->
+        final Transformer<String> transformer = new Transformer<>(
+            input, () -> TopicWorkload.storeOf(host, input), GROUP, appender, record ->
             valuesFor(record.sequence()).stream().map(value -> encode(output, record.partition(), value)).toList());
         final List<TopicRecord<String>> batch = new ArrayList<>();
         final TopicConsumer consumer =

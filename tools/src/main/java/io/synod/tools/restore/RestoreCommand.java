@@ -172,14 +172,14 @@ public final class RestoreCommand extends ToolCommand
         return Exit.OK;
     }
 
-    /** Only a position in an appender shows that a group belongs to a transform. */
+    /** Only a position in an appender shows where a transform's outputs end. */
     private void warnOfTransforms(final BackupSet set)
     {
         if ((!set.isComplete() || set.cut() == BackupSet.Cut.RECOVERED) &&
             set.namedLogs().stream().anyMatch(log -> AtomicAppender.isTarget(log.options())))
         {
-            printError("warning: a transform skips input if its appender is missing, or has lost all batches of an " +
-                "input partition. Before you start such a transform, move its group back with 'synod group reset'");
+            printError("warning: a transform stops if its appender is missing, or has lost all batches of an input " +
+                "partition. One from before 1.0.0 skips input. Move its group back with 'synod group reset'");
         }
     }
 

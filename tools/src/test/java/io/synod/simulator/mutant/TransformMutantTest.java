@@ -23,6 +23,8 @@ class TransformMutantTest
             "if (isAppended)", "if (isAppended != null)"),
         Mutant.of("The position covers one record too many", "X1", RULES,
             "after.nextSequence() <= stored.nextSequence()", "after.nextSequence() <= stored.nextSequence() + 1"),
+        Mutant.of("A position that exists counts as lost", "X1", RULES,
+            "!hasPosition && mark.isPresent()", "mark.isPresent()"),
         Mutant.of("The position moves before the outputs are appended", "X1", RULES,
             "appender.append(batch.moveOffset(nameOf(partition), stored, next))",
             "appender.append(new AtomicBatch().moveOffset(nameOf(partition), stored, next)).thenCompose(" +
