@@ -125,7 +125,7 @@ final class BatchWriters implements AutoCloseable
             }
             if (old.epoch() == epoch && isSameTransaction)
             {
-                return old.write(batch, submission.maxLength());
+                return old.write(batch);
             }
         }
         if (old != null)
@@ -145,7 +145,7 @@ final class BatchWriters implements AutoCloseable
         count.incrementAndGet();
         writer.open(partition.log(), submission.leaderEpoch(), batch, producerExpiry,
             () -> leaders.isServedHere(partition.info()));
-        return writer.write(batch, submission.maxLength());
+        return writer.write(batch);
     }
 
     /** Frees a session for a new writer. A producer whose idle writer is ended gets a new one with its next batch. */

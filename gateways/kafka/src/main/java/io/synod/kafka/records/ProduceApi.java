@@ -87,7 +87,6 @@ public final class ProduceApi implements AutoCloseable
     private final BatchWriters writers;
     private final MemoryBudget memory;
     private final int defaultMaxBytes;
-    private final int maxAtomicLength;
 
     /**
      * {@code memory} is the budget for records that are not acknowledged yet. {@code memoryLoad} is its load, or that
@@ -108,8 +107,6 @@ public final class ProduceApi implements AutoCloseable
         taggedParser = new BatchParser(limits.maxCommandLength(), TransactionTag.LENGTH);
         writers = new BatchWriters(topics, leaders, producerExpiry, limits, memoryLoad);
         defaultMaxBytes = limits.maxCommandLength();
-        // Lowered limits must not make the default batches of clients fail.
-        maxAtomicLength = Math.max(limits.maxBatchLength(), LongBatches.DEFAULT_MAX_LENGTH);
     }
 
     public void addTo(final Apis apis)
@@ -247,8 +244,7 @@ public final class ProduceApi implements AutoCloseable
         memory.take(heapBytes);
         request.session().onHeld(heapBytes);
         request.session().onProduced(count, batch.heapBytes() - (long)count * OrderedLog.ATOMIC_COMMAND_OVERHEAD);
-        final Submission submission = new Submission(
-            partition, epoch, batch, maxLengthFor(request, isTransactional), permit, isBehindFailure, isAbandoned);
+        final Submission submission = new Submission(partition, epoch, batch, permit, isBehindFailure, isAbandoned);
         return Futures.attempt(() -> writers.write(submission))
             .whenComplete((offset, ex) ->
             {
@@ -261,17 +257,6 @@ public final class ProduceApi implements AutoCloseable
                     partition.onAcknowledged(offset == BatchWriter.UNKNOWN_OFFSET ? 0 : offset + count);
                 }
             });
-    }
-
-    /**
-     * A batch that fits no entry is rejected, unless that protects nobody. A transaction is atomic anyway. A producer
-     * without acks would not see the error. The Java producer would divide the batch itself, and older versions can
-     * then loop (KAFKA-8350), or return from {@code flush} too early (KAFKA-19479).
-     */
-    private long maxLengthFor(final Request<ProduceRequestData> request, final boolean isTransactional)
-    {
-        return isTransactional || request.data().acks() == 0 || request.session().isJavaClient() ?
-            LongBatches.ANY_LENGTH : maxAtomicLength;
     }
 
     /**
