@@ -10,12 +10,12 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.testkit.LongForm;
 import io.synod.testkit.Replayed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.testkit.LongForm;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -15,6 +14,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import io.synod.Appender;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -4,10 +4,10 @@ package io.synod.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

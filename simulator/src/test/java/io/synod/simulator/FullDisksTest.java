@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulator.mutant.ElectionsOnFullDisks;
 import io.synod.simulator.mutant.FullDisks;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;

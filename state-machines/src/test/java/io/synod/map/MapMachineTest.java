@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
 import io.synod.machines.DirectLog;
 import io.synod.simulation.Simulation;
 import io.synod.simulation.TestSeeds;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;

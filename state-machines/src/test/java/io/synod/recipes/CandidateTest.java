@@ -17,12 +17,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import io.synod.store.Store;
+import io.synod.testkit.LongForm;
 
 import static io.synod.recipes.TestCluster.awaitKeys;
 import static io.synod.recipes.TestCluster.resultOf;

@@ -15,7 +15,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import io.synod.recipes.UnsureLog.Loss;
 import io.synod.store.KeyRange;
 import io.synod.store.Store;
+import io.synod.testkit.LongForm;
 
 import static io.synod.recipes.TestCluster.bytes;
 import static io.synod.recipes.TestCluster.loseLease;

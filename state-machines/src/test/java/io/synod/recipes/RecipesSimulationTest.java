@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +22,7 @@ import io.synod.simulation.TestSeeds;
 import io.synod.store.KeyRange;
 import io.synod.store.KeyValue;
 import io.synod.store.StoreMachine;
+import io.synod.testkit.LongForm;
 
 import static io.synod.recipes.TestCluster.bytes;
 import static org.junit.jupiter.api.Assertions.assertEquals;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -13,6 +12,7 @@ import io.synod.simulation.ProgramHost;
 import io.synod.simulation.Seeds;
 import io.synod.simulation.Simulation;
 import io.synod.simulation.TestSeeds;
+import io.synod.testkit.LongForm;
 import io.synod.tree.TreeOp.Lifetime;
 import io.synod.tree.TreeRequest.Change;
 import io.synod.tree.TreeRequest.Origin;

@@ -26,7 +26,6 @@ import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.synod.testkit.LongForm;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import io.synod.node.ClientConfig;
 import io.synod.node.SynodClient;
 import io.synod.processes.CuttableGateway;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -16,7 +16,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
-import io.synod.testkit.LongForm;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -29,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 import io.synod.Codec;
+import io.synod.testkit.LongForm;
 import io.synod.tools.backup.BackupCommand;
 import io.synod.tools.restore.TopicRestoreCommand;
 import io.synod.topics.ConsumerOptions;

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.zookeeper;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

@@ -3,11 +3,11 @@ package io.synod.topics.compaction;
 
 import java.util.Optional;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulation.TestSeeds;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

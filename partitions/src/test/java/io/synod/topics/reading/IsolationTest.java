@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.synod.testkit.LongForm;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import io.synod.CommandHandler;
 import io.synod.LogTruncatedException;
 import io.synod.Subscription;
+import io.synod.testkit.LongForm;
 import io.synod.topics.format.TransactionTag;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;

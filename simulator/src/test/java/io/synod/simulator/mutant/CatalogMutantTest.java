@@ -4,7 +4,6 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.TestFactory;
 import io.synod.simulator.CatalogRun;
 import io.synod.simulator.RemovalRun;
 import io.synod.simulator.SimReport;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;

@@ -3,13 +3,13 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.MachineFaultsRun;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 

@@ -4,13 +4,13 @@ package io.synod.simulator.mutant;
 import java.util.List;
 import java.util.stream.LongStream;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.simulator.ZonesRun;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertNull;
 

@@ -3,7 +3,6 @@ package io.synod.simulator.mutant;
 
 import java.util.List;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +14,7 @@ import io.synod.simulation.Simulation;
 import io.synod.simulator.MachinePlan;
 import io.synod.simulator.MachineSettings;
 import io.synod.store.StoreMachine;
+import io.synod.testkit.LongForm;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

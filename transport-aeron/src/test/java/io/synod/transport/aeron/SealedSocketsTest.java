@@ -14,12 +14,12 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 import io.aeron.driver.DefaultSendChannelEndpointSupplier;
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import io.synod.testkit.LongForm;
 import io.synod.transport.driver.EndpointSuppliers;
 import io.synod.transport.driver.RouteSockets;
 import io.synod.transport.driver.SealedSockets;

@@ -14,9 +14,10 @@ import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import io.synod.testkit.LongForm;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertFalse;

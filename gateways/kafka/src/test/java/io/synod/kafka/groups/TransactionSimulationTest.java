@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.groups;
 
-import io.synod.testkit.LongForm;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.synod.simulation.TestSeeds;
+import io.synod.testkit.LongForm;
 
 @Tag("once")
 @Tag("slow")
