@@ -70,8 +70,10 @@ final class SimSnapshots extends SimPart
         this.cluster = cluster;
         this.memberId = memberId;
         this.crashPoint = crashPoint;
-        // Half of the clusters with small disks start without a retention setting.
-        isTruncating = !options.disks().isLimited() || options.seed() % 2 == 0;
+        // Half of the clusters with small disks start without a retention setting. The operator adds it when the
+        // faults end, also for the members that join later.
+        isTruncating =
+            !options.disks().isLimited() || options.seed() % 2 == 0 || cluster.events.nowNs() >= options.safetyNs();
         disk = new SnapshotDisk(new Random(random.nextLong()), this::beforeOperation);
     }
 
