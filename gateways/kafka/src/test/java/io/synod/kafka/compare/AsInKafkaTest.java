@@ -32,6 +32,7 @@ class AsInKafkaTest
         new Case("A consumer that retention overtakes", RecordCases::overtaken),
         new Case("`compact,delete`", RecordCases::expiredKey),
         new Case("Added partitions", RecordCases::addedPartition),
+        new Case("A consumer that outlives its topic", RecordCases::recreated),
         new Case("With version 1", TransactionCases::delayedBatch),
         new Case("Of two open transactions", TransactionCases::rivalOffsets),
         new Case("A search by time", TransactionCases::searchByTime),

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka.compare;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -111,5 +113,24 @@ final class RecordCases
         trial.subject().restore();
         trial.send("c", "d");
         return "the topic has " + trial.read() + "; it gets " + trial.read(bareOffset, "none");
+    }
+
+    static String recreated(final Trial trial) throws Exception
+    {
+        trial.create(Map.of());
+        trial.send("a");
+        try (Admin admin = trial.admin(); var consumer = trial.consumer(
+            Map.of("group.id", trial.name(), "auto.offset.reset", "earliest", "enable.auto.commit", "false",
+                "allow.auto.create.topics", "false")))
+        {
+            consumer.subscribe(List.of(trial.name()));
+            KafkaCluster.await("the record", () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+            admin.deleteTopics(List.of(trial.name())).all().get();
+            trial.create(Map.of());
+            trial.send("b", "c");
+            consumer.commitSync();
+            final long offset = consumer.committed(Set.of(trial.partition())).get(trial.partition()).offset();
+            return "the group gets " + trial.read(offset, "none");
+        }
     }
 }

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -35,6 +37,8 @@ public final class KafkaClients
     private final String group;
     private final List<String> topics;
     private final AtomicInteger generation = new AtomicInteger();
+    /** For each open member of the group, a future that completes when it has closed. */
+    private final Set<CompletableFuture<Void>> members = ConcurrentHashMap.newKeySet();
 
     KafkaClients(final Grant grant, final String group, final String... topics)
     {
@@ -78,12 +82,17 @@ public final class KafkaClients
         return new KafkaConsumer<>(settings(more), new StringDeserializer(), new StringDeserializer());
     }
 
-    /** Makes the tasks create new clients, if they use the topic or its name is empty. */
+    /**
+     * Makes the tasks create new clients, if they use the topic or its name is empty. Waits until the old members of
+     * the group have closed, because they commit their positions then.
+     */
     void replace(final String topic)
     {
         if (topic.isEmpty() || topics.contains(topic))
         {
+            final List<CompletableFuture<Void>> old = List.copyOf(members);
             generation.incrementAndGet();
+            old.forEach(CompletableFuture::join);
         }
     }
 
@@ -99,6 +108,8 @@ public final class KafkaClients
     {
         final BooleanSupplier isCurrent = lifetime();
         final KafkaConsumer<String, String> consumer = newConsumer(Map.of());
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
+        members.add(closed);
         try
         {
             final Membership membership = new Membership(consumer, handlers);
@@ -110,7 +121,15 @@ public final class KafkaClients
         }
         finally
         {
-            consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+            try
+            {
+                consumer.close(CloseOptions.timeout(Duration.ofSeconds(2)));
+            }
+            finally
+            {
+                members.remove(closed);
+                closed.complete(null);
+            }
         }
     }
 
