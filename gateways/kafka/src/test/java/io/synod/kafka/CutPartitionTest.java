@@ -2,6 +2,7 @@
 package io.synod.kafka;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -192,6 +193,26 @@ class CutPartitionTest
 
         KafkaCluster.await("the member's removal", () ->
             coordinator.call(heartbeat, 2, HeartbeatResponseData.class).errorCode() == Errors.UNKNOWN_MEMBER_ID.code());
+    }
+
+    /** The earlier batch was on its way to another gateway when the client learned of the partition's leader. */
+    @Test
+    void aLaterBatchDoesNotOvertakeOneThatIsResentAfterACut() throws Exception
+    {
+        Topics.on(cluster.node(0).logs()).create("overtaken", 1, LogOptions.defaults().withReplicas(1)).get();
+        cut("overtaken", 0);
+        cluster.awaitCatalog();
+        send(cluster.producer(), "overtaken", 1);
+        final RawKafka raw = cluster.raw(Wire.leaderOf(cluster.raw(0), "overtaken"));
+
+        final List<Errors> errors = new ArrayList<>();
+        for (final int sequence : new int[] {6, 5, 5, 6})
+        {
+            errors.add(Errors.forCode(
+                Wire.produce(raw, "overtaken", Wire.idempotent(7, 0, sequence, "v" + sequence)).errorCode()));
+        }
+        assertEquals(List.of(Errors.NOT_ENOUGH_REPLICAS, Errors.NOT_ENOUGH_REPLICAS, Errors.NONE, Errors.NONE), errors);
+        assertEquals(List.of("0=v", "1=v5", "2=v6"), Wire.readAll(raw, "overtaken"));
     }
 
     @Test

@@ -135,7 +135,7 @@ final class BatchWriters implements AutoCloseable
         }
         if (submission.isBehindFailure().getAsBoolean())
         {
-            throw Errors.NOT_ENOUGH_REPLICAS.exception("an earlier batch has failed, and must be resent first");
+            throw Errors.NOT_ENOUGH_REPLICAS.exception("an earlier batch may have failed, and must be resent first");
         }
         endIdleIfFull(writers);
         final int first = batch.firstSequence();

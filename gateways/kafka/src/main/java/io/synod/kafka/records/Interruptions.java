@@ -72,6 +72,13 @@ final class Interruptions
         return failure != null && isAfter(batch.sequence, failure.first);
     }
 
+    /** Whether no earlier batch can be on its way to any gateway: there is none, or this one was resent first. */
+    synchronized boolean isOldest(final Mark batch)
+    {
+        final Failure failure = failed.get(batch.stream);
+        return batch.sequence == 0 || (failure != null && batch.sequence == failure.first);
+    }
+
     private static boolean isAfter(final int sequence, final int other)
     {
         // The shift makes the comparison hold when the sequence numbers wrap around at 2^31.

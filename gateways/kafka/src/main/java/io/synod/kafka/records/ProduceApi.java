@@ -40,6 +40,7 @@ import io.synod.messaging.AtomicAppender;
 import io.synod.role.Limits;
 import io.synod.spi.PartitionMarks;
 import io.synod.topics.compaction.Compaction;
+import io.synod.topics.format.LeaderEpochs;
 import io.synod.topics.format.TransactionTag;
 
 /** Serves Produce. Whatever {@code acks} is, a response means that a majority has the records. */
@@ -55,6 +56,8 @@ public final class ProduceApi implements AutoCloseable
      * up from the base offset, so theirs must be so low that no record gets the offset of another.
      */
     private static final long NO_OFFSETS = -(1L << 40);
+    /** How long librdkafka resends a batch by default. The Java client gives up sooner. */
+    private static final long RESEND_NS = TimeUnit.MINUTES.toNanos(5);
 
     /** One partition of a request. {@code permit} is null unless the request names a transactional id. */
     private record Part(
@@ -189,7 +192,8 @@ public final class ProduceApi implements AutoCloseable
         final Interruptions.Mark mark = part.mark();
         interruptions.onArrival(mark);
         final Future<?> unused = part.partition
-            .thenCompose(partition -> write(request, part, partition, () -> interruptions.isBehindFailure(mark)))
+            .thenCompose(partition -> write(request, part, partition, () -> interruptions.isBehindFailure(mark) ||
+                (part.permit == null && isJustCut(partition) && !interruptions.isOldest(mark))))
             .whenComplete((offset, ex) ->
             {
                 final Errors error = interruptions.onResult(
@@ -203,6 +207,14 @@ public final class ProduceApi implements AutoCloseable
                     part.offset.completeExceptionally(error.exception(KafkaErrors.messageOf(ex)));
                 }
             });
+    }
+
+    /** A cut makes the log forget all producers, so it would start each at whichever of its batches arrives first. */
+    private boolean isJustCut(final Partition partition)
+    {
+        final LeaderEpochs epochs = topics.histories().of(partition.info()).epochs();
+        return epochs.begunBefore(TimeUnit.MILLISECONDS.toNanos(leaders.currentTimeMs()) - RESEND_NS) <
+            epochs.current();
     }
 
     private CompletableFuture<Long> write(

@@ -11,7 +11,7 @@ import io.synod.kafka.transactions.Permit;
  *
  * @param leaderEpoch     the partition's current leader epoch.
  * @param permit          null unless the batch belongs to a transaction.
- * @param isBehindFailure whether the client will resend an earlier batch, so that this one must not start a producer.
+ * @param isBehindFailure whether the client may resend an earlier batch, so that this one must not start a producer.
  * @param isAbandoned     whether the client no longer waits for the batch, so that it must not be started.
  */
 record Submission(
