@@ -75,11 +75,13 @@ record OffsetCommits(
             .toList());
     }
 
+    /** An unknown producer counts as fenced. In this response alone, the Java client has no exception for it. */
     private static TxnOffsetCommitResponseTopic toTransactional(final OffsetCommitResponseTopic topic)
     {
         return new TxnOffsetCommitResponseTopic().setName(topic.name()).setPartitions(topic.partitions().stream()
             .map(each -> new TxnOffsetCommitResponsePartition().setPartitionIndex(each.partitionIndex())
-                .setErrorCode(each.errorCode()))
+                .setErrorCode(each.errorCode() == Errors.INVALID_PRODUCER_ID_MAPPING.code() ?
+                    Errors.INVALID_PRODUCER_EPOCH.code() : each.errorCode()))
             .toList());
     }
 

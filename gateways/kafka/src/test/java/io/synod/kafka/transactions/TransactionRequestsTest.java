@@ -320,6 +320,15 @@ class TransactionRequestsTest
         assertEquals(List.of("a"), committed());
     }
 
+    /** A restore can come between the two requests of {@code sendOffsetsToTransaction}. */
+    @Test
+    void theOffsetsOfAnUnknownProducerAreFenced() throws Exception
+    {
+        init(LONG_MS);
+        assertEquals(Errors.INVALID_PRODUCER_EPOCH, errorOf(call(offsetRequest(1).setProducerId(producerId + 1))));
+        assertEquals(Errors.INVALID_PRODUCER_EPOCH, errorOf(call(offsetRequest(1).setTransactionalId("forgotten"))));
+    }
+
     @Test
     void aNativeConsumerWaitsForTheOffsetsOfAnOpenTransaction() throws Exception
     {
