@@ -29,6 +29,7 @@ import io.synod.transport.keys.KeyFile;
 import io.synod.transport.keys.SaslLogin;
 
 /** Creates the Kafka clients of one workload. Consumers keep the default {@code auto.offset.reset=latest}. */
+@SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
 public final class KafkaClients
 {
     static final List<String> CODECS = List.of("lz4", "zstd", "snappy", "gzip");
