@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.simulator.mutant;
 
+import java.util.SplittableRandom;
+
 import io.synod.role.Limits;
 import io.synod.simulator.SimOptions;
 import io.synod.simulator.SimReport;
@@ -23,7 +25,14 @@ public final class FullDisks
     /** Runs a seed. */
     public static SimReport run(final long seed)
     {
-        return SimRun.run(options(seed), number -> true, null);
+        return SimRun.run(withRemainder(options(seed)), number -> true, null);
+    }
+
+    /** Varies the space that whole journal files leave. A snapshot that fits there needs no reserve. */
+    private static SimOptions withRemainder(final SimOptions options)
+    {
+        final long size = options.disks().size() + new SplittableRandom(options.seed()).nextInt(SEGMENT_LENGTH);
+        return options.withDisks(options.disks().withSize(SEGMENT_LENGTH, size));
     }
 
     static SimOptions options(final long seed)
@@ -43,7 +52,7 @@ public final class FullDisks
     {
         if (args.length == 1)
         {
-            SimRun.run(options(Long.parseLong(args[0])), number -> true, System.out::println);
+            SimRun.run(withRemainder(options(Long.parseLong(args[0]))), number -> true, System.out::println);
             return;
         }
         for (long seed = Long.parseLong(args[0]); seed < Long.parseLong(args[1]); seed++)
