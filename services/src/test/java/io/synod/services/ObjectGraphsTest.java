@@ -318,7 +318,8 @@ class ObjectGraphsTest
     {
         assertEquals(2, restored(Week::new, week -> week.open.days.add(DayOfWeek.FRIDAY)).open.days.size());
         assertRefused(Week::new, week -> week.open.forgotten++, "Week.open", "custom encoding");
-        assertRefused(Week::new, week -> week.other = week.open, "Week.other", "shares");
+        final Week copy = restored(Week::new, week -> week.other = week.open);
+        assertSame(copy.open, copy.other);
     }
 
     @Test

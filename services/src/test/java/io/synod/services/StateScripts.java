@@ -10,7 +10,7 @@ public final class StateScripts
 {
     private static final List<Class<?>> TESTS = List.of(
         ObjectGraphsTest.class, ConstantsTest.class, ManualProofTest.class, LargeStateTest.class, TimersTest.class,
-        ValueClassesTest.class);
+        ValueClassesTest.class, SharedCustomObjectsTest.class);
 
     private StateScripts()
     {

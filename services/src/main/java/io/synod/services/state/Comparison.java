@@ -3,7 +3,6 @@ package io.synod.services.state;
 
 import java.io.IOException;
 import java.lang.reflect.Array;
-import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.text.Collator;
 import java.util.ArrayDeque;
@@ -21,7 +20,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 
 import io.synod.services.json.CollectionKind;
 
@@ -39,7 +37,7 @@ final class Comparison
         {
             // The fields of the JDK's collections depend on their history. Those of its views say what they show.
             final boolean isCollection = Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
-            return instanceFields(type).filter(field -> !isCollection ||
+            return Internals.stateFieldsOf(type).filter(field -> !isCollection ||
                 !Internals.isOfJdk(field.getDeclaringClass()) || field.getDeclaringClass().getEnclosingClass() != null)
                 .map(Internals::reader).toList();
         }
@@ -87,6 +85,9 @@ final class Comparison
 
     /** The last counterpart of each object whose identity does not matter, so that a cycle ends. */
     private final IdentityHashMap<Object, Object> visited = new IdentityHashMap<>();
+
+    /** The mutable objects inside custom encodings, which a restore always copies. */
+    private final ObjectNumbers encodedParts = new ObjectNumbers();
     private final Layout layout;
     private final MutableSearch mutables;
     private final Progress progress;
@@ -109,12 +110,6 @@ final class Comparison
     {
         checksOpaqueFields = false;
         return this;
-    }
-
-    private static Stream<Field> instanceFields(final Class<?> type)
-    {
-        return Internals.fieldsOf(type)
-            .filter(each -> (each.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
     }
 
     /** Throws at the first difference, and names its field. It names no value, because those may be secret. */
@@ -197,6 +192,10 @@ final class Comparison
     /** Whether two mutable objects are met for the first time. */
     private boolean areNew(final Object live, final Object restored)
     {
+        if (!isFormat1 && !live.getClass().isArray())
+        {
+            checkNotPartlyEncoded(live);
+        }
         if (isFormat1 || scope == Scope.CUSTOM_ENCODING)
         {
             return visited.put(restored, live) != live;
@@ -204,6 +203,20 @@ final class Comparison
         final int number = liveNumbers.meet(live);
         require(number == restoredNumbers.meet(restored), "a copy of an object that it shares with another field");
         return number == ObjectNumbers.NONE;
+    }
+
+    private void checkNotPartlyEncoded(final Object live)
+    {
+        final boolean isEncoded = scope == Scope.CUSTOM_ENCODING;
+        if (isEncoded)
+        {
+            encodedParts.meet(live);
+        }
+        if ((isEncoded ? liveNumbers : encodedParts).numberOf(live) != ObjectNumbers.NONE)
+        {
+            throw new StateException("it shares a mutable object between a custom encoding and the rest of the " +
+                "state, and a restore would make two: store a copy in one place");
+        }
     }
 
     private void compareArrays(final Object live, final Object restored)
@@ -248,7 +261,7 @@ final class Comparison
     private void compareForeign(final Object live, final Object restored)
     {
         final boolean isMutable = scope == Scope.STATE &&
-            instanceFields(live.getClass()).anyMatch(each -> !Modifier.isFinal(each.getModifiers()));
+            Internals.stateFieldsOf(live.getClass()).anyMatch(each -> !Modifier.isFinal(each.getModifiers()));
         if (isMutable ? areNew(live, restored) : visited.put(restored, live) != live)
         {
             scope = scope == Scope.COLLECTION ? scope : Scope.CUSTOM_ENCODING;

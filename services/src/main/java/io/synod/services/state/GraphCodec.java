@@ -103,7 +103,8 @@ final class GraphCodec implements StateCodec
         final SharingCheck constants) throws IOException
     {
         final Queue<Object> encoded = new ArrayDeque<>();
-        final GraphWriter writer = new GraphWriter(state, layout, value -> encoded.add(value == null ? NULL : value));
+        final GraphWriter writer = new GraphWriter(state, layout, value -> encoded.add(value == null ? NULL : value))
+            .sharingCustomObjects();
         final Object copy = new GraphReader(types, new Input(() ->
         {
             final ByteBuffer chunk = writer.next();

@@ -27,6 +27,7 @@ final class GraphReader
 
     private final Deque<Assembly> stack = new ArrayDeque<>();
     private final List<Object> numbered = new ArrayList<>();
+    private final List<Object> numberedCustom = new ArrayList<>();
     private final List<Heading> headings = new ArrayList<>();
     private final List<ContainerAssembly> unfilled = new ArrayList<>();
     private final List<Place> homes = new ArrayList<>();
@@ -201,7 +202,18 @@ final class GraphReader
                 yield in.oneOf(numbered);
             }
             case CONSTANT -> find(find(types.classes, in.name()).constants, in.name());
-            case CUSTOM -> (place.json() != null ? place.json() : find(types.classes, in.name()).json).read(in.block());
+            case CUSTOM -> readCustom(place);
+            case NUMBERED_CUSTOM ->
+            {
+                mutablesMet++;
+                numberedCustom.add(readCustom(place));
+                yield numberedCustom.get(numberedCustom.size() - 1);
+            }
+            case CUSTOM_REFERENCE ->
+            {
+                mutablesMet++;
+                yield in.oneOf(numberedCustom);
+            }
             case OBJECT -> openObject(place, true);
             case VALUE -> openObject(new Place(place.type()), false);
             case ARRAY -> open(new Assembly.OfArray(newArray(place), new Place(place.type().getContentType())));
@@ -214,6 +226,11 @@ final class GraphReader
             case CONTAINER -> openContainer(in.oneOf(Container.ALL), place);
             default -> Values.read(tag, in);
         };
+    }
+
+    private Object readCustom(final Place place) throws IOException
+    {
+        return (place.json() != null ? place.json() : find(types.classes, in.name()).json).read(in.block());
     }
 
     private Object open(final Assembly assembly)

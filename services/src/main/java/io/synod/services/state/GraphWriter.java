@@ -58,6 +58,9 @@ final class GraphWriter implements Input.Chunks
     private final Consumer<Object> observer;
     private Predicate<Object> hasIdentity = record -> true;
     private MutableSearch mutables;
+
+    /** Null if an object with a custom encoding is written wherever it occurs. */
+    private ObjectNumbers customNumbers;
     private Fields root;
     private long mutablesMet;
     private boolean isShallow;
@@ -84,6 +87,16 @@ final class GraphWriter implements Input.Chunks
     {
         mutables = new MutableSearch(previous);
         hasIdentity = mutables::findsIn;
+        return sharingCustomObjects();
+    }
+
+    /**
+     * Writes an object with a custom encoding only once, if it may change. The result must not be hashed: the object
+     * may be an immutable constant after all, whose identity differs between members.
+     */
+    GraphWriter sharingCustomObjects()
+    {
+        customNumbers = new ObjectNumbers();
         return this;
     }
 
@@ -258,9 +271,11 @@ final class GraphWriter implements Input.Chunks
         }
         else if (form.source().json != null)
         {
-            out.code(Tag.CUSTOM);
-            out.name(form.name());
-            out.block(form.source().json.write(value));
+            if (beginCustom(value))
+            {
+                out.name(form.name());
+                out.block(form.source().json.write(value));
+            }
         }
         else if (form.isValueClass() && mutables.isValueObject(value))
         {
@@ -270,6 +285,25 @@ final class GraphWriter implements Input.Chunks
         {
             open(Tag.OBJECT, value, form);
         }
+    }
+
+    /** Writes the tag of an object with a custom encoding. Returns false if it has written a reference instead. */
+    private boolean beginCustom(final Object value)
+    {
+        if (customNumbers == null || !CustomObjects.mayChange(value))
+        {
+            out.code(Tag.CUSTOM);
+            return true;
+        }
+        final int number = customNumbers.meet(value);
+        if (number == ObjectNumbers.NONE)
+        {
+            out.code(Tag.NUMBERED_CUSTOM);
+            return true;
+        }
+        out.code(Tag.CUSTOM_REFERENCE);
+        out.unsigned(number);
+        return false;
     }
 
     private void open(final Tag tag, final Object value, final Layout.Form form)
@@ -343,8 +377,10 @@ final class GraphWriter implements Input.Chunks
             if (part.field().json() != null && value != null)
             {
                 observer.accept(value);
-                out.code(Tag.CUSTOM);
-                out.block(part.field().json().write(value));
+                if (beginCustom(value))
+                {
+                    out.block(part.field().json().write(value));
+                }
             }
             else if (!isShallow || form.source().isRecord || Values.isLeaf(value) || value instanceof Record ||
                 mutables.isValueObject(owner) || mutables.isValueObject(value))

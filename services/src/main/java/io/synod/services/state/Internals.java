@@ -2,6 +2,7 @@
 package io.synod.services.state;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -42,6 +43,12 @@ final class Internals
     {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
             .flatMap(each -> Stream.of(each.getDeclaredFields()));
+    }
+
+    /** The fields that are neither static nor transient. */
+    static Stream<Field> stateFieldsOf(final Class<?> type)
+    {
+        return fieldsOf(type).filter(each -> (each.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0);
     }
 
     /** Reads a static field that is not primitive. Returns null instead of initializing its class. */

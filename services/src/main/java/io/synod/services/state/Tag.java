@@ -27,7 +27,11 @@ enum Tag
     /** The name of a class of the JDK, such as {@code LocalDate}, and its text. */
     TEXT,
     /** Like {@link #OBJECT}, for an immutable instance of a value class. It gets no number. */
-    VALUE;
+    VALUE,
+    /** Like {@link #CUSTOM}, for an object that {@link CustomObjects#mayChange}. These are numbered separately. */
+    NUMBERED_CUSTOM,
+    /** The number of such an object that has been met before. */
+    CUSTOM_REFERENCE;
 
     static final List<Tag> ALL = List.of(values());
 

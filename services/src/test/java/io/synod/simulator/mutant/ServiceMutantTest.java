@@ -57,6 +57,13 @@ final class ServiceMutantTest
         Mutant.of("A proof ignores what is shared", STATE, COMPARISON,
             "number == restoredNumbers.meet(restored)", "true"),
         Mutant.of("A proof ignores changed keys", STATE, COMPARISON, "if (isHashed && ", "if (false && "),
+        Mutant.of("A snapshot copies a shared custom object", STATE, "services/state/GraphCodec.java",
+            ".sharingCustomObjects();", ";"),
+        Mutant.of("A migration copies a shared custom object", STATE, "services/state/GraphWriter.java",
+            "return sharingCustomObjects();", "return this;"),
+        Mutant.of("An immutable custom object has an identity", STATE, "services/state/GraphWriter.java",
+            " || !CustomObjects.mayChange(value)", ""),
+        Mutant.of("A custom encoding may share its contents", STATE, COMPARISON, "checkNotPartlyEncoded(live);", ""),
         Mutant.of("A static field may change", STATE, "services/LiveState.java", "running.checkConstants();", ""),
         Mutant.of("Constants of other classes may be shared", STATE, "services/state/Constants.java",
             "field : foreign)", "field : List.<Field>of())"),
@@ -82,6 +89,6 @@ final class ServiceMutantTest
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(ServiceScripts.class, MUTANTS, 2),
-            MutantGroup.of(StateScripts.class, OF_STATES, 6));
+            MutantGroup.of(StateScripts.class, OF_STATES, 7));
     }
 }
