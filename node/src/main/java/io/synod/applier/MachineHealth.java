@@ -63,7 +63,7 @@ public final class MachineHealth
         return trial;
     }
 
-    /** Sets the trial of the first snapshot. Call this before the threads start. */
+    /** Sets the trial of snapshots. Call this before the threads start. */
     public void trial(final TrialRestore newTrial)
     {
         trial = newTrial;

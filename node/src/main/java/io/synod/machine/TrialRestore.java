@@ -19,9 +19,9 @@ import io.synod.StateMachineFault;
 import io.synod.support.AttachedFiles;
 
 /**
- * Proves that a state machine can restore its snapshots, before the log is truncated up to one. It restores the first
- * snapshot after startup into a spare instance, and compares the digests. A snapshot that fails is discarded, and the
- * next one is tried in the same way. The trial runs on the thread that writes the snapshot.
+ * Proves that a state machine can restore its snapshots, before the log is truncated up to one. It restores each
+ * snapshot into a spare instance, and compares the digests. A snapshot that fails is discarded. The trial runs on the
+ * thread that writes the snapshot.
  */
 public final class TrialRestore
 {
@@ -39,7 +39,7 @@ public final class TrialRestore
     /** Takes the bytes that are needed, and returns those that are free. */
     private final LongUnaryOperator freeHeap;
     private final Consumer<Throwable> reports;
-    /** Runs the spare instance; null if no trial is due. */
+    /** Runs the spare instance; null if there are no trials. */
     private volatile Applier spare;
     private volatile String failure;
     /** A snapshot of the spare instance at startup; null if it could not take one. */
@@ -94,7 +94,7 @@ public final class TrialRestore
         return new TrialRestore(null, null, null);
     }
 
-    /** Whether the next snapshot must be tried. Any thread may call this. */
+    /** Whether snapshots must be tried. Any thread may call this. */
     boolean isDue()
     {
         return spare != null;
@@ -169,7 +169,6 @@ public final class TrialRestore
         {
             throw discarded(expected, null);
         }
-        spare = null;
     }
 
     private static IOException withoutHeap(final StateSample expected)

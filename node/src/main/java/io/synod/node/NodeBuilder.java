@@ -84,7 +84,7 @@ public final class NodeBuilder
 
     /**
      * Like {@link #stateMachine}, and also lets the node prove that the state machine's snapshots work. The node
-     * restores its first snapshot into a spare instance, and does not truncate the log unless the digests are equal.
+     * restores each snapshot into a spare instance, and does not truncate the log unless the digests are equal.
      *
      * @param newFactory is called twice by {@link #start}: for the spare instance, and then for the real one. The
      *                   instances must share no state.

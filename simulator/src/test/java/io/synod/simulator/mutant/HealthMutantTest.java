@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
+import io.synod.machine.TrialRestoreTest;
 import io.synod.simulator.MachineFaultsRun;
 import io.synod.testkit.LongForm;
 
@@ -20,6 +21,14 @@ final class HealthMutantTest
 {
     private static final int SEEDS = Integer.getInteger("synod.seeds", LongForm.count(20, 2000));
     private static final int WORST_LIMIT = 150;
+    private static final String RULE = "machine-health.md, trial restores";
+    private static final String TRIAL = "machine/TrialRestore.java";
+    private static final List<Mutant> OF_TRIALS = List.of(
+        Mutant.of("Only the first snapshot is tried", RULE, TRIAL,
+            "return spare != null;", "return spare != null && (!isSpareUsed || failure != null);"),
+        Mutant.of("A trial ignores the digest", RULE, TRIAL, "spare.newSample().agreesWith(expected) ?", "true ?"),
+        Mutant.of("A snapshot that is too long to try is kept", RULE, TRIAL,
+            "        {\n            throw withoutHeap(expected);", "        {\n            return;"));
 
     @Test
     void findsNothingInTheUnchangedCode()
@@ -34,6 +43,7 @@ final class HealthMutantTest
     @TestFactory
     List<DynamicTest> killsEveryMutant()
     {
-        return MutantSuite.of(getClass(), MutantGroup.of(MachineFaultsRun.class, HealthMutants.ALL, WORST_LIMIT));
+        return MutantSuite.of(getClass(), MutantGroup.of(MachineFaultsRun.class, HealthMutants.ALL, WORST_LIMIT),
+            MutantGroup.of(TrialRestoreTest.class, OF_TRIALS, 1));
     }
 }

@@ -13,14 +13,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 import io.synod.ReplicatedStateMachine;
+import io.synod.simulator.mutant.TestScript;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-final class TrialRestoreTest
+public final class TrialRestoreTest
 {
     private final List<String> reports = new ArrayList<>();
     private final AtomicLong realState = new AtomicLong();
@@ -66,6 +66,12 @@ final class TrialRestoreTest
         }
     }
 
+    /** Runs these tests against a mutant. */
+    public static TestScript.Result run(final long seed) throws IOException, ReflectiveOperationException
+    {
+        return TestScript.run(TrialRestoreTest.class);
+    }
+
     private TrialRestore trialWith(final AtomicLong spareState)
     {
         final TrialRestore trial =
@@ -85,16 +91,26 @@ final class TrialRestoreTest
     }
 
     @Test
-    void oneGoodSnapshotEndsTheTrialAndEmptiesTheSpareInstance() throws IOException
+    void aTrialEmptiesTheSpareInstance() throws IOException
     {
         final AtomicLong spareState = new AtomicLong();
         final TrialRestore trial = trialWith(spareState);
 
         writeSnapshot(trial);
 
-        assertFalse(trial.isDue());
         assertEquals(0, spareState.get());
         assertEquals(List.of(), reports);
+    }
+
+    @Test
+    void aBadSnapshotIsDiscardedAfterAGoodOne() throws IOException
+    {
+        final TrialRestore trial = trialWith(new AtomicLong());
+        writeSnapshot(trial);
+        restoresNothing = true;
+
+        assertThrows(SnapshotFailure.class, () -> writeSnapshot(trial));
+        assertEquals("the restored state has another digest than the original", trial.failure());
     }
 
     @Test
@@ -126,7 +142,7 @@ final class TrialRestoreTest
 
         freeHeap = 1000;
         writeSnapshot(trial);
-        assertFalse(trial.isDue());
+        assertNull(trial.failure());
         assertEquals(List.of(), reports);
     }
 
