@@ -1,23 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
+import org.apache.kafka.common.message.FindCoordinatorRequestData;
+import org.apache.kafka.common.message.FindCoordinatorResponseData;
+import org.apache.kafka.common.message.MetadataRequestData;
+import org.apache.kafka.common.message.MetadataResponseData;
 
 import io.synod.testkit.JavaProcess;
 import io.synod.testkit.LoopbackPorts;
 import io.synod.tools.SynodCommand;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Three members and two instances of a Kafka application, as processes that are killed and paused in turn. */
 final class FaultRounds implements AutoCloseable
@@ -26,6 +33,8 @@ final class FaultRounds implements AutoCloseable
     private static final int INSTANCES = 2;
     private static final int ROUNDS = Integer.getInteger("synod.events", 1);
     private static final long EXIT_SECONDS = 120;
+    /** The clients' default request timeout, after which they ask for the first time. */
+    private static final long TAKEOVER_SECONDS = 30;
 
     final String servers;
 
@@ -67,14 +76,17 @@ final class FaultRounds implements AutoCloseable
                 KafkaCluster.await("the member", () -> admin.describeCluster().nodes().get().size() == SIZE);
                 progress.run();
                 final int paused = (describe(admin).coordinator().id() + round) % SIZE;
-                pause(members[paused], "member " + paused, progress);
+                members[paused].pause();
+                awaitTakeover(paused);
+                resumeAfterProgress(members[paused], "member " + paused, progress);
 
                 final int id = round % INSTANCES;
                 kill(instances[id], "instance " + id, progress);
                 instances[id] = startInstance(id);
                 KafkaCluster.await("the instance", () -> describe(admin).members().size() == INSTANCES);
                 progress.run();
-                pause(instances[1 - id], "instance " + (1 - id), progress);
+                instances[1 - id].pause();
+                resumeAfterProgress(instances[1 - id], "instance " + (1 - id), progress);
             }
         }
     }
@@ -100,6 +112,33 @@ final class FaultRounds implements AutoCloseable
         return admin.describeConsumerGroups(List.of(group)).all().get().get(group);
     }
 
+    /** Clients need minutes to give up on a paused broker, so this checks the gateways' part separately. */
+    private void awaitTakeover(final int paused) throws Exception
+    {
+        final long startNs = System.nanoTime();
+        for (final int survivor : List.of((paused + 1) % SIZE, (paused + 2) % SIZE))
+        {
+            try (RawKafka raw = new RawKafka(ports[SIZE + survivor]))
+            {
+                KafkaCluster.await("the takeover", () -> namesOnlyOthers(raw, paused));
+            }
+        }
+        final long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs);
+        assertTrue(seconds < TAKEOVER_SECONDS, "the takeover took " + seconds + " s");
+    }
+
+    private boolean namesOnlyOthers(final RawKafka raw, final int paused) throws IOException
+    {
+        final IntPredicate isOther = id -> id >= 0 && id != paused;
+        final FindCoordinatorRequestData coordinator = new FindCoordinatorRequestData().setKey(group);
+        final MetadataResponseData metadata =
+            raw.call(new MetadataRequestData().setTopics(null), 12, MetadataResponseData.class);
+        return metadata.brokers().find(paused) == null &&
+            metadata.topics().stream().flatMap(topic -> topic.partitions().stream())
+                .allMatch(partition -> isOther.test(partition.leaderId())) &&
+            isOther.test(raw.call(coordinator, 3, FindCoordinatorResponseData.class).nodeId());
+    }
+
     private static void kill(final JavaProcess process, final String name, final Runnable progress)
     {
         process.kill();
@@ -107,9 +146,8 @@ final class FaultRounds implements AutoCloseable
         await(name + " killed", progress);
     }
 
-    private static void pause(final JavaProcess process, final String name, final Runnable progress)
+    private static void resumeAfterProgress(final JavaProcess process, final String name, final Runnable progress)
     {
-        process.pause();
         await(name + " paused", progress);
         process.resume();
         await(name + " resumed", progress);
