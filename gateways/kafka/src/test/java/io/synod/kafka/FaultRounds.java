@@ -2,6 +2,7 @@
 package io.synod.kafka;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,7 +74,7 @@ final class FaultRounds implements AutoCloseable
                 final int killed = describe(admin).coordinator().id();
                 kill(members[killed], "member " + killed, progress);
                 members[killed] = startMember(killed);
-                KafkaCluster.await("the member", () -> admin.describeCluster().nodes().get().size() == SIZE);
+                KafkaCluster.await("the member", () -> hasRejoined(killed));
                 progress.run();
                 final int paused = (describe(admin).coordinator().id() + round) % SIZE;
                 members[paused].pause();
@@ -112,6 +113,24 @@ final class FaultRounds implements AutoCloseable
         return admin.describeConsumerGroups(List.of(group)).all().get().get(group);
     }
 
+    /** Asks the member itself, because the others list it until its old lease expires. */
+    private boolean hasRejoined(final int id) throws IOException
+    {
+        try (RawKafka raw = new RawKafka(ports[SIZE + id]))
+        {
+            return metadataFrom(raw).brokers().size() == SIZE;
+        }
+        catch (final ConnectException starting)
+        {
+            return false;
+        }
+    }
+
+    private static MetadataResponseData metadataFrom(final RawKafka raw) throws IOException
+    {
+        return raw.call(new MetadataRequestData().setTopics(null), 12, MetadataResponseData.class);
+    }
+
     /** Clients need minutes to give up on a paused broker, so this checks the gateways' part separately. */
     private void awaitTakeover(final int paused) throws Exception
     {
@@ -131,8 +150,7 @@ final class FaultRounds implements AutoCloseable
     {
         final IntPredicate isOther = id -> id >= 0 && id != paused;
         final FindCoordinatorRequestData coordinator = new FindCoordinatorRequestData().setKey(group);
-        final MetadataResponseData metadata =
-            raw.call(new MetadataRequestData().setTopics(null), 12, MetadataResponseData.class);
+        final MetadataResponseData metadata = metadataFrom(raw);
         return metadata.brokers().find(paused) == null &&
             metadata.topics().stream().flatMap(topic -> topic.partitions().stream())
                 .allMatch(partition -> isOther.test(partition.leaderId())) &&
