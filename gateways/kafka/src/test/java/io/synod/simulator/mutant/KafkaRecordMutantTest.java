@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 import io.synod.kafka.cluster.LeadingPartsTest;
+import io.synod.kafka.records.InterruptionsTest;
 import io.synod.kafka.records.LongBatchesTest;
 import io.synod.kafka.records.TimeLookupTest;
 
-/** Breaks the rules for long batches, a partition's start, and searches by time. */
+/** Breaks the rules for long and resent batches, a partition's start, and searches by time. */
 @Tag("once")
 @Tag("slow")
 class KafkaRecordMutantTest
@@ -29,6 +30,13 @@ class KafkaRecordMutantTest
         Mutant.of("A resend repeats the group that was cut", RULE, LONG, "missing >= group.size()", "missing > 0"),
         Mutant.of("Parts count as contiguous", RULE, LONG, "next == first + count", "next > 0"));
 
+    private static final String RESENDS = "kafka/records/Interruptions.java";
+    private static final List<Mutant> OF_RESENDS = List.of(
+        Mutant.of("Any batch starts a producer after a cut", RULE, RESENDS, "batch.sequence == 0 ||", "true ||"),
+        Mutant.of("Any resent batch counts as the oldest", RULE, RESENDS, " && batch.sequence == failure.first", ""),
+        Mutant.of("A batch overtakes one that has failed", RULE, RESENDS, "return failure != null && ",
+            "return false && "));
+
     private static final List<Mutant> OF_STARTS = List.of(
         Mutant.of("A partition starts at a cut record", LARGE, PARTS, "start = sequence + 1;", "start = sequence;"),
         Mutant.of("An intact record hides a cut one", LARGE, PARTS, "> lookaheadBytes", "> 0"),
@@ -44,6 +52,7 @@ class KafkaRecordMutantTest
     List<DynamicTest> killsEveryMutant()
     {
         return MutantSuite.of(getClass(), MutantGroup.of(LongBatchesTest.class, MUTANTS, 1),
+            MutantGroup.of(InterruptionsTest.class, OF_RESENDS, 1),
             MutantGroup.of(LeadingPartsTest.class, OF_STARTS, 1), MutantGroup.of(TimeLookupTest.class, OF_SEARCHES, 1));
     }
 }
