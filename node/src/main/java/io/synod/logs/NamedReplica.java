@@ -285,7 +285,8 @@ public final class NamedReplica
         final long count = countRecentError(System.nanoTime());
         if (count <= MAX_LOGGED_ERRORS)
         {
-            context.reports().accept(new IllegalStateException("log " + plan.name() + ": " + error.getMessage() +
+            final String message = error.getMessage() == null ? error.toString() : error.getMessage();
+            context.reports().accept(new IllegalStateException("log " + plan.name() + ": " + message +
                 (count == MAX_LOGGED_ERRORS ? "; for an hour, further errors of this log are only counted" : ""),
                 error));
         }
