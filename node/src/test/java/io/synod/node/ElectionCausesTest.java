@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import static io.synod.node.MemberPagesTest.sampleOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 /** The log says why each leader was elected, and why the last one no longer leads. */
 @Timeout(value = 1, threadMode = Timeout.ThreadMode.SEPARATE_THREAD, unit = TimeUnit.MINUTES)
@@ -71,6 +72,7 @@ final class ElectionCausesTest
             await("member " + first + ": stopping: transferring leadership first");
             await("member \\d: this member leads, ballot \\S+: member " + first + " has handed over to it");
             await("member \\d: member \\d leads, ballot \\S+: member " + first + ", the previous leader, .*");
+            assertEquals(List.of(), lines.stream().filter(line -> line.endsWith("cannot reach a majority")).toList());
             await("member " + first + ": no longer leads, ballot \\S+: it has handed over to member \\d");
             TestCluster.await("the election is counted by its cause", () -> IntStream.of(1, 2).anyMatch(
                 i -> sampleOf(cluster.node((first + i) % 3).metrics(), HANDED_OVER) == 1));

@@ -134,8 +134,12 @@ public final class ElectionCauses
         final String who = "member " + leader + ", the previous leader, ";
         if (view.isHeard(leader))
         {
-            return who + (view.leaderBallotOf(leader) == ballot ? "cannot reach a majority" :
-                "is running but has stepped down: see its log");
+            if (view.leaderBallotOf(leader) != ballot)
+            {
+                return who + "is running but has stepped down: see its log";
+            }
+            // In a handover, a follower can learn of the new leader before the old one's next heartbeat.
+            return who + (replica.role() == Role.CANDIDATE ? "cannot reach a majority" : "is running: see its log");
         }
         final long silenceNs = view.silenceNs(leader);
         return who + (silenceNs > NEVER_HEARD_NS ? "has not been heard" :
