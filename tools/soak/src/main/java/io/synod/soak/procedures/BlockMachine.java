@@ -26,8 +26,7 @@ final class BlockMachine implements Procedure
         try (Debugger debugger = Debugger.attach(port))
         {
             debugger.block("io.synod.store.StoreMachine", "onQuery");
-            // The audit reads the stores with linearizable queries. They go to the leaders, and must all succeed.
-            rig.clients().require("audit");
+            rig.await(() -> audit(rig));
             rig.await(() ->
             {
                 final Outcome doctor = rig.cluster().synod("doctor --timeout 2s --pause 500ms");
@@ -40,5 +39,17 @@ final class BlockMachine implements Procedure
                 rig.ledger().violate("a stuck member is ready, or leads", "member " + member.id());
             }
         }
+    }
+
+    /**
+     * Reads the stores with linearizable queries, which go to the leaders. The one query that blocks a replica is not
+     * resent, and may be the audit's. So an audit may time out, but one must succeed while the member stays blocked.
+     */
+    private static List<String> audit(final Rig rig) throws Exception
+    {
+        final List<String> failures = rig.clients().order("audit").stream().toList();
+        failures.stream().filter(failure -> !failure.contains("timed out") && !failure.contains("TimeoutException"))
+            .forEach(failure -> rig.ledger().violate("a query fails because one member is stuck", failure));
+        return failures;
     }
 }
