@@ -178,11 +178,26 @@ class TooLateTest
         timeOut(DistributedQueue.of(store, "late").takeAsync(), "queues/late//", 1);
     }
 
+    /**
+     * Until the thread that has delivered the shared lease returns, it sends the requests of later callers. Each of
+     * them gets a new future meanwhile.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    private void awaitEndOfDelivery() throws Exception
+    {
+        CompletableFuture<HeldLease> last;
+        do
+        {
+            last = store.sharedLease();
+            resultOf(last);
+        }
+        while (store.sharedLease() != last);
+    }
+
     @Test
     void aThreadMayBeInterruptedWhileItSends() throws Exception
     {
-        // Until the callback that has delivered the shared lease returns, its thread sends the lock's request.
-        resultOf(store.get("anything"));
+        awaitEndOfDelivery();
         log.interrupt();
         assertThrows(InterruptedException.class, DistributedLock.of(store, "sent")::acquire);
         assertFalse(Thread.interrupted());
