@@ -56,7 +56,7 @@ public final class ClientProcess extends JavaProcess
     }
 
     /** Sends one of the {@link Application}'s orders, such as {@code audit}, and returns its failure, if any. */
-    Optional<String> order(final String order) throws IOException, InterruptedException
+    public Optional<String> order(final String order) throws IOException, InterruptedException
     {
         process().getOutputStream().write((order + "\n").getBytes(UTF_8));
         process().getOutputStream().flush();
