@@ -26,13 +26,15 @@ final class ReplaceMember implements Procedure
         }
         else
         {
-            if (rig.random().nextBoolean())
+            final boolean hasMoved = rig.random().nextBoolean();
+            if (hasMoved)
             {
                 member.changeAddress();
             }
             member.start("--join");
-            rig.expectFindingSoon(
-                "member " + member.id() + " at \\S+ (has an empty data directory|is waiting for members)");
+            // Until it is replaced, the member has its old address, where the lost machine was.
+            rig.expectFindingSoon("member " + member.id() + " at \\S+ " +
+                (hasMoved ? "does not answer" : "(has an empty data directory|is waiting for members)"));
             if (member.isReady())
             {
                 rig.ledger().violate(READY, "member " + member.id() + " has not been admitted");
