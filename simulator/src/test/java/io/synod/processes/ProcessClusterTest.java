@@ -74,7 +74,7 @@ class ProcessClusterTest
             assertEquals(1_006, add(client, 3));
             cluster.start(second);
             cluster.awaitMembers();
-            assertTrue(cluster.output(second).contains("ended"), cluster.output(second));
+            assertTrue(cluster.output(second).contains("stopped cleanly"), cluster.output(second));
             assertThrows(IllegalStateException.class, () -> cluster.start(second));
         }
         assertEquals(before, temporaryFiles());
