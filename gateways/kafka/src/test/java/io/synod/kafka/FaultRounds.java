@@ -42,17 +42,19 @@ final class FaultRounds implements AutoCloseable
     private final Path directory;
     private final Class<?> application;
     private final String group;
+    private final List<String> settings;
     private final int[] ports = LoopbackPorts.find(2 * SIZE);
     private final List<JavaProcess> processes = new ArrayList<>();
     private final JavaProcess[] members;
     private final JavaProcess[] instances = new JavaProcess[INSTANCES];
 
-    /** Starts the members. The application's arguments will be the servers, and a directory for its state. */
-    FaultRounds(final Path directory, final Class<?> application, final String group)
+    /** Starts the members. The application's arguments will be the servers, a state directory and the settings. */
+    FaultRounds(final Path directory, final Class<?> application, final String group, final String... settings)
     {
         this.directory = directory;
         this.application = application;
         this.group = group;
+        this.settings = List.of(settings);
         servers =
             IntStream.range(0, SIZE).mapToObj(id -> "127.0.0.1:" + ports[SIZE + id]).collect(Collectors.joining(","));
         members = IntStream.range(0, SIZE).mapToObj(this::startMember).toArray(JavaProcess[]::new);
@@ -188,7 +190,8 @@ final class FaultRounds implements AutoCloseable
 
     private JavaProcess startInstance(final int id)
     {
-        return start("instance", application, servers, directory + "/state" + id);
+        return start("instance", application,
+            Stream.concat(Stream.of(servers, directory + "/state" + id), settings.stream()).toArray(String[]::new));
     }
 
     private JavaProcess start(final String name, final Class<?> main, final String... arguments)

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 package io.synod.kafka;
 
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +32,7 @@ final class WordCount implements AutoCloseable
 
     private final KafkaStreams streams;
 
-    WordCount(final String servers, final String stateDirectory)
+    WordCount(final String servers, final String stateDirectory, final String... overrides)
     {
         final StreamsBuilder builder = new StreamsBuilder();
         builder.stream(INPUT, Consumed.with(Serdes.String(), Serdes.String()))
@@ -41,6 +42,7 @@ final class WordCount implements AutoCloseable
         final Properties settings = new Properties();
         settings.putAll(Map.of("application.id", ID, "bootstrap.servers", servers,
             "processing.guarantee", "exactly_once_v2", "state.dir", stateDirectory));
+        Arrays.stream(overrides).map(each -> each.split("=", 2)).forEach(pair -> settings.put(pair[0], pair[1]));
         streams = new KafkaStreams(builder.build(), settings);
         streams.setUncaughtExceptionHandler(ex ->
         {
@@ -50,10 +52,10 @@ final class WordCount implements AutoCloseable
         streams.start();
     }
 
-    /** The arguments are the brokers' addresses and a directory for the local state. */
+    /** The arguments are the brokers' addresses, a directory for the local state, and any settings as NAME=VALUE. */
     public static void main(final String[] args)
     {
-        final WordCount application = new WordCount(args[0], args[1]);
+        final WordCount application = new WordCount(args[0], args[1], Arrays.copyOfRange(args, 2, args.length));
         Runtime.getRuntime().addShutdownHook(new Thread(application::close));
         application.failure.handle((none, ex) -> ex).join().printStackTrace(System.err);
         System.exit(1);

@@ -42,9 +42,9 @@ final class WordTally implements AutoCloseable
     private static final Duration POLL = Duration.ofMillis(50);
     /**
      * A paused broker still accepts connections, and the clients of Streams meet it one after another. With default
-     * timeouts, that costs the producer up to 90 s, the group 45 s, the admin client 120 s, and the restore 60 s.
+     * timeouts, that costs the producer up to 90 s, the group 45 s, the admin client 60 s, and the restore 90 s.
      */
-    private static final Duration PATIENCE = Duration.ofMinutes(8);
+    private static final Duration PATIENCE = Duration.ofMinutes(6);
 
     private final Map<String, Long> sent = new TreeMap<>();
     private final Map<String, Long> counted = new TreeMap<>();
