@@ -118,8 +118,9 @@ final class HandOvers
         {
             segments.add(segment(new HeapFile(), 0));
             tailMark.setRelease(SegmentDescriptor.HEADER_LENGTH);
+            // A pooled buffer, because jcstress creates thousands of states, and limits only their use of the heap.
             tail = new JournalTail(
-                view(segments), segments, new RecordBuffer(true, false), encoder, tailMark, new Watermark());
+                view(segments), segments, new RecordBuffer(true, true), encoder, tailMark, new Watermark());
         }
 
         @Actor
